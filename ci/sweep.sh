@@ -15,7 +15,7 @@ source ci/lib/sim-tests.sh
 LIMIT_MINUTES=40
 program=Sweep page=file-faults.md
 if [[ ${1:-} == --slips ]]; then
-    program=SlipSweep page=operator-errors.md
+    program=OperatorErrorSweep page=operator-errors.md
     shift
 fi
 mkdir -p target/sweep

@@ -56,7 +56,7 @@
   <!-- Opening the log may need a repair, which reads and writes control records. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>
-    <property name="files" value="QuorumOpening\.java$"/>
+    <property name="files" value="MetadataLogOpener\.java$"/>
   </module>
   <!-- A leader appends, tracks followers and changes its ISR, each with collaborators of the shard. -->
   <module name="SuppressionSingleFilter">

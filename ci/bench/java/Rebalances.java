@@ -17,9 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Prints the milliseconds until 100 consumers with Kafka's default settings are stable on 1,000 partitions: at their start,
- * after one has left, and after one was killed. It also prints the longest time for which a partition of the other members
- * had no owner. Arguments: bootstrap address, {@code group.protocol}.
+ * Prints the milliseconds until 100 consumers with Kafka's default settings are stable on 1,000 partitions: at their
+ * start, after one has left, and after one was killed. It also prints the longest time for which a partition of the
+ * other members had no owner. Arguments: bootstrap address, {@code group.protocol}.
  */
 public final class Rebalances {
 

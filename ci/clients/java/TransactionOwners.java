@@ -121,7 +121,9 @@ final class TransactionOwners {
         }
     }
 
-    /** A producer that learns of KIP-890 before its commit takes a new epoch after it, and so fences the next committer. */
+    /**
+     * A producer that learns of KIP-890 before its commit takes a new epoch after it, and so fences the next committer.
+     */
     private static void ignoreFeatures(Object manager) throws IllegalAccessException {
         try {
             field(manager.getClass(), "latestFinalizedFeaturesEpoch").set(manager, Long.MAX_VALUE);

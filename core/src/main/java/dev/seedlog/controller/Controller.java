@@ -19,14 +19,14 @@ import dev.seedlog.controller.call.Voters;
 import dev.seedlog.controller.node.BrokerHeartbeatHandler;
 import dev.seedlog.controller.node.EarlyFencing;
 import dev.seedlog.controller.partition.LeadershipChanges;
-import dev.seedlog.controller.placement.ReplicaRoom;
+import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Decision}, which contains the records to append and the response, and {@link #apply} updates the image from
  * those records.
  */
-public final class Controller implements ReplicatedMachine<MetadataRecord>, ControllerState {
+public final class Controller implements ReplicatedStateMachine<MetadataRecord>, ControllerState {
 
     private static final int MAX_ELECTIONS_AT_ONCE = 1_000;
 
@@ -333,9 +333,9 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     }
 
     @Override
-    public ReplicaRoom replicaRoom() {
+    public ReplicaCapacity replicaCapacity() {
         int maxDiskPercent = balancerSettings().maxDiskPercent();
-        return new ReplicaRoom(broker -> budget.maxReplicas(broker, image), usage,
+        return new ReplicaCapacity(broker -> budget.maxReplicas(broker, image), usage,
                 broker -> sessions.storage().isAbove(broker, maxDiskPercent));
     }
 

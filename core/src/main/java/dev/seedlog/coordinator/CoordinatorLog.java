@@ -2,10 +2,10 @@ package dev.seedlog.coordinator;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.Clock;
-import dev.seedlog.machine.MachineLog;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.StateMachineLog;
 import dev.seedlog.metric.CommitTimes;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Codecs;
@@ -20,7 +20,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts an internal topic partition for use as a coordinator's log. An instance lasts for one leader epoch. */
-final class CoordinatorLog<T> implements MachineLog<T> {
+final class CoordinatorLog<T> implements StateMachineLog<T> {
 
     /** The largest size of a record without key and value. */
     private static final int MAX_OVERHEAD_BYTES = 40;

@@ -7,14 +7,14 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Command;
-import dev.seedlog.machine.CoordinatorMachine;
+import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRejections;
-import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.StateMachineErrors;
+import dev.seedlog.machine.StateMachineRunner;
+import dev.seedlog.machine.StateMachineStatus;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the coordinator for one internal topic partition that this broker leads. An instance lasts for one leader epoch.
  */
-final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
+final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
 
@@ -49,7 +49,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     private final ShardEnv env;
     private final long commitTimeoutNanos;
     private final M machine;
-    private final MachineHost<T> host;
+    private final StateMachineRunner<T> host;
     private final CoordinatorLog<T> log;
     private final CoordinatorLoader<T> loader;
     private final LogPruner pruner;
@@ -74,7 +74,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         this.loader = loader;
         this.pruner = new LogPruner(leader);
         this.commitTimeoutNanos = commitTimeoutNanos;
-        host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, env.clock(), env.timers(),
+        host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, env.clock(), env.timers(),
                 env.faults(), failures, MAX_PENDING_RESPONSES);
         loading = env.timers().create("coordinator-load", this::advance);
         deletionRetry = env.timers().create("coordinator-deletion", this::deleteTopics);
@@ -93,7 +93,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     void addTo(CoordinatorCounts counts) {
         if (load.state() == LoadState.FAILED) {
             counts.addFailed();
-        } else if (host.state() == MachineState.ACTIVE) {
+        } else if (host.state() == StateMachineStatus.ACTIVE) {
             counts.addActive(loadNanos);
         } else {
             counts.addLoading();
@@ -135,7 +135,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
             public void reject(Rejection rejection) {
                 // Consumers of all versions look for the coordinator again after this error.
                 reply.reject(rejection.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE
-                        ? MachineRejections.COORDINATOR.notLeader() : rejection);
+                        ? StateMachineErrors.COORDINATOR.notLeader() : rejection);
             }
 
             @Override
@@ -155,7 +155,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
             if (problem == ErrorCode.NONE) {
                 respond.run();
             } else {
-                reply.reject(MachineRejections.COORDINATOR.notLeader());
+                reply.reject(StateMachineErrors.COORDINATOR.notLeader());
             }
         });
     }
@@ -180,7 +180,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
      */
     void endTransaction(TransactionMarker marker, Reply<ErrorCode> reply) {
         Rejection rejection =
-                host.state() == MachineState.ACTIVE ? log.admit() : MachineRejections.COORDINATOR.loading();
+                host.state() == StateMachineStatus.ACTIVE ? log.admit() : StateMachineErrors.COORDINATOR.loading();
         if (rejection != null) {
             reply.reject(rejection);
             return;
@@ -258,7 +258,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
 
     /** Retries a failed deletion, so that a new topic of the same name does not inherit the old state. */
     private void deleteTopics() {
-        if (isDeleting || deletions.isEmpty() || host.state() != MachineState.ACTIVE) {
+        if (isDeleting || deletions.isEmpty() || host.state() != StateMachineStatus.ACTIVE) {
             return;
         }
         isDeleting = true;

@@ -4,11 +4,11 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.machine.Command;
-import dev.seedlog.machine.CoordinatorMachine;
-import dev.seedlog.machine.MachineRejections;
+import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the state machine's record type
  * @param <M> the state machine type
  */
-public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implements LeadershipListener {
+public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> implements LeadershipListener {
 
     /** The topic does not exist yet. */
     public static final int NO_PARTITION = -1;
@@ -104,7 +104,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public <A> void submit(String key, Function<M, Command<T, A>> command, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
-            reply.reject(MachineRejections.COORDINATOR.notLeader());
+            reply.reject(StateMachineErrors.COORDINATOR.notLeader());
         } else {
             partition.submit(command, reply);
         }
@@ -119,7 +119,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public <A> void submitLatestRead(String key, Function<M, Command<T, A>> command, T noOp, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
-            reply.reject(MachineRejections.COORDINATOR.notLeader());
+            reply.reject(StateMachineErrors.COORDINATOR.notLeader());
         } else {
             partition.submitLatestRead(command, noOp, reply);
         }
@@ -130,7 +130,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
             Function<M, Command<T, A>> command, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
-            reply.reject(MachineRejections.COORDINATOR.notLeader());
+            reply.reject(StateMachineErrors.COORDINATOR.notLeader());
         } else {
             partition.submitInTransaction(producer, command, reply);
         }
@@ -140,7 +140,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public void endTransaction(int partition, TransactionMarker marker, Reply<ErrorCode> reply) {
         CoordinatorPartition<T, M> found = led.get(partition);
         if (found == null) {
-            reply.reject(MachineRejections.COORDINATOR.notLeader());
+            reply.reject(StateMachineErrors.COORDINATOR.notLeader());
         } else {
             found.endTransaction(marker, reply);
         }

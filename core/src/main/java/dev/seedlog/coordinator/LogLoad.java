@@ -93,7 +93,7 @@ final class LogLoad<T> {
                 | DiskException | LogDirectoryOffline e) {
             log.probes().report(LOG,
                     new CoordinatorEvent.CoordinatorUnavailable(log.partition(), position, e.getMessage()));
-            log.damage().suspect(position, 0);
+            log.corruption().suspect(position, 0);
             release();
             become(LoadState.FAILED);
         }

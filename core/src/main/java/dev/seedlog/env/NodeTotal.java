@@ -6,8 +6,8 @@ public enum NodeTotal {
     STATE,
     /** The memory in the shards' budgets for clients. */
     CLIENTS,
-    /** The memory of all {@link HeapLoan}s. */
-    LOANS,
+    /** The memory of all {@link HeapReservation}s. */
+    RESERVATIONS,
     /** The cumulative size of denied reservations. It keeps growing while any operation waits for a reservation. */
     DENIED,
     /** The records in the heap that fetches have read on other shards, until a response takes them. */

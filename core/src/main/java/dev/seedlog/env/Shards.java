@@ -1,6 +1,6 @@
 package dev.seedlog.env;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 
 /**
  * Message passing between the shards (event loop threads) of this node. Mailboxes are bounded, and are FIFO for each
@@ -23,7 +23,7 @@ public interface Shards {
     }
 
     /** This shard's portion of a memory budget that is divided equally among the shards, in bytes. */
-    default long partOf(HeapShare share) {
+    default long partOf(HeapBudget share) {
         return share.of(memoryBytes()) / count();
     }
 

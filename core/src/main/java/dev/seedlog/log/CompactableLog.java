@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.config.LogConfig;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
@@ -39,7 +39,7 @@ public interface CompactableLog {
     long cleanableEndOffset();
 
     /** The idempotent producers. Callers must not change them. */
-    ProducerStates producers();
+    ProducerStateManager producers();
 
     /** The aborted transactions that have records between {@code fromOffset} and {@code upperBound}. */
     List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound);

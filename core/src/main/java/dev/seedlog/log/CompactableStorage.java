@@ -5,7 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.config.LogConfig;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
@@ -68,7 +68,7 @@ final class CompactableStorage implements CompactableLog {
     }
 
     @Override
-    public ProducerStates producers() {
+    public ProducerStateManager producers() {
         return log.producers;
     }
 
@@ -79,7 +79,7 @@ final class CompactableStorage implements CompactableLog {
 
     @Override
     public void suspect(Segment segment) {
-        log.damage.suspect(segment.baseOffset(), segment.sizeBytes());
+        log.corruption.suspect(segment.baseOffset(), segment.sizeBytes());
     }
 
     @Override

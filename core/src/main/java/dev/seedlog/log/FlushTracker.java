@@ -216,7 +216,7 @@ final class FlushTracker {
     }
 
     /** Called when the leader epoch checkpoint is found to be corrupt. The next flush rewrites it. */
-    void onEpochsDamaged() {
+    void onEpochsCorrupt() {
         writtenEpochs = null;
     }
 
@@ -460,8 +460,8 @@ final class FlushTracker {
 
     private byte[] encodeEpochs() {
         writtenEpochs = flushedEpochs();
-        log.epochsChecksum = LeaderEpochs.checksum(writtenEpochs);
-        return LeaderEpochs.encode(writtenEpochs);
+        log.epochsChecksum = LeaderEpochCache.checksum(writtenEpochs);
+        return LeaderEpochCache.encode(writtenEpochs);
     }
 
     /** The leader epochs of flushed records. Recovery has no use for an epoch without flushed records. */

@@ -6,7 +6,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.producer.ProducerReplay;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentIndexes;
@@ -46,7 +46,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         this.onFlushed = onFlushed;
         this.segmentsUpToIt = List.copyOf(log.segments.all().subList(0, log.segments.floor(segment.baseOffset()) + 1));
         this.truncations = log.truncations;
-        this.indexes = segment.newIndexesAside(log.config);
+        this.indexes = segment.newTemporaryIndexes(log.config);
         log.indexRebuild = this;
     }
 
@@ -56,7 +56,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
     }
 
     private static boolean isUndisturbed(LogStorage storage) {
-        return storage.state.damage.isEmpty() && storage.state.compaction == null && storage.isAppendable();
+        return storage.state.corruption.isEmpty() && storage.state.compaction == null && storage.isAppendable();
     }
 
     /** Whether the rebuild has completed or been aborted. */
@@ -85,7 +85,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
     private void replaySlice() {
         try {
             if (replay == null) {
-                replay = new ProducerReplay(log.context, log.segments, new ProducerStates(), log.snapshots,
+                replay = new ProducerReplay(log.context, log.segments, new ProducerStateManager(), log.snapshots,
                         segment.baseOffset(), log.offsets.compactedBelow(),
                         log.segments.endOffset(segmentsUpToIt.size() - 1, Long.MAX_VALUE)).observedBy(this);
             }
@@ -93,7 +93,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
                 return;
             }
         } catch (CorruptFileException e) {
-            log.damage.suspect(e);
+            log.corruption.suspect(e);
             giveUp();
             return;
         }
@@ -147,7 +147,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         storage.flushes.onDirectoryChanged();
         storage.flushes.inventory().onChanged();
         storage.flushes.request();
-        log.damage.onIndexesRebuilt();
+        log.corruption.onIndexesRebuilt();
     }
 
     private void giveUp() {

@@ -53,7 +53,7 @@ public final class LocalTier {
             Segment next = segments.get(number + 1);
             // Corruption may hide a segment's largest timestamp, so a corrupt segment expires no earlier than its
             // successor.
-            long timestampMs = segment.damage().ranges().isEmpty() ? segment.retentionTimestampMs()
+            long timestampMs = segment.corruption().ranges().isEmpty() ? segment.retentionTimestampMs()
                     : Math.max(segment.retentionTimestampMs(), next.retentionTimestampMs());
             parts.add(new Part(next.baseOffset(), bytesFrom(segment, fromOffset), timestampMs));
         }
@@ -166,12 +166,12 @@ public final class LocalTier {
      * Returns the end offset of the last segment below {@code maxEndOffset} that is corrupt or may have gaps from
      * discarded records, or 0 if there is no such segment.
      */
-    public long damagedEnd(long maxEndOffset) {
+    public long corruptEnd(long maxEndOffset) {
         SegmentList segments = log.state().segments;
         for (int number = segments.floor(maxEndOffset) - 1; number >= 0; number--) {
             long endOffset = segments.get(number + 1).baseOffset();
             if (segments.get(number).baseOffset() < log.gapsBelow()
-                    || !segments.get(number).damage().ranges().isEmpty()) {
+                    || !segments.get(number).corruption().ranges().isEmpty()) {
                 return endOffset;
             }
         }
@@ -183,7 +183,7 @@ public final class LocalTier {
         LogState state = log.state();
         log.write();
         if (state.segments.active().sizeBytes() == 0 || state.offsets.highWatermark() < state.offsets.end()
-                || !state.context.rolls().hasRoom() || !log.space().tryTakeForRoll()) {
+                || !state.context.rolls().hasSpace() || !log.space().tryTakeForRoll()) {
             return false;
         }
         try {

@@ -1,6 +1,6 @@
 package dev.seedlog.log;
 
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.SegmentList;
 
@@ -9,14 +9,15 @@ import dev.seedlog.log.segment.SegmentList;
  *
  * @param snapshots the producer snapshot files
  */
-public record LogContents(SegmentList segments, LeaderEpochs epochs, ProducerStates producers, SnapshotFiles snapshots,
-        DamagedRanges damage) {
+public record LogContents(SegmentList segments, LeaderEpochCache epochs, ProducerStateManager producers,
+        SnapshotFiles snapshots,
+        CorruptRanges corruption) {
 
-    /** Creates contents with no segments. The owning log must register itself with {@link DamagedRanges#track}. */
+    /** Creates contents with no segments. The owning log must register itself with {@link CorruptRanges#track}. */
     public static LogContents empty(LogLocation location) {
         SegmentList segments = new SegmentList();
-        return new LogContents(segments, new LeaderEpochs(), new ProducerStates(),
+        return new LogContents(segments, new LeaderEpochCache(), new ProducerStateManager(),
                 new SnapshotFiles(location.context().disk(), location.directory()),
-                new DamagedRanges(location, segments));
+                new CorruptRanges(location, segments));
     }
 }

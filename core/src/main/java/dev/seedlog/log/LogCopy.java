@@ -75,7 +75,7 @@ public final class LogCopy {
      * @throws LogDirectoryOffline if one of the two directories fails
      */
     public int advance() {
-        log.damage().checkReadable(0, Long.MAX_VALUE);
+        log.corruption().checkReadable(0, Long.MAX_VALUE);
         if (!log.isAppendable() || !copy.isAppendable() || !prepare()) {
             return 0;
         }
@@ -107,7 +107,7 @@ public final class LogCopy {
         } catch (DiskException e) {
             throw from.context.health().fail("reading " + from.directory, e);
         } catch (CorruptFileException e) {
-            from.damage.suspect(next, 0);
+            from.corruption.suspect(next, 0);
             throw e;
         }
     }
@@ -268,7 +268,7 @@ public final class LogCopy {
      */
     public boolean replace() {
         log.flushes().hold();
-        boolean quiet = log.flushes().isIdle() && log.isQuiet() && copy.isQuiet() && log.damage().isEmpty();
+        boolean quiet = log.flushes().isIdle() && log.isQuiet() && copy.isQuiet() && log.corruption().isEmpty();
         if (!quiet || lag() != 0 || !hasDurableStart()) {
             return false;
         }

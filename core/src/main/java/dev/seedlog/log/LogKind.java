@@ -6,7 +6,7 @@ import dev.seedlog.log.file.LogFileNames;
 
 /** The role of a log, which determines how corrupt or missing records are handled. */
 public enum LogKind {
-    /** A partition replica. It loads despite {@link DamagedRanges}, and re-fetches those ranges from the leader. */
+    /** A partition replica. It loads despite {@link CorruptRanges}, and re-fetches those ranges from the leader. */
     REPLICA,
     /** A future log that is being built in another log directory (KIP-113). If corrupt, it is copied again. */
     COPY,

@@ -88,9 +88,9 @@ final class LogReader {
             return LogRead.TOO_LARGE;
         }
         int wanted = log.context.faults().at("log.read.one-batch") ? firstBytes : Math.max(limitBytes, firstBytes);
-        int undamagedEnd = log.segments.get(number).damage().positionOfFirstFrom(scan.batch().nextOffset(),
+        int intactEnd = log.segments.get(number).corruption().positionOfFirstFrom(scan.batch().nextOffset(),
                 Integer.MAX_VALUE);
-        int length = Math.min(wanted, Math.min(undamagedEnd, endPosition(number, position, bound)) - position);
+        int length = Math.min(wanted, Math.min(intactEnd, endPosition(number, position, bound)) - position);
         if (length <= 0) {
             return LogRead.NOTHING;
         }
@@ -103,8 +103,8 @@ final class LogReader {
         boolean all = true;
         for (Segment segment : log.segments.all().subList(firstNumber, lastNumber + 1)) {
             if (segment.offsetsChecksum() != SegmentSummary.UNKNOWN
-                    && !segment.damage().clearance().tryUse(log.context.clock().nanoTime())) {
-                log.damage.suspect(segment.baseOffset(), segment.sizeBytes());
+                    && !segment.corruption().clearance().tryUse(log.context.clock().nanoTime())) {
+                log.corruption.suspect(segment.baseOffset(), segment.sizeBytes());
                 all = false;
             }
         }
@@ -128,7 +128,7 @@ final class LogReader {
 
     /** Throws if a lookup that ended in segment {@code number} passed over a corrupt range below {@code bound}. */
     private void checkNothingSkipped(long offset, int number, long bound) {
-        log.damage.checkReadable(offset, number == log.segments.size() ? bound
+        log.corruption.checkReadable(offset, number == log.segments.size() ? bound
                 : Math.min(bound, log.context.scan().batch().nextOffset()));
     }
 
@@ -150,7 +150,7 @@ final class LogReader {
         }
         long found = number == log.segments.size() ? log.offsets.end() : log.context.scan().batch().baseOffset();
         if (log.isLoss(offset, found)) {
-            log.damage.checkReadable(offset, found);
+            log.corruption.checkReadable(offset, found);
             throw new CorruptFileException(segment.file().path(), "no batch has offset " + offset);
         }
         return number;
@@ -161,7 +161,7 @@ final class LogReader {
      */
     private void checkEarlierReads(Segment segment) {
         if (segment.takeWrongEntry() || segment.file().takeRegionFailure()) {
-            log.damage.suspect(segment);
+            log.corruption.suspect(segment);
         }
     }
 
@@ -213,7 +213,7 @@ final class LogReader {
                 latest = segment;
             }
         }
-        log.damage.checkReadable(latest.maxTimestampOffset(), latest.maxTimestampOffset() + 1);
+        log.corruption.checkReadable(latest.maxTimestampOffset(), latest.maxTimestampOffset() + 1);
         if (latest.maxTimestampMs() == RecordBatch.NO_TIMESTAMP
                 || !latest.locate(latest.maxTimestampOffset(), 0)) {
             return null;

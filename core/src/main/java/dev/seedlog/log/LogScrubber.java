@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * between passes.
  *
  * <p>With the default rate of 4 MiB/s and pause of one hour, a node that stores 1 TiB verifies each byte about every
- * three days. Data that a failed read has reported as {@linkplain DamagedRanges#suspect suspect} is verified
+ * three days. Data that a failed read has reported as {@linkplain CorruptRanges#suspect suspect} is verified
  * immediately.
  *
- * <p>The scrubber does not repair corrupt records. It adds them to {@link DamagedRanges}, and {@code ReplicaRepairs}
+ * <p>The scrubber does not repair corrupt records. It adds them to {@link CorruptRanges}, and {@code ReplicaRepairs}
  * performs the repair.
  */
 public final class LogScrubber {
@@ -114,7 +114,7 @@ public final class LogScrubber {
         while (!suspected.isEmpty()) {
             PartitionLog log = suspected.iterator().next();
             suspected.remove(log);
-            DamagedRanges.Suspicion suspicion = log.damage().takeSuspicion();
+            CorruptRanges.Suspicion suspicion = log.corruption().takeSuspicion();
             if (suspicion != null) {
                 // Move the log to the back of the queue, so that logs are served round-robin.
                 suspected.add(log);

@@ -7,7 +7,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogOffsets;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
@@ -29,10 +29,10 @@ final class LogState implements LogView {
     LogKind kind;
     final OrderedOffsets offsets;
     final SegmentList segments;
-    LeaderEpochs epochs;
-    ProducerStates producers;
+    LeaderEpochCache epochs;
+    ProducerStateManager producers;
     final SnapshotFiles snapshots;
-    final DamagedRanges damage;
+    final CorruptRanges corruption;
     /** The inventory on disk, or the inventory being written if a write is in progress; null if unknown. */
     @Nullable Inventory inventory = Inventory.EMPTY;
     /** The checksum of the leader epoch checkpoint on disk, or of the checkpoint being written. */
@@ -41,10 +41,12 @@ final class LogState implements LogView {
     Uuid topicId;
     LogConfig config;
     /** The number of committed offsets that truncations have quarantined since startup. */
-    long setAsideCommittedRecords;
+    long quarantinedCommittedRecords;
     /** The number of truncations so far. Used to discard the result of a flush that started before a truncation. */
     long truncations;
-    /** Counts changes to {@link #damage} and completed truncations. Either event may leave new quarantined files. */
+    /**
+     * Counts changes to {@link #corruption} and completed truncations. Either event may leave new quarantined files.
+     */
     long repairEvents;
     /** The log was truncated, but its files still have the old records after the log's end. */
     boolean truncationDeferred;
@@ -79,13 +81,13 @@ final class LogState implements LogView {
         this.epochs = contents.epochs();
         this.producers = contents.producers();
         this.snapshots = contents.snapshots();
-        this.damage = contents.damage();
+        this.corruption = contents.corruption();
         this.kind = location.kind();
-        damage.track(this);
+        corruption.track(this);
     }
 
     LogContents contents() {
-        return new LogContents(segments, epochs, producers, snapshots, damage);
+        return new LogContents(segments, epochs, producers, snapshots, corruption);
     }
 
     /** Runs a file lookup. An I/O error takes the log directory offline, and corruption is reported to the scrubber. */
@@ -96,7 +98,7 @@ final class LogState implements LogView {
         } catch (DiskException e) {
             throw context.health().fail("reading " + directory, e);
         } catch (CorruptFileException e) {
-            damage.suspect(e);
+            corruption.suspect(e);
             throw e;
         }
     }
@@ -138,7 +140,7 @@ final class LogState implements LogView {
     @Override
     public int certainEpochOf(long offset) {
         boolean isUncertain =
-                offset < Math.max(offsets.gapsBelow(), offsets.start()) || truncationDeferred || damage.has(offset);
+                offset < Math.max(offsets.gapsBelow(), offsets.start()) || truncationDeferred || corruption.has(offset);
         return isUncertain ? -1 : epochs.epochOf(offset);
     }
 
@@ -157,15 +159,15 @@ final class LogState implements LogView {
      * producer's records may have been deleted.
      */
     void continueFrom(LogState other) {
-        LeaderEpochs ownEpochs = epochs;
-        ProducerStates ownProducers = producers;
+        LeaderEpochCache ownEpochs = epochs;
+        ProducerStateManager ownProducers = producers;
         epochs = other.epochs;
         producers = other.producers;
         other.epochs = ownEpochs;
         other.producers = ownProducers;
         config = other.config;
         isFullyReplicated = other.isFullyReplicated;
-        setAsideCommittedRecords = other.setAsideCommittedRecords;
+        quarantinedCommittedRecords = other.quarantinedCommittedRecords;
         offsets.continueFrom(other.offsets);
     }
 
@@ -208,7 +210,7 @@ final class LogState implements LogView {
 
     /** The last stable offset: no transaction below it is undecided. */
     long lastStableOffset() {
-        long firstUnstable = Math.min(producers.firstUnstableOffset(), damage.firstUndecidedOffset());
+        long firstUnstable = Math.min(producers.firstUnstableOffset(), corruption.firstUndecidedOffset());
         return Math.min(offsets.highWatermark(), Math.max(firstUnstable, offsets.start()));
     }
 

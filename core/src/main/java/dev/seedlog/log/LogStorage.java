@@ -36,12 +36,12 @@ final class LogStorage {
         this.truncation = new LogTruncation(state, flushes, appender, retention, this::onTruncated);
         this.reader = new LogReader(state, this::onReadable);
         this.compactable = new CompactableStorage(this);
-        state.damage.listen(() -> listener.onDamageSuspected(log), this::onDamageChanged);
+        state.corruption.listen(() -> listener.onCorruptionSuspected(log), this::onCorruptionChanged);
     }
 
-    private void onDamageChanged() {
+    private void onCorruptionChanged() {
         state.repairEvents++;
-        listener.onDamageChanged(log);
+        listener.onCorruptionChanged(log);
     }
 
     /** Sets the log that owns this storage and the listener that receives subsequent events. */
@@ -136,7 +136,7 @@ final class LogStorage {
         }
         flushes.onSealed(state.segments.active());
         // Writing a snapshot would hide the fact that producer state must still be loaded from the object store.
-        if (!log.tiers().lacksProducers()) {
+        if (!log.tiers().isMissingProducerState()) {
             flushes.snapshotAt(state.offsets.end());
         }
         flushes.close(() -> {

@@ -169,13 +169,13 @@ final class LogTruncation {
     private void onUnlisted(long generation, @Nullable DiskException failure) {
         if (truncated.isPending()) {
             proceed(generation, failure,
-                    () -> truncated.flush(continuedSegment(), problem -> onSetAside(generation, problem)));
+                    () -> truncated.flush(continuedSegment(), problem -> onQuarantined(generation, problem)));
         } else {
-            onSetAside(generation, failure);
+            onQuarantined(generation, failure);
         }
     }
 
-    private void onSetAside(long generation, @Nullable DiskException failure) {
+    private void onQuarantined(long generation, @Nullable DiskException failure) {
         proceed(generation, failure,
                 () -> flushes.afterSnapshotWrites(() -> proceed(generation, null, () -> truncateOnDisk(generation))));
     }
@@ -244,10 +244,10 @@ final class LogTruncation {
      * Schedules a retry after hitting corruption below the new end offset. The retry can succeed once the scrubber has
      * identified the range to skip. Appends remain blocked in the meantime.
      */
-    private void tryAgain(CorruptFileException damage, Runnable again) {
-        LOGGER.error("Cannot truncate log {}: {}; retrying in 1 s", log.directory, damage.getMessage());
-        log.damage.suspect(damage);
-        obstacle = damage;
+    private void tryAgain(CorruptFileException corruption, Runnable again) {
+        LOGGER.error("Cannot truncate log {}: {}; retrying in 1 s", log.directory, corruption.getMessage());
+        log.corruption.suspect(corruption);
+        obstacle = corruption;
         step = again;
         stepTimer.startIn(RETRY_NANOS);
     }
@@ -314,7 +314,7 @@ final class LogTruncation {
         }
         state = State.NONE;
         flushes.inventory().onTruncated();
-        log.damage.refresh();
+        log.corruption.refresh();
         onTruncated.run();
     }
 

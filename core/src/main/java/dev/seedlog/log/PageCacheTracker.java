@@ -159,7 +159,7 @@ final class PageCacheTracker {
         }
         if (failure != null) {
             // Let the scrubber determine whether this is a bad sector or a failed disk.
-            log.damage.suspect(range.segment);
+            log.corruption.suspect(range.segment);
         }
         range.arrived = true;
         range.untilNanos = log.context.clock().nanoTime() + WARM_NANOS;

@@ -17,9 +17,9 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.file.PartitionMetadata;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.segment.AbortedTransaction;
-import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.DirectorySpace;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -76,12 +76,12 @@ public final class PartitionLog {
         default void onAppendable(PartitionLog log) {
         }
 
-        /** Part of the log is {@linkplain DamagedRanges#suspect suspected} of being corrupt and needs verification. */
-        default void onDamageSuspected(PartitionLog log) {
+        /** Part of the log is {@linkplain CorruptRanges#suspect suspected} of being corrupt and needs verification. */
+        default void onCorruptionSuspected(PartitionLog log) {
         }
 
-        /** The corrupt or missing ranges in {@link #damage()} have changed. */
-        default void onDamageChanged(PartitionLog log) {
+        /** The corrupt or missing ranges in {@link #corruption()} have changed. */
+        default void onCorruptionChanged(PartitionLog log) {
         }
     }
 
@@ -376,8 +376,8 @@ public final class PartitionLog {
     }
 
     /** The corrupt or missing offset ranges in this log. */
-    public DamagedRanges damage() {
-        return log.damage;
+    public CorruptRanges corruption() {
+        return log.corruption;
     }
 
     /** The offset after the last written record. */
@@ -443,12 +443,12 @@ public final class PartitionLog {
     }
 
     /** The leader epochs of the records. Callers must not change them. */
-    public LeaderEpochs leaderEpochs() {
+    public LeaderEpochCache leaderEpochs() {
         return log.epochs;
     }
 
     /** The idempotent producers. Callers must not change them. */
-    public ProducerStates producers() {
+    public ProducerStateManager producers() {
         return log.producers;
     }
 
@@ -518,19 +518,19 @@ public final class PartitionLog {
      * @throws LogDirectoryOffline if the new start cannot be written
      */
     public void acceptHoles() {
-        long gapsBelow = log.damage.all().stream().filter(DamagedRange::isHole).mapToLong(DamagedRange::endOffset)
+        long gapsBelow = log.corruption.all().stream().filter(CorruptRange::isHole).mapToLong(CorruptRange::endOffset)
                 .max().orElse(-1);
         if (gapsBelow >= 0) {
             log.offsets.allowGapsBelow(Math.min(gapsBelow, log.offsets.end()));
             // During a truncation, a hole may end after the log.
-            storage.retention.skipTo(Math.min(log.damage.acceptHoles(), log.offsets.end()));
+            storage.retention.skipTo(Math.min(log.corruption.acceptHoles(), log.offsets.end()));
             storage.flushes.inventory().update();
         }
     }
 
     /** The number of committed offsets that truncations have quarantined since startup. */
-    public long setAsideCommittedRecords() {
-        return log.setAsideCommittedRecords;
+    public long quarantinedCommittedRecords() {
+        return log.quarantinedCommittedRecords;
     }
 
     /** The offsets for the directory's checkpoints. */

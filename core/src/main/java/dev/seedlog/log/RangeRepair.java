@@ -10,9 +10,9 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchScan;
-import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.Segment;
-import dev.seedlog.record.DamagedBatches;
+import dev.seedlog.record.CorruptBatches;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,15 +33,16 @@ public final class RangeRepair {
 
     private final LogState log;
     private final Segment segment;
-    private final DamagedRange range;
+    private final CorruptRange range;
     @LateInit
     private byte[] batches;
     @LateInit
     private String copyPath;
 
-    private RangeRepair(LogState log, DamagedRange range) {
+    private RangeRepair(LogState log, CorruptRange range) {
         this.log = log;
-        this.segment = log.damage.isOutdated() ? log.segments.first() : requireNonNull(log.damage.segmentOf(range));
+        this.segment =
+                log.corruption.isOutdated() ? log.segments.first() : requireNonNull(log.corruption.segmentOf(range));
         this.range = range;
     }
 
@@ -50,14 +51,14 @@ public final class RangeRepair {
      * replica may not fetch yet because a possibly lost tail must first be reported to the controller.
      */
     public static @Nullable RangeRepair ofFirstRange(PartitionLog log) {
-        if (!log.damage().isEmpty()) {
-            log.damage().refresh();
+        if (!log.corruption().isEmpty()) {
+            log.corruption().refresh();
         }
-        return log.damage().isEmpty() || log.damage().isEndMissing() ? null
-                : new RangeRepair(log.state(), log.damage().all().get(0));
+        return log.corruption().isEmpty() || log.corruption().isEndMissing() ? null
+                : new RangeRepair(log.state(), log.corruption().all().get(0));
     }
 
-    public DamagedRange range() {
+    public CorruptRange range() {
         return range;
     }
 
@@ -72,7 +73,8 @@ public final class RangeRepair {
 
     /** Whether an in-place overwrite can repair the range. It cannot if producer state replay skipped the batches. */
     public boolean canOverwrite() {
-        return log.damage.segmentOf(range) == segment && !segment.damage().isSkippedByReplay() && !range.isHole()
+        return log.corruption.segmentOf(range) == segment && !segment.corruption().isSkippedByReplay()
+                && !range.isHole()
                 && range.overlaps(log.offsets.start(), log.offsets.end()) && range.sizeBytes() <= MAX_OVERWRITE_BYTES
                 && range.startOffset() >= log.offsets.start();
     }
@@ -83,27 +85,27 @@ public final class RangeRepair {
      *
      * @throws dev.seedlog.log.file.LogDirectoryOffline if they cannot be read
      */
-    public @Nullable DamagedBatches readIfCompacted() {
+    public @Nullable CorruptBatches readIfCompacted() {
         if (range.startOffset() >= Math.max(log.offsets.compactedBelow(),
                 log.config.compacts() ? log.offsets.gapsBelow() : 0)) {
             return null;
         }
-        return log.search(() -> new DamagedBatches(readDamaged(), range.endOffset()));
+        return log.search(() -> new CorruptBatches(readCorrupt(), range.endOffset()));
     }
 
-    private byte[] readDamaged() {
-        byte[] damaged = new byte[range.sizeBytes()];
-        segment.file().read(range.startPosition(), new UnsafeBuffer(damaged), 0, damaged.length);
-        return damaged;
+    private byte[] readCorrupt() {
+        byte[] corrupted = new byte[range.sizeBytes()];
+        segment.file().read(range.startPosition(), new UnsafeBuffer(corrupted), 0, corrupted.length);
+        return corrupted;
     }
 
     /**
      * Quarantines the corrupt bytes and overwrites them with the original batches, then notifies the log's listener.
      */
     public void overwrite(byte[] original) {
-        if (log.damage.beginOverwrite()) {
+        if (log.corruption.beginOverwrite()) {
             batches = original;
-            proceed(null, this::setAside);
+            proceed(null, this::quarantine);
         }
     }
 
@@ -113,14 +115,14 @@ public final class RangeRepair {
      * the next startup.
      */
     public void endIfRestored() {
-        if (range.isHole() || range.sizeBytes() > SegmentVerification.SLICE_BYTES || log.damage.isOverwriting()
-                || segment.damage().isSkippedByReplay()) {
+        if (range.isHole() || range.sizeBytes() > SegmentVerification.SLICE_BYTES || log.corruption.isOverwriting()
+                || segment.corruption().isSkippedByReplay()) {
             return;
         }
         try {
             if (hasValidBatches()) {
-                segment.damage().remove(range);
-                log.damage.refresh();
+                segment.corruption().remove(range);
+                log.corruption.refresh();
             }
         } catch (DiskException e) {
             log.context.health().fail("reading " + log.directory, e);
@@ -140,13 +142,13 @@ public final class RangeRepair {
         return step == BatchScan.Step.END && offset <= range.endOffset();
     }
 
-    private void setAside() {
-        byte[] damaged = readDamaged();
+    private void quarantine() {
+        byte[] corrupted = readCorrupt();
         copyPath = LogFileNames.file(log.directory, range.startOffset(), LogFileNames.LOG)
                 + log.context.newStrayEnding(log.directory, "damaged");
         DiskFile copy = log.context.disk().open(copyPath, OpenMode.CREATE_NEW);
         try {
-            copy.write(0, new BufferSlice[] {BufferSlice.of(damaged)}, 1);
+            copy.write(0, new BufferSlice[] {BufferSlice.of(corrupted)}, 1);
             copy.flush((generation, end, failure) -> proceed(failure, this::flushDirectory));
         } finally {
             copy.close();
@@ -165,8 +167,8 @@ public final class RangeRepair {
     private void complete() {
         log.context.probes().report(LOGGER, new RepairEvent.RepairedRange(log.partition, range.toString(), copyPath));
         log.context.probes().hit("log.damage.overwritten");
-        segment.damage().remove(range);
-        log.damage.endOverwrite();
+        segment.corruption().remove(range);
+        log.corruption.endOverwrite();
     }
 
     /** Runs the next step, unless the previous step failed or truncation or retention has changed the range. */
@@ -181,7 +183,7 @@ public final class RangeRepair {
             if (canOverwrite()) {
                 step.run();
             } else {
-                log.damage.endOverwrite();
+                log.corruption.endOverwrite();
             }
         } catch (DiskException e) {
             log.context.health().fail("repairing " + log.directory, e);

@@ -54,7 +54,7 @@ final class Retention {
         int expired = log.search(() -> countExpired(log.context.clock().epochMillis()));
         // If there is no capacity for a roll, leave the active segment for the next retention check.
         if (expired == log.segments.size()
-                && !(log.context.rolls().hasRoom() && log.context.space().tryTakeForRoll())) {
+                && !(log.context.rolls().hasSpace() && log.context.space().tryTakeForRoll())) {
             expired--;
         }
         if (expired == 0 || !appender.isQueueEmpty() || truncating.getAsBoolean()) {
@@ -136,7 +136,7 @@ final class Retention {
             // A segment expires after retention.ms (log.retention.ms, log.retention.minutes, log.retention.hours).
             boolean old = config.retentionMs() >= 0 && nowMs - segment.retentionTimestampMs() > config.retentionMs();
             boolean surplus = surplusBytes >= segment.sizeBytes();
-            if (old && segment.damage().ranges().isEmpty() || surplus) {
+            if (old && segment.corruption().ranges().isEmpty() || surplus) {
                 expired = number + 1;
             } else if (!old && segment.hasRecords()) {
                 // A segment of unknown age (empty or partly corrupt) does not stop the scan; it expires with its

@@ -169,7 +169,7 @@ final class ScrubJob {
         if (!isIntact) {
             if (segment.indexes().isChecked()) {
                 log.context.probes().report(LOGGER,
-                        new RepairEvent.FoundDamagedIndex(log.partition, segment.toString()));
+                        new RepairEvent.FoundCorruptIndex(log.partition, segment.toString()));
             }
             rebuild = new IndexRebuild(storage, segment, onPrefetched);
         }
@@ -191,7 +191,7 @@ final class ScrubJob {
             // possible.
             complete = requireVerification().advance();
         }
-        if (!log.damage.isEmpty() && log.compaction != null) {
+        if (!log.corruption.isEmpty() && log.compaction != null) {
             log.compaction.abandon();
         }
         int sizeBytes = requireVerification().position() - from;
@@ -202,7 +202,7 @@ final class ScrubJob {
             Segment segment = requireVerification().segment();
             nextOffset = log.segments.endOffset(log.segments.floor(segment.baseOffset()), Long.MAX_VALUE);
             verified = requireVerification().isFromStart() ? segment : null;
-            if (verified != null && segment.damage().clearance().onVerified()) {
+            if (verified != null && segment.corruption().clearance().onVerified()) {
                 storage.onReadable();
             }
             verification = null;

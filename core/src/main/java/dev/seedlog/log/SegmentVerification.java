@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.BatchSearch;
-import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
@@ -14,7 +14,7 @@ import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a segment's batches incrementally, and records each corrupt range in the log's {@link DamagedRanges}. A
+ * Verifies a segment's batches incrementally, and records each corrupt range in the log's {@link CorruptRanges}. A
  * corrupt range extends from the end of the last valid batch to the start of the next valid batch.
  *
  * <p>The CRC does not cover a batch's base offset or leader epoch. If these fields conflict with the previous batch,
@@ -32,7 +32,7 @@ public final class SegmentVerification {
 
     private final LogContext context;
     private final LogView log;
-    private final DamagedRanges damage;
+    private final CorruptRanges corruption;
     private final Segment segment;
     private final int sizeBytes;
     private final boolean fromStart;
@@ -66,7 +66,7 @@ public final class SegmentVerification {
         SegmentList segments = contents.segments();
         this.context = context;
         this.log = log;
-        this.damage = contents.damage();
+        this.corruption = contents.corruption();
         this.offsetsChecksum = position == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
         this.segment = segment;
         this.sizeBytes = segment.sizeBytes();
@@ -153,14 +153,14 @@ public final class SegmentVerification {
 
     /** The end offset of the batches verified so far, including any known corrupt range that follows them. */
     private long knownEndOffset() {
-        return Math.max(valid.offset, segment.damage().endOffsetBefore(valid.position));
+        return Math.max(valid.offset, segment.corruption().endOffsetBefore(valid.position));
     }
 
     /** Adds the hole before the last valid batch, if there is one. */
     private void confirmGap() {
         if (offsetAfterGap != UNKNOWN) {
             Boundary before = requireNonNull(validBeforeLast);
-            damage.add(segment, new DamagedRange(before.offset, offsetAfterGap, before.position, before.position,
+            corruption.add(segment, new CorruptRange(before.offset, offsetAfterGap, before.position, before.position,
                     "no batch has them"));
             offsetAfterGap = UNKNOWN;
         }
@@ -175,13 +175,13 @@ public final class SegmentVerification {
             return !endRange(sizeBytes, Math.max(valid.offset, endOffset));
         }
         confirmGap();
-        if (checksEnd && valid.offset != UNKNOWN && segment.damage().skip(valid.position) == valid.position
+        if (checksEnd && valid.offset != UNKNOWN && segment.corruption().skip(valid.position) == valid.position
                 && log.isLoss(knownEndOffset(), endOffset)) {
-            damage.addMissing(knownEndOffset(), endOffset, "the segment ends before them");
+            corruption.addMissing(knownEndOffset(), endOffset, "the segment ends before them");
         } else if (SegmentSummary.differ(offsetsChecksum, expectedOffsetsChecksum)
-                && segment.damage().ranges().isEmpty()
+                && segment.corruption().ranges().isEmpty()
                 && segment.baseOffset() < endOffset) {
-            damage.addMissing(segment.baseOffset(), endOffset, "the segment has other offsets than it had");
+            corruption.addMissing(segment.baseOffset(), endOffset, "the segment has other offsets than it had");
         }
         return true;
     }
@@ -215,7 +215,7 @@ public final class SegmentVerification {
         }
         confirmGap();
         if (position > valid.position) {
-            valid = new Boundary(position, Math.max(valid.offset, segment.damage().endOffsetBefore(position)),
+            valid = new Boundary(position, Math.max(valid.offset, segment.corruption().endOffsetBefore(position)),
                     valid.epoch);
             validBeforeLast = null;
         }
@@ -260,7 +260,7 @@ public final class SegmentVerification {
 
     /** Ends the corrupt range at a position if a valid batch, a known corrupt range or the segment end is there. */
     private boolean tryResumeAt(long position) {
-        for (DamagedRange known : segment.damage().ranges()) {
+        for (CorruptRange known : segment.corruption().ranges()) {
             if (valid.position < known.startPosition() && known.startPosition() <= position) {
                 return endRange(known.startPosition(), known.startOffset());
             }
@@ -274,20 +274,20 @@ public final class SegmentVerification {
     }
 
     private boolean endRange(int position, long offset) {
-        damage.add(segment, new DamagedRange(valid.offset, offset, valid.position, position, problem));
+        corruption.add(segment, new CorruptRange(valid.offset, offset, valid.position, position, problem));
         valid = new Boundary(position, offset, valid.epoch);
         validBeforeLast = null;
         return true;
     }
 
     private BatchScan scanFrom(long position) {
-        if (!segment.damage().ranges().isEmpty()) {
+        if (!segment.corruption().ranges().isEmpty()) {
             // The checksum would be incomplete: the scan skips corrupt batches, even if they are repaired before it
             // ends.
             offsetsChecksum = SegmentSummary.UNKNOWN;
         }
         return context.scan().start(segment.file(), position, sizeBytes, BatchScan.SCAN_BYTES)
-                .skipping(segment.damage());
+                .skipping(segment.corruption());
     }
 
     /** Whether the verification started at the segment's first batch. */

@@ -26,24 +26,24 @@ final class SmallFileScrub {
         if (!flushes.isIdle() || !storage.isAppendable()) {
             return;
         }
-        List<String> damaged = new ArrayList<>(0);
+        List<String> corrupted = new ArrayList<>(0);
         if (!PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory).equals(log.topicId)
                 && !log.topicId.isZero()) {
-            damaged.add(LogFileNames.PARTITION_METADATA);
+            corrupted.add(LogFileNames.PARTITION_METADATA);
             PartitionMetadata.write(log.context.disk(), log.directory, log.topicId);
             flushes.onCreated();
         }
-        if (log.epochsChecksum != Inventory.NO_CHECKSUM && !new LeaderEpochs().load(log.context, log.directory,
+        if (log.epochsChecksum != Inventory.NO_CHECKSUM && !new LeaderEpochCache().load(log.context, log.directory,
                 Long.MAX_VALUE, found -> found == log.epochsChecksum)) {
-            damaged.add(LogFileNames.LEADER_EPOCHS);
-            flushes.onEpochsDamaged();
+            corrupted.add(LogFileNames.LEADER_EPOCHS);
+            flushes.onEpochsCorrupt();
         }
         if (!flushes.inventory().verify()) {
-            damaged.add(LogFileNames.SEGMENTS);
+            corrupted.add(LogFileNames.SEGMENTS);
         }
-        if (!damaged.isEmpty()) {
+        if (!corrupted.isEmpty()) {
             log.context.probes().report(LOGGER,
-                    new RepairEvent.RewroteFiles(log.partition, damaged.toString(), log.directory));
+                    new RepairEvent.RewroteFiles(log.partition, corrupted.toString(), log.directory));
             log.context.probes().hit("log.scrub.rewritten");
             flushes.request();
         }

@@ -82,11 +82,11 @@ public final class TieredLog {
     }
 
     /** The leader epochs of both tiers, as far as they are known. Callers must not change them. */
-    public LeaderEpochs epochs() {
+    public LeaderEpochCache epochs() {
         if (remote == null) {
             return local.leaderEpochs();
         }
-        LeaderEpochs both = LeaderEpochs.of(remote.epochs());
+        LeaderEpochCache both = LeaderEpochCache.of(remote.epochs());
         both.truncateFromEnd(local.logStartOffset());
         both.append(local.leaderEpochs().entries());
         return both;
@@ -100,7 +100,7 @@ public final class TieredLog {
     }
 
     /** Whether producer state must still be loaded, because the local log has no records and no producer snapshot. */
-    public boolean lacksProducers() {
+    public boolean isMissingProducerState() {
         return remote != null && local.segmentCount() == 1 && local.sizeBytes() == 0
                 && local.queuedEndOffset() == local.logEndOffset() && local.producers().size() == 0
                 && !local.state().snapshots.contains(local.logEndOffset());

@@ -65,22 +65,22 @@ final class TruncatedRecords {
         fromOffset = Math.min(fromOffset, first);
         flushedEndOffset = Math.min(flushedEndOffset, log.offsets.flushedEnd());
         if (first < log.offsets.highWatermark()) {
-            log.setAsideCommittedRecords += log.offsets.highWatermark() - first;
+            log.quarantinedCommittedRecords += log.offsets.highWatermark() - first;
             reportCommitted(first);
         } else {
             log.context.probes().report(LOGGER,
-                    new LogEvent.SetAsideUncertain(log.partition, first, log.offsets.end() - 1, log.directory));
+                    new LogEvent.QuarantinedUncertain(log.partition, first, log.offsets.end() - 1, log.directory));
         }
     }
 
     private void reportCommitted(long firstOffset) {
-        if (log.damage.isEmpty()) {
+        if (log.corruption.isEmpty()) {
             log.context.probes().report(LOGGER,
-                    new LogEvent.SetAsideCommitted(log.partition, firstOffset, log.offsets.highWatermark() - 1,
+                    new LogEvent.QuarantinedCommitted(log.partition, firstOffset, log.offsets.highWatermark() - 1,
                             log.directory));
         } else {
             log.context.probes().report(LOGGER,
-                    new LogEvent.SetAsideForRepair(log.partition, firstOffset, log.offsets.highWatermark() - 1,
+                    new LogEvent.QuarantinedForRepair(log.partition, firstOffset, log.offsets.highWatermark() - 1,
                             log.directory));
         }
     }
@@ -120,7 +120,7 @@ final class TruncatedRecords {
         for (int number = log.segments.size() - 1; isPending() && number >= first; number--) {
             Segment segment = log.segments.get(number);
             if (segment != continued && segment.sizeBytes() > 0) {
-                segment.setAside(ending);
+                segment.quarantine(ending);
                 log.segments.remove(number);
                 log.snapshots.delete(segment.baseOffset());
                 renamed.add(segment);

@@ -102,9 +102,9 @@ public final class CommitQueue {
         }
     }
 
-    /** The first deadline, or {@link ReplicatedMachine#NEVER}. */
+    /** The first deadline, or {@link ReplicatedStateMachine#NEVER}. */
     public long nextDeadlineNanos() {
-        return byDeadline.isEmpty() ? ReplicatedMachine.NEVER : byDeadline.first().deadlineNanos();
+        return byDeadline.isEmpty() ? ReplicatedStateMachine.NEVER : byDeadline.first().deadlineNanos();
     }
 
     /** Fails all responses at the end of the leader epoch. */

@@ -167,7 +167,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
     public Map<TopicPartitionId, ReplicaChange> moves() {
         return under(MOVE, BalancerImage::partition, value -> {
             String[] parts = value.split(" ", -1);
-            return new ReplicaChange(MoveReason.valueOf(parts[0]), ids(parts[1]), ids(parts[2]));
+            return new ReplicaChange(ReassignmentReason.valueOf(parts[0]), ids(parts[1]), ids(parts[2]));
         });
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
  * @param from the replicas before, preferred leader first
  * @param to the replicas after
  */
-public record ReplicaChange(MoveReason reason, IntList from, IntList to) {
+public record ReplicaChange(ReassignmentReason reason, IntList from, IntList to) {
     /** The change that remains while a cancellation waits to remove the added replicas. */
     public ReplicaChange cancelled() {
         return new ReplicaChange(reason, from, from);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Detects whether an object store belongs to this cluster, and whether the object store or the metadata is outdated.
  *
  * <p>A fixed id is not enough, because a backup of the object store or a clone of the cluster would have the same id.
- * Instead, the cluster repeatedly writes a new fencing token ({@link StoreStamp}) to both the metadata and the object
+ * Instead, the cluster repeatedly writes a new fencing token ({@link FencingToken}) to both the metadata and the object
  * store. The two writes cannot be atomic, so the update takes three steps, and a broker may fail after any step:
  *
  * <pre>
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the object store's location; empty until a fencing token has been written
  */
-public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved) {
+public record StoreIdentity(String url, FencingToken written, FencingToken reserved) {
     /** The identity of a cluster that has not yet written a fencing token to any object store. */
-    public static final StoreIdentity NONE = new StoreIdentity("", StoreStamp.NONE, StoreStamp.NONE);
+    public static final StoreIdentity NONE = new StoreIdentity("", FencingToken.NONE, FencingToken.NONE);
 
     private static final int MAX_TEXT_LENGTH = 8_192;
 
@@ -40,7 +40,7 @@ public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved)
         /** The object store belongs to the cluster, and both it and the metadata are up to date. */
         CURRENT,
         /** This cluster has not yet written a fencing token, and the object store has no other cluster's token. */
-        UNSTAMPED,
+        UNCLAIMED,
         /** The cluster's object store has a different URL. */
         OTHER_URL,
         /** The written token is missing: this is an empty or different object store, or an older copy. */
@@ -53,19 +53,19 @@ public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved)
      * Compares this identity with the fencing tokens listed in the object store at a URL. The identity must not have
      * changed while the tokens were being listed.
      */
-    public Match compare(String storeUrl, Collection<StoreStamp> stamps) {
-        if (stamps.stream().anyMatch(stamp -> stamp.epoch() >= reserved.epoch() && !stamp.equals(reserved))) {
+    public Match compare(String storeUrl, Collection<FencingToken> tokens) {
+        if (tokens.stream().anyMatch(token -> token.epoch() >= reserved.epoch() && !token.equals(reserved))) {
             return Match.CLUSTER_BEHIND;
-        } else if (written.equals(StoreStamp.NONE)) {
-            return Match.UNSTAMPED;
+        } else if (written.equals(FencingToken.NONE)) {
+            return Match.UNCLAIMED;
         } else if (!url.equals(storeUrl)) {
             return Match.OTHER_URL;
         }
-        return stamps.contains(written) ? Match.CURRENT : Match.STORE_BEHIND;
+        return tokens.contains(written) ? Match.CURRENT : Match.STORE_BEHIND;
     }
 
     /** The identity after step 1. */
-    public StoreIdentity reserve(StoreStamp next) {
+    public StoreIdentity reserve(FencingToken next) {
         return new StoreIdentity(url, written, next);
     }
 
@@ -93,8 +93,8 @@ public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved)
 
     static @Nullable StoreIdentity parse(String text) {
         String[] parts = text.split(" ", 3);
-        StoreStamp written = StoreStamp.parse(parts[0]);
-        StoreStamp reserved = parts.length < 3 ? null : StoreStamp.parse(parts[1]);
+        FencingToken written = FencingToken.parse(parts[0]);
+        FencingToken reserved = parts.length < 3 ? null : FencingToken.parse(parts[1]);
         return written == null || reserved == null ? null : new StoreIdentity(parts[2], written, reserved);
     }
 

@@ -7,19 +7,19 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
 import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.SetAsideCleaner;
+import dev.seedlog.log.QuarantineCleaner;
 import dev.seedlog.log.compaction.LogCleaner;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
+import dev.seedlog.replica.DiskSpaceMonitor;
 import dev.seedlog.replica.IsrChecks;
 import dev.seedlog.replica.IsrUpdates;
 import dev.seedlog.replica.LogMaintenance;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.ReplicaRepairs;
-import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
-import dev.seedlog.replica.RoomChecks;
 import java.util.List;
 
 /** Runs background maintenance for a shard's replicas, including retention, compaction, ISR checks and log repair. */
@@ -28,9 +28,9 @@ final class BackgroundTasks {
     private final List<String> directories;
     private final LogMaintenance maintenance;
     private final IsrChecks isrChecks;
-    private final RoomChecks roomChecks;
+    private final DiskSpaceMonitor diskSpaceMonitor;
     private final LogCleaner cleaner;
-    private final SetAsideCleaner setAside;
+    private final QuarantineCleaner quarantine;
     private final ReplicaRepairs repairs;
 
     /**
@@ -38,12 +38,12 @@ final class BackgroundTasks {
      *
      * @param sliceWork the amount of compaction work allowed per event loop iteration
      */
-    BackgroundTasks(ShardEnv env, NodeConfig config, Replicas replicas, Replication replication, Codecs codecs,
+    BackgroundTasks(ShardEnv env, NodeConfig config, ReplicaManager replicas, Replication replication, Codecs codecs,
             long sliceWork, ShardControllerRequests controller) {
         shards = env.shards();
         directories = replicas.directories().all().stream().map(LogStore::path).toList();
         isrChecks = new IsrChecks(replicas, replication.lagNanos(), env.timers());
-        roomChecks = new RoomChecks(env, replicas, replication.following());
+        diskSpaceMonitor = new DiskSpaceMonitor(env, replicas, replication.following());
         maintenance = new LogMaintenance(replicas,
                 config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                 config.config().getInt(BrokerConfigKeys.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS), env.timers());
@@ -52,7 +52,7 @@ final class BackgroundTasks {
         LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
                 (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / shards.count(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
-        setAside = new SetAsideCleaner(env, replicas::compactableLogs,
+        quarantine = new QuarantineCleaner(env, replicas::compactableLogs,
                 env.shards().self() == 0 ? directories : List.of(), replicas::isTopicDeleted,
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SET_ASIDE_MAX_BYTES));
         IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
@@ -64,16 +64,16 @@ final class BackgroundTasks {
 
     private void onRepaired(PartitionLog log) {
         cleaner.onRepaired(log);
-        setAside.onRepaired();
+        quarantine.onRepaired();
     }
 
     void start() {
         maintenance.start();
         isrChecks.start();
-        roomChecks.start();
+        diskSpaceMonitor.start();
         cleaner.start();
         repairs.start();
-        setAside.start();
+        quarantine.start();
     }
 
     /** Applies dynamic configurations. */
@@ -82,23 +82,23 @@ final class BackgroundTasks {
     }
 
     /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */
-    long setAsideBytes() {
-        return setAside.sizeBytes();
+    long quarantinedBytes() {
+        return quarantine.sizeBytes();
     }
 
     void report(MetricReport report) {
         repairs.report(report);
-        roomChecks.report(report);
-        setAside.report(report);
+        diskSpaceMonitor.report(report);
+        quarantine.report(report);
         cleaner.report(report, directories);
     }
 
     void stop() {
         maintenance.stop();
         isrChecks.stop();
-        roomChecks.stop();
+        diskSpaceMonitor.stop();
         cleaner.stop();
         repairs.stop();
-        setAside.stop();
+        quarantine.stop();
     }
 }

@@ -13,7 +13,7 @@ import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metadata.UnassignedLogs;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.IntactSinceField;
@@ -69,7 +69,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      *
      * @param metadata the node's latest metadata image
      */
-    static BrokerRegistration of(NodeParts node, Replicas replicas, MetadataImage metadata) {
+    static BrokerRegistration of(NodeParts node, ReplicaManager replicas, MetadataImage metadata) {
         NodeConfig config = node.config();
         List<BrokerRegistrationRequest.Listener> endpoints = new ArrayList<>();
         node.listeners().advertised().forEach((name, at) -> {

@@ -88,7 +88,8 @@ final class BrokerRole {
      *
      * @param onRecovered called when the logs of all shards are recovered
      */
-    BrokerRole(NodeParts node, MetadataQuorum quorum, ControllerChannels channels, RejectedLogins rejectedLogins,
+    BrokerRole(NodeParts node, MetadataQuorum quorum, ControllerChannels channels,
+            AuthenticationFailures authenticationFailures,
             Runnable onRecovered) {
         this.node = node;
         this.config = node.config();
@@ -99,7 +100,7 @@ final class BrokerRole {
         this.gateway = new ReplicaGateway(channels.partitions(), node.mailbox());
         this.loading = new CompletionCounter(2, onRecovered);
         this.data = new DataPlane(env, config, node.directories().data(), quorum::image, node.codecs(), gateway,
-                rejectedLogins, loading::oneDone);
+                authenticationFailures, loading::oneDone);
         this.storage = new StorageReporter(data.replicas(), node.mailbox());
     }
 

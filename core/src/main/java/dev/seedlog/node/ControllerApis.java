@@ -40,7 +40,7 @@ final class ControllerApis {
      * @param admin creates the administrative APIs that submit their changes to a gateway
      */
     static void register(ApiTable apis, Function<ControllerGateway, AdminApis> admin, NodeConfig node,
-            MetadataQuorum quorum, ControllerGateway controller, BrokerWatches watches, Probes probes,
+            MetadataQuorum quorum, ControllerGateway controller, BrokerFailureDetector watches, Probes probes,
             RequestFailures failures, MemoryBudget memory) {
         Authorizer authorizer =
                 StandardAuthorizer.of(node, quorum::image, quorum.driver().clock(), quorum.probes(), memory);

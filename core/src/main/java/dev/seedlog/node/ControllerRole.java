@@ -67,7 +67,7 @@ final class ControllerRole {
     private final TurnBudget turns;
     private final ConnectionManager connections;
     private final ConnectionCounts counts;
-    private final BrokerWatches watches;
+    private final BrokerFailureDetector watches;
     /** Null until the quorum has started, as are the controller and the registration. */
     private @Nullable MetadataQuorum quorum;
     @LateInit
@@ -87,7 +87,8 @@ final class ControllerRole {
         this.clusterId = node.directories().requireClusterId();
         this.listeners = node.listeners();
         this.logLevels = node.logLevels();
-        this.watches = new BrokerWatches(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
+        this.watches =
+                new BrokerFailureDetector(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
         ConnectionLimits limits = NodeListeners.limits(config, config.config());
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.counts = new ConnectionCounts(env.network(), limits,

@@ -8,7 +8,7 @@ import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -18,15 +18,15 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.BrokerSideRecovery;
 import dev.seedlog.replica.DirectoryMoves;
 import dev.seedlog.replica.LogDirectories;
-import dev.seedlog.replica.LogsRecovery;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.PeerLogs;
 import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.ReplicaMetrics;
 import dev.seedlog.replica.ReplicaTiers;
-import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
 import dev.seedlog.replica.ReplicationThrottles;
+import dev.seedlog.replica.StartupLogLoader;
 import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TurnBudget;
@@ -48,13 +48,13 @@ final class DataPlane {
     private final TurnBudget turns;
     private final PartitionOwners owners;
     private final ShardControllerRequests controller;
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final TieredStorage tiers;
     private final ReplicaMetrics metrics;
-    private final LogsRecovery recovery;
+    private final StartupLogLoader recovery;
     private final BackgroundTasks tasks;
     private final EffectiveBrokerConfigs brokerConfigs;
-    private final BrokerLogins logins;
+    private final BrokerAuthentication authentications;
     private final ReplicationThrottles throttles;
     private final DirectoryMoves moves;
     private final BrokerConnections brokers;
@@ -63,15 +63,16 @@ final class DataPlane {
     private final BrokerSideRecovery brokerSideRecovery;
 
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
-            Codecs codecs, ShardControllerRequests controller, RejectedLogins rejectedLogins, Runnable onRecovered) {
+            Codecs codecs, ShardControllerRequests controller, AuthenticationFailures authenticationFailures,
+            Runnable onRecovered) {
         this.controller = controller;
         this.codecs = codecs;
         brokerConfigs = new EffectiveBrokerConfigs(config);
         LogDirectories all = new LogDirectories(directories, env.shards().self());
         ImageTopicConfigs configs = new ImageTopicConfigs(config, metadata);
         owners = new PartitionOwners(env.shards().self(), env.shards().count());
-        logins = new BrokerLogins(env, config, metadata, rejectedLogins);
-        ShardEnv toBrokers = logins.toBrokers();
+        authentications = new BrokerAuthentication(env, config, metadata, authenticationFailures);
+        ShardEnv toBrokers = authentications.toBrokers();
         throttles = ReplicationThrottles.of(env, config, owners);
         ProducerBudget producers =
                 new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
@@ -81,12 +82,12 @@ final class DataPlane {
         Replication replication =
                 Replication.of(toBrokers, config, metadata, controller, throttles, appender.topicMetrics());
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
-        replicas = new Replicas(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
+        replicas = new ReplicaManager(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
         tiers = ReplicaTiers.connect(replicas, env, config, metadata, controller);
         producers.countIn(this::producerStates);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
-        recovery = new LogsRecovery(all, configs, replicas, env.timers(), () -> {
+        recovery = new StartupLogLoader(all, configs, replicas, env.timers(), () -> {
             replicas.recovered(this.recovery());
             onRecovered.run();
         });
@@ -102,21 +103,21 @@ final class DataPlane {
 
     /** An estimate of the memory that the replicas and their producer ids take. */
     long stateBytes() {
-        List<ProducerStates> ofLogs = producerStates();
+        List<ProducerStateManager> ofLogs = producerStates();
         return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);
     }
 
     /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */
-    long setAsideBytes() {
-        return tasks.setAsideBytes();
+    long quarantinedBytes() {
+        return tasks.quarantinedBytes();
     }
 
     StoreStatus storeStatus() {
         return tiers.status();
     }
 
-    BrokerLogins logins() {
-        return logins;
+    BrokerAuthentication authentications() {
+        return authentications;
     }
 
     Codecs codecs() {
@@ -127,7 +128,7 @@ final class DataPlane {
         return turns;
     }
 
-    private List<ProducerStates> producerStates() {
+    private List<ProducerStateManager> producerStates() {
         return replicas.all().stream().map(Replica::log).filter(log -> log != null).map(PartitionLog::producers)
                 .toList();
     }
@@ -161,7 +162,7 @@ final class DataPlane {
     private void configure(MetadataImage image) {
         Config config = brokerConfigs.of(image.configs());
         tasks.configure(config);
-        logins.configure(config);
+        authentications.configure(config);
         verifier.configure(config);
         throttles.configure(config);
         tiers.configure(config);
@@ -184,11 +185,11 @@ final class DataPlane {
         return verifier;
     }
 
-    Replicas replicas() {
+    ReplicaManager replicas() {
         return replicas;
     }
 
-    LogsRecovery recovery() {
+    StartupLogLoader recovery() {
         return recovery;
     }
 

@@ -64,7 +64,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
             }
             List<String> chosen = new ArrayList<>(directories.unformatted());
             if (needsMetadata()) {
-                checkFounding();
+                checkBootstrap();
                 if (!chosen.contains(config.metadataLogDir())) {
                     chosen.add(config.metadataLogDir());
                 }
@@ -86,7 +86,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
      * Checks that the node bootstraps a cluster on its own only if the operator intended that, and only if the node
      * holds no partitions from an earlier cluster.
      */
-    private void checkFounding() {
+    private void checkBootstrap() {
         InitialVoters voters = options.voters();
         boolean isSole = MetadataBootstrap.isSoleVoter(config);
         if (isSole && voters.equals(InitialVoters.NONE) && config.voters().isEmpty()

@@ -120,7 +120,7 @@ final class ListenerChangeGate implements ControllerGateway {
             return;
         }
         node.requireEffect(new ConfigEntry(name, value, "this request"));
-        DynamicBrokerKeys.ofLogins(name).flatMap(node::whyIgnored).ifPresent(why -> {
+        DynamicBrokerKeys.ofAuthentications(name).flatMap(node::whyIgnored).ifPresent(why -> {
             throw new ConfigException("Cannot update " + name + " dynamically: " + why);
         });
         if (node.config().getList(PROVIDERS).stream().anyMatch(provider -> value.contains("${" + provider + ":"))) {
@@ -129,8 +129,8 @@ final class ListenerChangeGate implements ControllerGateway {
         }
     }
 
-    private void checkLogins(Config config) {
-        if (node.sasl(config).rejectsOwnLogin()) {
+    private void checkAuthentications(Config config) {
+        if (node.sasl(config).rejectsOwnAuthentication()) {
             throw new ConfigException("Listener " + node.interBrokerListenerName().orElseThrow() + " would reject the"
                     + " login of this broker, so that replication would stop; keep user_NAME=\"PASSWORD\" for its"
                     + " username and password in " + BrokerConfigKeys.SASL_JAAS_CONFIG);
@@ -165,7 +165,7 @@ final class ListenerChangeGate implements ControllerGateway {
         }
         Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
         requireNoNewProblem(now, next, ConfigLimits::check);
-        requireNoNewProblem(now, next, this::checkLogins);
+        requireNoNewProblem(now, next, this::checkAuthentications);
         requireNoNewProblem(now, next,
                 config -> CordonedLogDirs.check(config, node.logDirs(), env.disk()::absolutePath));
         for (String listener : node.tlsListeners()) {

@@ -1,6 +1,6 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
@@ -46,26 +46,26 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     }
 
     long metadataBytes() {
-        return bytes(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, HeapShare.METADATA);
+        return bytes(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, HeapBudget.METADATA);
     }
 
     /** Returns the configured value, or the given fraction of the heap if the setting is absent. */
-    long bytes(ConfigKey key, HeapShare byDefault) {
+    long bytes(ConfigKey key, HeapBudget byDefault) {
         return get(key, byDefault.of(memoryBytes));
     }
 
     long producerBytes() {
-        return bytes(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, HeapShare.PRODUCERS);
+        return bytes(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, HeapBudget.PRODUCERS);
     }
 
     /** The memory available to each shard for tracking client quota usage. */
     long quotaBytes(int shards) {
-        return HeapShare.QUOTAS.of(memoryBytes) / shards;
+        return HeapBudget.QUOTAS.of(memoryBytes) / shards;
     }
 
     /** The codecs of a shard. */
     static Codecs codecs(ShardEnv env, CodecInstances instances) {
-        long ownBytes = Math.min(Integer.MAX_VALUE, env.shards().partOf(HeapShare.CODECS) / CODEC_BLOCKS);
+        long ownBytes = Math.min(Integer.MAX_VALUE, env.shards().partOf(HeapBudget.CODECS) / CODEC_BLOCKS);
         return new Codecs(instances, new CodecMemory((int) ownBytes, env.shards()));
     }
 
@@ -80,7 +80,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     /** The number of replicas that this broker announces as its limit. */
     long replicas() {
         return get(BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS,
-                Math.min(HeapShare.REPLICAS.of(memoryBytes) / REPLICA_BYTES,
+                Math.min(HeapBudget.REPLICAS.of(memoryBytes) / REPLICA_BYTES,
                         (long) (descriptors * REPLICAS_PER_DESCRIPTOR)));
     }
 
@@ -89,7 +89,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         int parts = shards * node.logDirs().size();
         FileLimits files = new FileLimits((int) (logDescriptors() / parts), Math.max(1, openLogFiles() / parts));
         return new DirectoryLimits(files,
-                HeapShare.SEGMENTS.of(memoryBytes) / parts,
+                HeapBudget.SEGMENTS.of(memoryBytes) / parts,
                 get(BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES, DirectorySpace.DERIVED_RESERVE), parts);
     }
 

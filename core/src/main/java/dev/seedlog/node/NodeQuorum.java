@@ -39,7 +39,7 @@ final class NodeQuorum {
     private final QuorumObserver observer;
     private final MetadataListener onMetadata;
     private final Consumer<String> onFatal;
-    private final RejectedLogins rejectedLogins;
+    private final AuthenticationFailures authenticationFailures;
     private List<MetadataRecord> credentials = List.of();
     private @Nullable ShardEnv toControllers;
     private @Nullable MetadataQuorum quorum;
@@ -55,7 +55,7 @@ final class NodeQuorum {
         this.observer = observer;
         this.onMetadata = onMetadata;
         this.onFatal = onFatal;
-        this.rejectedLogins = new RejectedLogins(env.clock());
+        this.authenticationFailures = new AuthenticationFailures(env.clock());
     }
 
     /**
@@ -67,7 +67,7 @@ final class NodeQuorum {
         if (MetadataBootstrap.isSoleVoter(config)) {
             node.directories().requireNoLostMetadata();
         }
-        StartObstacles.requireNone(env.disk(), new RecordReader(node.codecs()), config);
+        StartupChecks.requireNone(env.disk(), new RecordReader(node.codecs()), config);
         credentials = InitialMetadata.credentials(config, env.random());
     }
 
@@ -129,14 +129,14 @@ final class NodeQuorum {
      */
     ShardEnv toControllers() {
         if (toControllers == null) {
-            toControllers = rejectedLogins.observe(PeerNetwork.toControllers(env, config));
+            toControllers = authenticationFailures.observe(PeerNetwork.toControllers(env, config));
         }
         return toControllers;
     }
 
     /** The first shard's outgoing authentication failures. The broker role adds inter-broker failures here too. */
-    RejectedLogins rejectedLogins() {
-        return rejectedLogins;
+    AuthenticationFailures authenticationFailures() {
+        return authenticationFailures;
     }
 
     /** The quorum; null before it has started. */

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * loads the metadata, recovers its logs and registers. It serves clients once the metadata shows it as unfenced.
  *
  * <p>Shutdown runs in reverse: the node transfers partition leadership, stops the workers and the quorum, and closes
- * the log directories. {@link StopLimits} bounds the time spent waiting for other nodes.
+ * the log directories. {@link ShutdownTimeouts} bounds the time spent waiting for other nodes.
  *
  * <p>Invariants:
  * <ul>
@@ -71,7 +71,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private final StartupReporter startup;
     private final NodeTls tls;
     private final NodeFailure failure;
-    private final StopLimits stopLimits;
+    private final ShutdownTimeouts stopLimits;
     private final Timer handOverLimit;
     /** The lifecycle state. Changed only by {@link #become}, which validates the transition. */
     private BootState state = BootState.NEW;
@@ -107,7 +107,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
                 what -> observer.startWaits(config.nodeId(), what));
         this.tls = new NodeTls(config, env);
         this.failure = new NodeFailure(control, others, env.timers(), metadata::closeChannels);
-        this.stopLimits = new StopLimits(env.clock(), BrokerTiming.of(config.config()));
+        this.stopLimits = new ShutdownTimeouts(env.clock(), BrokerTiming.of(config.config()));
         this.handOverLimit = env.timers().create("controlled shutdown", this::handOver);
     }
 
@@ -188,7 +188,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         tls.startBroker();
         become(BootState.RECOVERING_LOGS);
         BrokerRole role = new BrokerRole(parts, requireNonNull(metadata.quorum()), requireNonNull(metadata.channels()),
-                metadata.rejectedLogins(), () -> failure.guard(this::register));
+                metadata.authenticationFailures(), () -> failure.guard(this::register));
         broker = Optional.of(role);
         role.recover();
     }

@@ -67,7 +67,7 @@ final class OtherBrokerChangeGate implements ControllerGateway {
             String current = metadata.image().configs().of(setting.resource()).getOrDefault(setting.name(), "");
             return setting.value() != null && CordonedLogDirs.addsPath(current, setting.value());
         }
-        return DynamicBrokerKeys.keyOf(setting.name()).filter(ConfigKey::isOfLogins).filter(ConfigKey::implemented)
+        return DynamicBrokerKeys.keyOf(setting.name()).filter(ConfigKey::isSaslKey).filter(ConfigKey::implemented)
                 .isPresent();
     }
 

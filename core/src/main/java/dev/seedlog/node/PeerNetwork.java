@@ -16,6 +16,6 @@ final class PeerNetwork {
         ShardEnv transport = config.controllerProtocol().hasTls()
                 ? TlsNetwork.of(env, config.controllerListenerNames().get(0)) : env;
         // Authentication uses sasl.mechanism.controller.protocol.
-        return SaslNetwork.of(transport, config.sasl().controllerLogin());
+        return SaslNetwork.of(transport, config.sasl().controllerAuthentication());
     }
 }

@@ -1,6 +1,6 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
@@ -8,7 +8,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
-import dev.seedlog.machine.CoordinatorMachine;
+import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.machine.UserBudget;
@@ -17,7 +17,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.PartitionOwners;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grants;
@@ -67,7 +67,7 @@ final class ServiceHost implements BrokerShard {
     }
 
     @Override
-    public <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
+    public <T, M extends CoordinatorStateMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
         CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
                 env, data.codecs(), logs, new RequestFailures(env.clock(), env.probes()));
@@ -77,7 +77,7 @@ final class ServiceHost implements BrokerShard {
     }
 
     @Override
-    public UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapShare byDefault) {
+    public UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapBudget byDefault) {
         long totalBytes = NodeLimits.of(env, node).bytes(maxBytes, byDefault);
         UserBudget budget = new UserBudget(new StateBudget(name, maxBytes, () -> {
             TopicImage found = metadata.image().topics().topic(topic);
@@ -103,18 +103,18 @@ final class ServiceHost implements BrokerShard {
     }
 
     @Override
-    public Replicas replicas() {
+    public ReplicaManager replicas() {
         return data.replicas();
     }
 
     @Override
-    public long setAsideBytes() {
-        return data.setAsideBytes();
+    public long quarantinedBytes() {
+        return data.quarantinedBytes();
     }
 
     @Override
-    public Map<String, String> rejectedLogins() {
-        return data.logins().rejected().reasons();
+    public Map<String, String> authenticationFailures() {
+        return data.authentications().rejected().reasons();
     }
 
     @Override

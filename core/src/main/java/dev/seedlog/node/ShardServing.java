@@ -28,12 +28,12 @@ import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.server.shard.ApiRouting;
+import dev.seedlog.server.shard.CrossShardRequests;
 import dev.seedlog.server.shard.MetadataGate;
 import dev.seedlog.server.shard.MetadataGateStage;
 import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.RequestOwnership;
 import dev.seedlog.server.shard.ShardMailbox;
-import dev.seedlog.server.shard.ShardRequests;
 import dev.seedlog.server.shard.ShardWork;
 import dev.seedlog.server.share.ShareCoordinators;
 import dev.seedlog.server.share.ShareService;
@@ -53,13 +53,13 @@ import org.jspecify.annotations.Nullable;
 final class ShardServing {
 
     private final ServiceHost shard;
-    private final SaslListeners logins;
+    private final SaslListeners authentications;
     private final ApiVersionsHandler apiVersions;
     private final List<BrokerService> services = new ArrayList<>();
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients;
     private @Nullable ConnectionManager clients;
-    private @Nullable ShardRequests requests;
+    private @Nullable CrossShardRequests requests;
     private @Nullable ShardWork work;
 
     /** Creates the services that every shard has. */
@@ -67,7 +67,7 @@ final class ShardServing {
             ShardMailbox mailbox, String clusterId) {
         forClients = new ApiTable(Dialect.of(env));
         shard = new ServiceHost(env, config, data, metadata, mailbox);
-        logins = data.logins().listeners();
+        authentications = data.authentications().listeners();
         ShareStateClient shareStates = new ShareStateClient(shard);
         GroupService groups = new GroupService(shard,
                 (context, api, request, then) -> requireNonNull(requests).askFirstShard(context, api, request, then),
@@ -120,14 +120,14 @@ final class ShardServing {
         MetadataView metadata = shard.metadata();
         ApiTable routed = new ApiTable();
         RequestPipeline pipeline = new RequestPipeline(forClients, shard.failures());
-        requests = new ShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
+        requests = new CrossShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
                 env.clock(), shard.memory());
         RequestOwnership ownership =
                 new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);
         forClients.addAll(apis, localApis, RequestStages.inOrder(shard.quotas(), env.clock(), shard.authorizer(),
                 metadata, routed.resumingAfter(new ApiRouting(requests, ownership, pipeline)), metadataGate));
         clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
-                admission, logins, CertificatePrincipals.of(config));
+                admission, authentications, CertificatePrincipals.of(config));
         clients.hold();
         work = new ShardWork(shard.mailbox(), requests, clients);
     }

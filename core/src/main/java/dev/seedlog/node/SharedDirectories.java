@@ -5,7 +5,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.directory.DirectoryOwner;
-import dev.seedlog.log.directory.DirectoryShare;
+import dev.seedlog.log.directory.LogDirectoryProxy;
 import dev.seedlog.log.directory.LogReport;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.DirectoryLimits;
@@ -22,17 +22,17 @@ import org.agrona.collections.Long2ObjectHashMap;
 final class SharedDirectories {
 
     private final ShardMailbox mailbox;
-    private final List<DirectoryShare> all = new ArrayList<>();
+    private final List<LogDirectoryProxy> all = new ArrayList<>();
     private final Long2ObjectHashMap<DiskDone> waiting = new Long2ObjectHashMap<>();
     private long lastNumber;
 
     /** Creates the worker's view of the directories. */
     SharedDirectories(ShardEnv env, ShardMailbox mailbox, List<ShardControlMessage.Directory> directories,
-            DirectoryLimits limits, DirectoryShare.Listener listener) {
+            DirectoryLimits limits, LogDirectoryProxy.Listener listener) {
         this.mailbox = mailbox;
         for (ShardControlMessage.Directory directory : directories) {
             Uuid id = directory.id() == null ? Uuid.ZERO : directory.id();
-            DirectoryShare share = new DirectoryShare(env, directory.path(), id, directory.logs(), limits,
+            LogDirectoryProxy share = new LogDirectoryProxy(env, directory.path(), id, directory.logs(), limits,
                     new Owner(directory.path()), listener);
             all.add(share);
             if (directory.offline() != null) {
@@ -42,7 +42,7 @@ final class SharedDirectories {
     }
 
     /** All directories in the order of {@code log.dirs}. */
-    List<DirectoryShare> all() {
+    List<LogDirectoryProxy> all() {
         return all;
     }
 
@@ -51,7 +51,7 @@ final class SharedDirectories {
         if (mail instanceof ShardControlMessage.Checkpointed done) {
             waiting.remove(done.number()).onDone(done.failure());
         } else if (mail instanceof ShardControlMessage.Offline offline) {
-            for (DirectoryShare share : all) {
+            for (LogDirectoryProxy share : all) {
                 if (share.path().equals(offline.path())) {
                     share.wentOffline(offline.reason());
                 }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.replica.LogDirectories;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.extension.DiskUsageField;
 import dev.seedlog.wire.extension.LogSizesField;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * collected from all shards only when the controller requests them.
  */
 final class StorageReporter {
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final ShardMailbox mailbox;
     private final List<LogSizesField> parts = new ArrayList<>();
     /** The completion callback of the log size collection in progress, or null if there is none. */
@@ -27,13 +27,13 @@ final class StorageReporter {
     private @Nullable LogSizesField collected;
 
     /** @param replicas the first shard's replicas */
-    StorageReporter(Replicas replicas, ShardMailbox mailbox) {
+    StorageReporter(ReplicaManager replicas, ShardMailbox mailbox) {
         this.replicas = replicas;
         this.mailbox = mailbox;
     }
 
     /** The sizes of one shard's logs. */
-    static LogSizesField sizesOf(Replicas replicas) {
+    static LogSizesField sizesOf(ReplicaManager replicas) {
         return new LogSizesField(
                 replicas.directories().all().stream().mapToLong(each -> each.deleter().pendingBytes()).sum(),
                 replicas.all().stream().filter(replica -> replica.log() != null)

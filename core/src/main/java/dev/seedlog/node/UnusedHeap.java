@@ -1,8 +1,8 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 /**
  * Lets a shard's client connections use heap that is not needed for long-lived state, such as replicas, producer ids
  * and groups. The client memory budget shrinks again as that state grows, and while any shard has reserved memory for a
- * large record ({@link HeapLoan}).
+ * large record ({@link HeapReservation}).
  */
 final class UnusedHeap implements NodeHeap {
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
@@ -33,7 +33,7 @@ final class UnusedHeap implements NodeHeap {
     UnusedHeap(MemoryBudget clients, Shards shards, Timers timers) {
         this.clients = clients;
         this.shards = shards;
-        clients.borrowFrom(this);
+        clients.reserveFrom(this);
         timer = timers.create("unused heap", this::lend);
         timer.startIn(INTERVAL_NANOS);
     }
@@ -52,8 +52,8 @@ final class UnusedHeap implements NodeHeap {
     }
 
     @Override
-    public HeapLoan newLoan() {
-        return new HeapLoan(shards);
+    public HeapReservation newReservation() {
+        return new HeapReservation(shards);
     }
 
     @Override
@@ -61,11 +61,13 @@ final class UnusedHeap implements NodeHeap {
         shards.addTo(NodeTotal.CLIENTS, clients.usedBytes() - clientBytes);
         clientBytes = clients.usedBytes();
         long heapBytes = shards.memoryBytes() / shards.count();
-        long besideLoans =
-                HeapShare.clientBytes(heapBytes, stateBytes + shards.addTo(NodeTotal.LOANS, 0) / shards.count());
+        long besideReservations =
+                HeapBudget.clientBytes(heapBytes,
+                        stateBytes + shards.addTo(NodeTotal.RESERVATIONS, 0) / shards.count());
         // Reservations were granted in addition to the memory that clients already use. They may therefore delay new
         // requests, but must not lower the limit so far that a client is evicted.
-        clients.limitTo(Math.min(HeapShare.clientBytes(heapBytes, stateBytes),
-                Math.max(besideLoans, Math.min(clients.limitBytes(), clientBytes + clientBytes / HEADROOM_PART))));
+        clients.limitTo(Math.min(HeapBudget.clientBytes(heapBytes, stateBytes),
+                Math.max(besideReservations,
+                        Math.min(clients.limitBytes(), clientBytes + clientBytes / HEADROOM_PART))));
     }
 }

@@ -37,8 +37,8 @@ final class WorkerShard implements ShardProgram {
     private final NodeControl control;
     private final Codecs codecs;
     private final ShardMailbox mailbox;
-    private final RemoteAdmission admission;
-    private final RemoteReplicaRequests controller;
+    private final WorkerAdmission admission;
+    private final WorkerReplicaRequests controller;
     private WorkerState state = WorkerState.NEW;
     /** The latest metadata image received from the first shard. */
     private MetadataImage image = MetadataImage.EMPTY;
@@ -59,8 +59,8 @@ final class WorkerShard implements ShardProgram {
         this.control = control;
         this.codecs = NodeLimits.codecs(env, instances);
         this.mailbox = new ShardMailbox(env.shards(), this::onMessage);
-        this.admission = new RemoteAdmission(mailbox);
-        this.controller = new RemoteReplicaRequests(mailbox);
+        this.admission = new WorkerAdmission(mailbox);
+        this.controller = new WorkerReplicaRequests(mailbox);
     }
 
     @Override
@@ -131,7 +131,7 @@ final class WorkerShard implements ShardProgram {
                     }
                 });
         data = new DataPlane(env, config, directories.all(), () -> image, codecs, controller,
-                new RejectedLogins(env.clock()), this::loaded);
+                new AuthenticationFailures(env.clock()), this::loaded);
         data.recovery().start(data.owners());
     }
 

@@ -17,7 +17,7 @@
  * after being killed, because it loses no data unless the host rebooted with unflushed records.
  * {@code DurabilityMarker} in the {@code log.directory} package determines whether that is the case.
  *
- * <p><b>Dead brokers.</b> {@code BrokerWatches} detects dead brokers from closed and refused connections.
+ * <p><b>Dead brokers.</b> {@code BrokerFailureDetector} detects dead brokers from closed and refused connections.
  * {@code controller.node.EarlyFencing} decides whether to fence such a broker before its session expires.
  */
 @NullMarked

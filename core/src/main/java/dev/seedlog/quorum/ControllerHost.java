@@ -7,10 +7,10 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Command;
-import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRejections;
-import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.StateMachineErrors;
+import dev.seedlog.machine.StateMachineRunner;
+import dev.seedlog.machine.StateMachineStatus;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.raft.RaftRole;
@@ -46,7 +46,7 @@ public final class ControllerHost implements ControllerGateway {
     private final ControllerMetrics metrics;
     private final RequestFailures failures;
     private final MetadataMachineLog log;
-    private final MachineHost<MetadataRecord> host;
+    private final StateMachineRunner<MetadataRecord> host;
     private final Timer next;
     private final long lingerNanos;
     private final Timer linger;
@@ -72,7 +72,7 @@ public final class ControllerHost implements ControllerGateway {
         this.metrics = new ControllerMetrics(env.clock());
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.log = new MetadataMachineLog(env, driver, builder);
-        this.host = new MachineHost<>(controller, log, MachineRejections.CONTROLLER, env.clock(), env.timers(),
+        this.host = new StateMachineRunner<>(controller, log, StateMachineErrors.CONTROLLER, env.clock(), env.timers(),
                 env.faults(), failures, MAX_RESPONSES_WAITING);
         this.lingerNanos = lingerNanos;
         this.linger = env.timers().create("controller linger", () -> driver.guarded(this::decideGathered));
@@ -107,7 +107,7 @@ public final class ControllerHost implements ControllerGateway {
     }
 
     private void load() {
-        if (host.state() != MachineState.LOADING) {
+        if (host.state() != StateMachineStatus.LOADING) {
             return;
         }
         if (loadedOffset < driver.log().logStartOffset()) {
@@ -143,7 +143,7 @@ public final class ControllerHost implements ControllerGateway {
     /** Passes a new high watermark to the controller. The metadata listeners must have been notified first. */
     void committed(long highWatermark) {
         log.highWatermark(highWatermark);
-        if (host.state() != MachineState.IDLE) {
+        if (host.state() != StateMachineStatus.IDLE) {
             host.highWatermarkMoved();
             resignIfIdle();
         }
@@ -151,7 +151,7 @@ public final class ControllerHost implements ControllerGateway {
 
     /** Resigns if the controller could not start, so that another node can lead. */
     private void resignIfIdle() {
-        if (host.state() == MachineState.IDLE) {
+        if (host.state() == StateMachineStatus.IDLE) {
             driver.resign(host.epoch());
         }
     }
@@ -166,7 +166,7 @@ public final class ControllerHost implements ControllerGateway {
 
     /** Whether this node is the active controller. */
     public boolean isActive() {
-        return host.state() == MachineState.ACTIVE;
+        return host.state() == StateMachineStatus.ACTIVE;
     }
 
     /** The epoch of the active controller. */

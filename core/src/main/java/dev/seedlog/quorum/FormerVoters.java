@@ -30,7 +30,7 @@ final class FormerVoters {
      * @throws CorruptFileException if the file is invalid
      */
     static List<Integer> ids(Disk disk, LogDirectory directory) {
-        String path = QuorumOpening.path(directory) + "/" + QuorumStateFile.NAME;
+        String path = MetadataLogOpener.path(directory) + "/" + QuorumStateFile.NAME;
         byte[] state = SmallFiles.read(disk, path, QuorumStateFile.MAX_SIZE_BYTES);
         try {
             return state == null ? List.of() : QuorumStateFile.fixedVoters(state);

@@ -93,7 +93,7 @@ final class HistoryCheck {
      * leader of an old epoch must have the committed records up to that epoch, provided that it has committed a record
      * of its own.
      */
-    static Verdict judge(Probe probe, RaftResponse response) {
+    static Verdict evaluate(Probe probe, RaftResponse response) {
         if (!(response instanceof RaftResponse.Fetch fetch) || fetch.error() != ErrorCode.NONE
                 || probe.isOfOldEpoch() && fetch.highWatermark() <= 0) {
             return Verdict.UNKNOWN;

@@ -148,7 +148,7 @@ public final class MetadataBootstrap {
             String path = directory.path() + "/" + FILE;
             if (env.disk().exists(path)) {
                 records = read(path);
-                if (initial != null && initial.voters().size() > 0 && lacksVoters()) {
+                if (initial != null && initial.voters().size() > 0 && isMissingVoters()) {
                     format(initial);
                 } else {
                     onReady.accept(records);
@@ -190,7 +190,7 @@ public final class MetadataBootstrap {
     }
 
     private String firstSnapshot() {
-        return QuorumOpening.path(directory) + "/" + SnapshotId.BOOTSTRAP.fileName();
+        return MetadataLogOpener.path(directory) + "/" + SnapshotId.BOOTSTRAP.fileName();
     }
 
     /** Reads the bootstrap records. Only an empty log needs them, so corruption is ignored once the log is in use. */
@@ -211,13 +211,13 @@ public final class MetadataBootstrap {
      * have left: the snapshot at offset 0 and a provisional voter's repair marker.
      */
     public static boolean isUnused(Disk disk, String directory) {
-        String partition = directory + "/" + QuorumOpening.PARTITION;
+        String partition = directory + "/" + MetadataLogOpener.PARTITION;
         return !disk.exists(partition) || disk.list(partition).stream().map(DirectoryEntry::name).allMatch(
                 name -> name.startsWith(SnapshotId.BOOTSTRAP.fileName()) || name.startsWith(MetadataRepair.MARKER));
     }
 
     /** Returns whether the directory was formatted without initial voters and the node has not yet joined a quorum. */
-    private boolean lacksVoters() {
+    private boolean isMissingVoters() {
         return isUnused(env.disk(), directory.path()) && !env.disk().exists(firstSnapshot());
     }
 
@@ -239,7 +239,7 @@ public final class MetadataBootstrap {
     private void writeVoters(String fileName, int kraftVersion, VoterSet voterSet, List<MetadataRecord> kept) {
         byte[] voters = SnapshotEncoder.encode(builder, SnapshotId.BOOTSTRAP.epoch(), env.clock().epochMillis(),
                 env.clock().epochMillis(), kraftVersion, voterSet, kept);
-        String partition = QuorumOpening.path(directory);
+        String partition = MetadataLogOpener.path(directory);
         env.disk().createDirectories(partition);
         writing = 2;
         FileReplacement.start(env.disk(), partition, fileName, voters, this::onVoters);

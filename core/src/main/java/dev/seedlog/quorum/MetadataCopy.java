@@ -36,11 +36,11 @@ final class MetadataCopy {
     private SnapshotId snapshot = SnapshotId.NONE;
     private OffsetAndEpoch end = new OffsetAndEpoch(0, 0);
     private long lastTimestampMs = -1;
-    private @Nullable CorruptFileException damagedSnapshot;
-    private @Nullable CorruptFileException damagedSegment;
+    private @Nullable CorruptFileException corruptSnapshot;
+    private @Nullable CorruptFileException corruptSegment;
     /** The offset of the next batch to scan, whether or not that batch is usable. */
     private long scannedOffset;
-    private long damagedOffset = Long.MAX_VALUE;
+    private long corruptOffset = Long.MAX_VALUE;
 
     private MetadataCopy(Disk disk, RecordReader records, String directory, BatchVisitor visitor) {
         this.files = new SnapshotReader(disk, records);
@@ -97,7 +97,7 @@ final class MetadataCopy {
                 lastTimestampMs = content.lastContainedTimestampMs();
                 return;
             } catch (CorruptFileException e) {
-                damagedSnapshot = damagedSnapshot == null ? e : damagedSnapshot;
+                corruptSnapshot = corruptSnapshot == null ? e : corruptSnapshot;
             }
         }
     }
@@ -110,8 +110,8 @@ final class MetadataCopy {
                 files.forEachBatch(path, position, this::take);
                 return;
             } catch (CorruptFileException e) {
-                damagedSegment = damagedSegment == null ? e : damagedSegment;
-                damagedOffset = Math.min(damagedOffset, scannedOffset);
+                corruptSegment = corruptSegment == null ? e : corruptSegment;
+                corruptOffset = Math.min(corruptOffset, scannedOffset);
                 boolean isCovered = end.offset() > 0 && end.offset() == snapshot.endOffset();
                 position = isCovered ? files.findOffset(path, position + 1, end.offset()) : -1;
             }
@@ -139,17 +139,17 @@ final class MetadataCopy {
      * @param committedOffset the offset below which the log was committed and flushed
      * @throws CorruptFileException if the newest snapshot is corrupt, or committed records are corrupt or missing
      */
-    void requireWhole(long committedOffset) {
-        if (damagedSnapshot != null) {
-            throw damagedSnapshot;
+    void requireIntact(long committedOffset) {
+        if (corruptSnapshot != null) {
+            throw corruptSnapshot;
         }
         if (end.offset() < committedOffset) {
-            throw new CorruptFileException(damagedSegment == null ? directory : damagedSegment.path(), "the valid"
+            throw new CorruptFileException(corruptSegment == null ? directory : corruptSegment.path(), "the valid"
                     + " records end at offset " + end.offset() + ", but those below " + committedOffset
                     + " were committed");
         }
-        if (damagedOffset < committedOffset) {
-            throw damagedSegment;
+        if (corruptOffset < committedOffset) {
+            throw corruptSegment;
         }
     }
 

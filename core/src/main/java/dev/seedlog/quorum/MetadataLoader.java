@@ -96,7 +96,7 @@ public final class MetadataLoader {
         String contradiction = SnapshotLineage.contradiction(loader.latest(),
                 ImageSnapshot.image(records, SupportedFeatures.CURRENT), driver.settings().nodeId());
         if (contradiction != null) {
-            throw new OtherHistoryException("controller " + driver.quorumState().leaderId(), contradiction);
+            throw new ConflictingHistoryException("controller " + driver.quorumState().leaderId(), contradiction);
         }
     }
 

@@ -2,8 +2,8 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.machine.MachineLog;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.StateMachineLog;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataRecordCodec;
 import dev.seedlog.raft.message.SlicePayload;
@@ -17,7 +17,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the controller's records to the metadata log. */
-final class MetadataMachineLog implements MachineLog<MetadataRecord> {
+final class MetadataMachineLog implements StateMachineLog<MetadataRecord> {
 
     /** The maximum batch size in Kafka's metadata quorum, excluding the batch header. */
     private static final int MAX_BATCH_BYTES = 8 * 1024 * 1024 - RecordBatch.HEADER_SIZE_BYTES;

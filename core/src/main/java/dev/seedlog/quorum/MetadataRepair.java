@@ -97,8 +97,8 @@ final class MetadataRepair {
     }
 
     /** Writes the marker. {@code done} is called when it is durable. */
-    void begin(@Nullable String damage, ControlHistory controls, Runnable done) {
-        env.probes().report(LOG, new QuorumEvent.BeganRepair(damage));
+    void begin(@Nullable String corruption, ControlHistory controls, Runnable done) {
+        env.probes().report(LOG, new QuorumEvent.BeganRepair(corruption));
         env.probes().hit("quorum.repair.begun");
         if (isPending(env.disk(), path)) {
             done.run();
@@ -110,12 +110,13 @@ final class MetadataRepair {
     }
 
     /** Quarantines the files of the closed log. Calls {@code done} when a new log can be created. */
-    void setAside(Runnable done) {
+    void quarantine(Runnable done) {
         String ending = directory.context().newStrayEnding(path, REASON);
         boolean kept = false;
         for (DirectoryEntry entry : env.disk().list(path)) {
             String file = path + "/" + entry.name();
-            if ((MetadataCopy.hasRecords(entry.name()) || entry.name().equals(CommitMark.FILE)) && !isEmpty(file)) {
+            if ((MetadataCopy.hasRecords(entry.name()) || entry.name().equals(CommittedOffsetFile.FILE))
+                    && !isEmpty(file)) {
                 env.disk().rename(file, file + ending);
                 kept = true;
             } else if (!entry.directory() && (MetadataCopy.hasRecords(entry.name()) || isDerived(entry.name()))) {
@@ -159,8 +160,8 @@ final class MetadataRepair {
     }
 
     /** Returns the error message for a corrupt log that cannot be repaired because there is no other voter. */
-    static String withoutOtherVoter(String damage) {
-        return "the metadata log is damaged, and no other voter has a copy: " + damage + ". All files are kept."
+    static String withoutOtherVoter(String corruption) {
+        return "the metadata log is damaged, and no other voter has a copy: " + corruption + ". All files are kept."
                 + " 'seedlog recover' shows what can be saved from them or from a broker's copy"
                 + " (specs/guides/repair.md, \"A lost quorum\")";
     }

@@ -59,7 +59,7 @@ final class QuorumPeers {
     private final PeerMessages messages;
     private final Map<Integer, Peer> peers = new TreeMap<>();
     private final ClusterMembership membership;
-    private final OtherLeaders otherLeaders;
+    private final ConflictingLeaders otherLeaders;
     private final Consumer<Runnable> guard;
     private final ConnectionMeter connections;
     /** The history check for the current kernel, or null while no kernel is running. */
@@ -67,7 +67,7 @@ final class QuorumPeers {
 
     /** @param guard runs each response handler and handles its failures, since a handler may read the log */
     QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,
-            ClusterMembership membership, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
+            ClusterMembership membership, ConflictingLeaders otherLeaders, Consumer<Runnable> guard) {
         this.otherLeaders = otherLeaders;
         this.guard = guard;
         this.membership = membership;
@@ -346,9 +346,9 @@ final class QuorumPeers {
         void probe(HistoryCheck.Probe probe, Consumer<RaftResponse> onResponse, Runnable onLost) {
             RaftRequest.Fetch asked = probe.request();
             call(asked, response -> {
-                verdict = HistoryCheck.judge(probe, response);
+                verdict = HistoryCheck.evaluate(probe, response);
                 if (verdict == HistoryCheck.Verdict.OTHER) {
-                    otherLeaders.found(new OtherHistoryException("the controller at " + address, "it leads epoch "
+                    otherLeaders.found(new ConflictingHistoryException("the controller at " + address, "it leads epoch "
                             + asked.currentLeaderEpoch() + " without the record that this node has committed at offset "
                             + asked.fetchOffset()), asked.currentLeaderEpoch() - asked.lastFetchedEpoch());
                 }

@@ -79,7 +79,7 @@ public final class QuorumRecovery {
             List<SurvivingCopy> found = disk.exists(path) ? SurvivingCopy.at(disk, records, path) : List.of();
             if (found.isEmpty() && !path.equals(config.metadataLogDir())) {
                 throw new ConfigException(path + " has no metadata log: name a directory with meta.properties and "
-                        + QuorumOpening.PARTITION);
+                        + MetadataLogOpener.PARTITION);
             }
             copies.addAll(found);
         }
@@ -113,7 +113,8 @@ public final class QuorumRecovery {
     /** Returns why recovery from these copies is impossible and what to do about it, or null if it can proceed. */
     public @Nullable String obstacle() {
         if (best == null) {
-            return "no copy has usable records. Copy meta.properties and " + QuorumOpening.PARTITION + " of a surviving"
+            return "no copy has usable records. Copy meta.properties and " + MetadataLogOpener.PARTITION
+                    + " of a surviving"
                     + " controller or broker into a directory on this machine, and name it with --from";
         }
         for (SurvivingCopy copy : copies) {
@@ -150,8 +151,9 @@ public final class QuorumRecovery {
         lines.add("Plan for controller " + config.nodeId() + ":");
         lines.add("  - take the metadata up to offset " + end + " from " + requireBest().name());
         if (copies.stream().anyMatch(copy -> copy.source().equals(config.metadataLogDir()))) {
-            lines.add("  - keep its present files as " + config.metadataLogDir() + "/" + QuorumOpening.PARTITION + "."
-                    + RecoveredLog.REASON + "-*" + LogFileNames.STRAY);
+            lines.add(
+                    "  - keep its present files as " + config.metadataLogDir() + "/" + MetadataLogOpener.PARTITION + "."
+                            + RecoveredLog.REASON + "-*" + LogFileNames.STRAY);
         }
         lines.add("  - continue in epoch " + newEpoch() + ", which fences the old quorum");
         if (isDynamic()) {

@@ -78,7 +78,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         /** The replica is a member of the quorum. */
         RUNNING,
         /** The log is corrupt. The replica waits for pending writes, then opens an empty log and fetches again. */
-        DAMAGED,
+        CORRUPT,
         /** The replica has left the quorum. */
         STOPPED,
         /** The log directory failed or contains invalid data. */
@@ -108,9 +108,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private State state = State.NEW;
     /** The most recent attempt to open the log. Each repair creates a new instance. */
     @LateInit
-    private QuorumOpening opening;
+    private MetadataLogOpener opening;
     /** A description of the most recently detected corruption, or null if none has been detected. */
-    private @Nullable String damage;
+    private @Nullable String corruption;
     /** The metadata log, or null until it is first opened. Replaced by a repair. */
     private @Nullable PartitionLog log;
     /** Reads batches from the current log. */
@@ -144,9 +144,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         this.listener = listener;
         this.clock = new ElapsedClock(env.clock());
         this.steps = new KernelSteps(env, settings.nodeId(), clock, () -> give(new RaftInput.TimerFired()));
-        this.snapshots = new SnapshotStore(env.disk(), QuorumOpening.path(directory));
+        this.snapshots = new SnapshotStore(env.disk(), MetadataLogOpener.path(directory));
         this.repairTimer = env.timers().create("metadata log repair", () -> guarded(this::beginRepair));
-        OtherLeaders otherLeaders = new OtherLeaders(env.timers(), settings.timeouts(),
+        ConflictingLeaders otherLeaders = new ConflictingLeaders(env.timers(), settings.timeouts(),
                 () -> controls.lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION, this::failUnlessLeader);
         this.membership = new ClusterMembership(settings.clusterId(), () -> controls.lastVoters().size(), this::fail);
         this.peers =
@@ -172,7 +172,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private void beginOpening() {
         become(State.OPENING);
         opening =
-                new QuorumOpening(env, directory, settings.log(), builder, recordReader, this, snapshots, this::onOpen,
+                new MetadataLogOpener(env, directory, settings.log(), builder, recordReader, this, snapshots,
+                        this::onOpen,
                         this::whileOpening);
     }
 
@@ -210,7 +211,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
      * Handles corruption by abandoning the kernel and scheduling a repair, if repair is possible. The repair is
      * deferred because the controller may be on the current call stack.
      */
-    private void onDamage(CorruptFileException found) {
+    private void onCorruption(CorruptFileException found) {
         if (state != State.OPENING && state != State.RUNNING) {
             return;
         }
@@ -226,8 +227,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             shutdownCompleted();
             runCallbacks();
         } else {
-            damage = found.getMessage();
-            become(State.DAMAGED);
+            corruption = found.getMessage();
+            become(State.CORRUPT);
             steps.clear();
             leave();
             repairTimer.startIn(0);
@@ -245,9 +246,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
                 return;
             }
         }
-        QuorumOpening damaged = opening;
+        MetadataLogOpener corrupted = opening;
         beginOpening();
-        opening.startRepair(damaged, damage, controls);
+        opening.startRepair(corrupted, corruption, controls);
     }
 
     private void leave() {
@@ -358,7 +359,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Resigns if this replica leads, then stops. {@code done} is called after that. */
     public void shutdown(long timeoutNanos, Runnable done) {
-        if (state == State.NEW || state == State.OPENING || state == State.DAMAGED) {
+        if (state == State.NEW || state == State.OPENING || state == State.CORRUPT) {
             // The log may still be opening, but is not needed.
             become(State.STOPPED);
             leave();
@@ -401,7 +402,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     @Override
     public void diskFailed(DiskException failure) {
         fail(String
-                .valueOf(directory.health().fail("writing to " + QuorumOpening.path(directory), failure).getMessage()));
+                .valueOf(directory.health().fail("writing to " + MetadataLogOpener.path(directory), failure)
+                        .getMessage()));
     }
 
     /** The metadata log directory went offline. */
@@ -430,8 +432,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         try {
             work.run();
         } catch (CorruptFileException e) {
-            onDamage(e);
-        } catch (LogDirectoryOffline | OtherHistoryException | BadBatchException | MetadataReplayException
+            onCorruption(e);
+        } catch (LogDirectoryOffline | ConflictingHistoryException | BadBatchException | MetadataReplayException
                 | UnsupportedFeatureException e) {
             fail(String.valueOf(e.getMessage()));
         } catch (DiskException e) {
@@ -469,7 +471,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Whether the log is being fetched again because it was corrupt or lost. */
     boolean isUnderRepair() {
-        return hasCurrentKernel() ? requireKernel().isUnderRepair() : damage != null;
+        return hasCurrentKernel() ? requireKernel().isUnderRepair() : corruption != null;
     }
 
     /** Whether this voter started without any state and is still asking the other voters if the cluster is new. */
@@ -478,7 +480,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     private boolean hasCurrentKernel() {
-        return kernel != null && state != State.DAMAGED && state != State.OPENING;
+        return kernel != null && state != State.CORRUPT && state != State.OPENING;
     }
 
     /** The state of the quorum; null if this replica is not the leader. */
@@ -560,8 +562,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     private void become(State next) {
         boolean ends = next == State.FAILED || next == State.STOPPED && state != State.FAILED;
-        boolean repairs = next == State.DAMAGED && state == State.OPENING
-                || next == State.OPENING && state == State.DAMAGED;
+        boolean repairs = next == State.CORRUPT && state == State.OPENING
+                || next == State.OPENING && state == State.CORRUPT;
         Invariant.check(ends || repairs || next.ordinal() == state.ordinal() + 1, "quorum-driver-state",
                 state + " cannot become " + next);
         state = next;

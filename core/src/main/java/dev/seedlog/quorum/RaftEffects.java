@@ -87,7 +87,7 @@ final class RaftEffects {
     private final SnapshotReader reader;
     private final SnapshotRetention retention;
     private final MetadataLogReader logReader;
-    private final CommitMark commitMark;
+    private final CommittedOffsetFile commitMark;
     private final MetadataScrubber scrubber;
     /** The reply callbacks of the requests that the kernel has not yet responded to, by request id. */
     private final TreeMap<Long, RaftReply> replies = new TreeMap<>();
@@ -120,7 +120,7 @@ final class RaftEffects {
         this.reader = new SnapshotReader(env.disk(), recordReader);
         this.retention = new SnapshotRetention(env, log, snapshots, settings.snapshots(), reader);
         this.logReader = new MetadataLogReader(log);
-        this.commitMark = new CommitMark(env.disk(), log.directory());
+        this.commitMark = new CommittedOffsetFile(env.disk(), log.directory());
         this.scrubber = new MetadataScrubber(env.timers(), log, snapshots, reader,
                 () -> driver.voters().size() >= MIN_VOTERS_FOR_REPAIR
                         || driver.voters().voter(settings.nodeId()) == null,
@@ -204,7 +204,7 @@ final class RaftEffects {
 
     /**
      * Sends a response. As with other metadata changes, a voter change is acknowledged only after the commit has been
-     * recorded in the {@link CommitMark} and applied.
+     * recorded in the {@link CommittedOffsetFile} and applied.
      */
     private void reply(RaftEffect.Reply reply) {
         if (reply.response() instanceof RaftResponse.VoterChange) {

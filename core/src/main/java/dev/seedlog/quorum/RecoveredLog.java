@@ -67,7 +67,7 @@ final class RecoveredLog {
         long startOffset = Math.max(0, snapshot.endOffset());
         long endOffset = copy.files().end().offset();
         long committedOffset = Math.max(startOffset, Math.min(copy.committedOffset(), endOffset));
-        String staged = aside("recovering");
+        String staged = quarantined("recovering");
         disk.createDirectories(staged);
         if (snapshot.isPresent()) {
             write(staged, snapshot.fileName(),
@@ -76,7 +76,7 @@ final class RecoveredLog {
         write(staged, LogFileNames.file("", startOffset, LogFileNames.LOG).substring(1), segment);
         write(staged, LogFileNames.PARTITION_METADATA, PartitionMetadata.encode(Uuid.METADATA_TOPIC_ID));
         write(staged, QuorumStateFile.NAME, QuorumStateStore.withChecksum(quorumState));
-        write(staged, CommitMark.FILE, CommitMark.encode(committedOffset));
+        write(staged, CommittedOffsetFile.FILE, CommittedOffsetFile.encode(committedOffset));
         checkpoint(LogFileNames.HIGH_WATERMARKS, committedOffset);
         checkpoint(LogFileNames.RECOVERY_POINTS, endOffset);
         checkpoint(LogFileNames.LOG_STARTS, startOffset);
@@ -88,8 +88,8 @@ final class RecoveredLog {
         runNext(done);
     }
 
-    private String aside(String reason) {
-        return logDirectory + "/" + LogFileNames.strayDirectory(QuorumOpening.PARTITION, reason, unique);
+    private String quarantined(String reason) {
+        return logDirectory + "/" + LogFileNames.strayDirectory(MetadataLogOpener.PARTITION, reason, unique);
     }
 
     private void write(String directory, String name, byte[] content) {
@@ -103,7 +103,7 @@ final class RecoveredLog {
             byte[] bytes = SmallFiles.read(disk, path);
             if (bytes != null && bytes.length > 0) {
                 SortedMap<TopicPartition, Long> offsets = OffsetCheckpoint.decode(path, bytes);
-                offsets.put(QuorumOpening.PARTITION, offset);
+                offsets.put(MetadataLogOpener.PARTITION, offset);
                 write(logDirectory, name, OffsetCheckpoint.encode(offsets));
             }
         } catch (CorruptFileException e) {
@@ -112,9 +112,9 @@ final class RecoveredLog {
     }
 
     private void exchange(String staged, DiskDone done) {
-        String inUse = logDirectory + "/" + QuorumOpening.PARTITION;
+        String inUse = logDirectory + "/" + MetadataLogOpener.PARTITION;
         if (disk.exists(inUse)) {
-            disk.rename(inUse, aside(REASON));
+            disk.rename(inUse, quarantined(REASON));
         }
         disk.rename(staged, inUse);
         disk.flushDirectory(logDirectory, done);

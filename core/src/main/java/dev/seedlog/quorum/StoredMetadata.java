@@ -66,19 +66,19 @@ public final class StoredMetadata {
 
     /** Returns whether the metadata log in the given log directory was last used by Apache Kafka. */
     public static boolean isOfKafka(Disk disk, String logDirectory) {
-        return QuorumStateStore.isOfKafka(disk, logDirectory + "/" + QuorumOpening.PARTITION);
+        return QuorumStateStore.isOfKafka(disk, logDirectory + "/" + MetadataLogOpener.PARTITION);
     }
 
     /** Whether the metadata log in a log directory is being fetched again. */
     public static boolean isUnderRepair(Disk disk, String logDirectory) {
-        return MetadataRepair.isPending(disk, logDirectory + "/" + QuorumOpening.PARTITION);
+        return MetadataRepair.isPending(disk, logDirectory + "/" + MetadataLogOpener.PARTITION);
     }
 
     private void read(NodeConfig node) {
         String directory = node.metadataLogDir();
         SnapshotId snapshot = SnapshotId.NONE;
         TreeMap<Long, String> segments = new TreeMap<>();
-        String partition = directory + "/" + QuorumOpening.PARTITION;
+        String partition = directory + "/" + MetadataLogOpener.PARTITION;
         for (DirectoryEntry entry : disk.exists(partition) ? disk.list(partition) : List.<DirectoryEntry>of()) {
             Optional<SnapshotId> id = SnapshotId.parse(entry.name());
             if (id.isPresent() && id.get().compareTo(snapshot) > 0) {
@@ -108,7 +108,8 @@ public final class StoredMetadata {
             take(isVoter || snapshot.isPresent() ? files.read(checkpoint, 0).records() : List.of());
         } else if (snapshot.equals(SnapshotId.BOOTSTRAP)) {
             SnapshotReader.Content first =
-                    files.read(node.metadataLogDir() + "/" + QuorumOpening.PARTITION + "/" + snapshot.fileName(), 0);
+                    files.read(node.metadataLogDir() + "/" + MetadataLogOpener.PARTITION + "/" + snapshot.fileName(),
+                            0);
             take(isVoter || first.hasVoters() ? first.records() : List.of());
         }
     }

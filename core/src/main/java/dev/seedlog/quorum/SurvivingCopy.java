@@ -50,7 +50,8 @@ final class SurvivingCopy {
         this.ending = ending;
         this.owner = DirectoryIdentity.read(disk, directory.substring(0, Math.max(0, directory.lastIndexOf('/'))));
         this.files = MetadataCopy.read(disk, records, directory, ending, Long.MAX_VALUE, this::add);
-        this.committedOffset = Math.max(CommitMark.read(disk, directory, ending), files.snapshot().endOffset());
+        this.committedOffset =
+                Math.max(CommittedOffsetFile.read(disk, directory, ending), files.snapshot().endOffset());
         this.knownEpoch = Math.max(files.end().epoch(), epochIn(disk, directory));
         ImageLoader loader = load(disk, records);
         this.endsInTransaction = loader.inTransaction();
@@ -67,16 +68,16 @@ final class SurvivingCopy {
      * @param source a log directory, or the directory of a metadata log
      */
     static List<SurvivingCopy> at(Disk disk, RecordReader records, String source) {
-        String below = source + "/" + QuorumOpening.PARTITION;
+        String below = source + "/" + MetadataLogOpener.PARTITION;
         String directory = disk.exists(below) ? below : source;
         boolean isUnderRepair = MetadataRepair.isPending(disk, directory);
         SortedSet<String> endings = new TreeSet<>();
         for (DirectoryEntry entry : disk.list(directory)) {
-            int aside = entry.name().indexOf("." + MetadataRepair.REASON + "-");
+            int quarantined = entry.name().indexOf("." + MetadataRepair.REASON + "-");
             if (MetadataCopy.hasRecords(entry.name())) {
                 endings.add("");
-            } else if (isUnderRepair && aside > 0) {
-                endings.add(entry.name().substring(aside));
+            } else if (isUnderRepair && quarantined > 0) {
+                endings.add(entry.name().substring(quarantined));
             }
         }
         return endings.stream().map(ending -> new SurvivingCopy(disk, records, source, directory, ending)).toList();
@@ -144,7 +145,7 @@ final class SurvivingCopy {
                     + (topics.size() > MAX_SHOWN_TOPICS ? ", ..." : ""));
         }
         try {
-            files.requireWhole(committedOffset);
+            files.requireIntact(committedOffset);
         } catch (CorruptFileException e) {
             lines.add("      damaged: " + e.getMessage());
         }

@@ -18,9 +18,9 @@
  * appends the record. Truncating that record restores the previous voter set.
  *
  * <p><b>Conflicting histories.</b> Controllers that have lost their disks can write different metadata under the same
- * cluster id. To detect this, each replica persists its committed offset ({@code CommitMark}) and verifies that every
- * leader has the replica's last committed batch ({@code HistoryCheck}, {@code SnapshotLineage}). The replica stops
- * rather than follow a leader that fails the check.
+ * cluster id. To detect this, each replica persists its committed offset ({@code CommittedOffsetFile}) and verifies
+ * that every leader has the replica's last committed batch ({@code HistoryCheck}, {@code SnapshotLineage}). The replica
+ * stops rather than follow a leader that fails the check.
  *
  * <p><b>Corruption.</b> A replica that finds corruption in its log or a snapshot quarantines the files and fetches the
  * log again ({@code MetadataRepair}). The replica neither votes nor starts elections until it has the leader's entire

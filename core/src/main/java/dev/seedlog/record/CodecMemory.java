@@ -1,13 +1,13 @@
 package dev.seedlog.record;
 
-import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.Shards;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory that a set of {@link Codecs} uses for its current batch. Three allocations can be very large: a
  * copy of the batch, a Snappy block, and the output of a rewrite. When such an allocation exceeds the codecs' own
- * allowance, it needs a reservation of node-wide memory ({@link HeapLoan}).
+ * allowance, it needs a reservation of node-wide memory ({@link HeapReservation}).
  */
 public final class CodecMemory {
     /** A growing buffer is larger than its content, and is copied. */
@@ -15,7 +15,7 @@ public final class CodecMemory {
 
     private final int ownBytes;
     private final @Nullable Shards lender;
-    private final @Nullable HeapLoan loan;
+    private final @Nullable HeapReservation reservation;
     private long batchBytes;
     private long copyBytes;
     private long blockBytes;
@@ -30,7 +30,7 @@ public final class CodecMemory {
     public CodecMemory(int ownBytes, @Nullable Shards lender) {
         this.ownBytes = ownBytes;
         this.lender = lender;
-        this.loan = lender == null ? null : new HeapLoan(lender);
+        this.reservation = lender == null ? null : new HeapReservation(lender);
     }
 
     CodecMemory another() {
@@ -43,8 +43,8 @@ public final class CodecMemory {
 
     /** Whether a stored batch may be read into memory now. It counts until its {@link RecordReader} is released. */
     public boolean tryCopy(int sizeBytes) {
-        if (loan != null && sizeBytes > ownBytes) {
-            if (!loan.tryRaiseTo(sizeBytes, HeapLoan.Purpose.STORED_BATCH)) {
+        if (reservation != null && sizeBytes > ownBytes) {
+            if (!reservation.tryRaiseTo(sizeBytes, HeapReservation.Purpose.STORED_BATCH)) {
                 return false;
             }
             copyBytes = sizeBytes;
@@ -53,8 +53,8 @@ public final class CodecMemory {
     }
 
     /** Whether the current batch holds a reservation of node-wide memory. */
-    public boolean isBorrowing() {
-        return loan != null && loan.bytes() > 0;
+    public boolean isReserving() {
+        return reservation != null && reservation.bytes() > 0;
     }
 
     void begin(RecordBatch batch) {
@@ -65,7 +65,7 @@ public final class CodecMemory {
     void requireBlock(int sizeBytes) {
         if (sizeBytes > ownBytes) {
             blockBytes = Math.max(blockBytes, sizeBytes);
-            borrow();
+            reserve();
         }
     }
 
@@ -73,18 +73,18 @@ public final class CodecMemory {
     void requireRewritten(int sizeBytes) {
         if (sizeBytes > 2L * ownBytes) {
             rewrittenBytes = Math.max(rewrittenBytes, sizeBytes);
-            borrow();
+            reserve();
         }
     }
 
-    private void borrow() {
+    private void reserve() {
         long neededBytes = blockBytes + REWRITE_FACTOR * rewrittenBytes;
         // The request may already hold a reservation for the batch itself.
-        if (loan == null || batchBytes + neededBytes > loan.maxBytes()) {
+        if (reservation == null || batchBytes + neededBytes > reservation.maxBytes()) {
             throw new BadBatchException(BatchError.EXCEEDS_HEAP, "the batch needs at least "
                     + (batchBytes + neededBytes) + " bytes to be decompressed or rewritten; enlarge the broker's heap");
         }
-        if (!loan.tryRaiseTo(copyBytes + neededBytes, HeapLoan.Purpose.NEXT_STEP)) {
+        if (!reservation.tryRaiseTo(copyBytes + neededBytes, HeapReservation.Purpose.NEXT_STEP)) {
             throw shortage();
         }
     }
@@ -99,8 +99,8 @@ public final class CodecMemory {
         copyBytes = 0;
         blockBytes = 0;
         rewrittenBytes = 0;
-        if (loan != null) {
-            loan.lowerTo(0);
+        if (reservation != null) {
+            reservation.lowerTo(0);
         }
     }
 }

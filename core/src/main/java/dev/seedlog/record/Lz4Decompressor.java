@@ -93,9 +93,9 @@ final class Lz4Decompressor extends Decompressor {
     }
 
     private int decompress(byte[] bytes, int from, int lengthBytes) {
-        int room = (int) Math.min(maxBlockBytes, (long) HIGHEST_RATIO * lengthBytes);
+        int headroom = (int) Math.min(maxBlockBytes, (long) HIGHEST_RATIO * lengthBytes);
         try {
-            return decompressor.decompress(bytes, from, lengthBytes, block.atLeast(room), 0, room);
+            return decompressor.decompress(bytes, from, lengthBytes, block.atLeast(headroom), 0, headroom);
         } catch (LZ4Exception | IndexOutOfBoundsException e) {
             throw malformed("lz4", String.valueOf(e.getMessage()));
         }

@@ -37,15 +37,16 @@ final class ZstdStream {
                 acceptsHeapBuffers = false;
             }
         }
-        directTarget = withRoom(directTarget, target.remaining());
-        directSource = withRoom(directSource, source.remaining()).put(0, source, source.position(), source.remaining());
+        directTarget = withCapacity(directTarget, target.remaining());
+        directSource =
+                withCapacity(directSource, source.remaining()).put(0, source, source.position(), source.remaining());
         boolean isComplete = direct.test(directTarget, directSource);
         source.position(source.position() + directSource.position());
         target.put(directTarget.flip());
         return isComplete;
     }
 
-    private static ByteBuffer withRoom(ByteBuffer buffer, int lengthBytes) {
+    private static ByteBuffer withCapacity(ByteBuffer buffer, int lengthBytes) {
         return buffer.isDirect() && buffer.capacity() >= lengthBytes
                 ? buffer.clear().limit(lengthBytes)
                 : ByteBuffer.allocateDirect(lengthBytes);

@@ -42,7 +42,7 @@ public final class BrokerSideRecovery {
     private final ShardEnv env;
     private final int brokerId;
     private final MetadataView metadata;
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final DirectoryReports reports;
     private final PeerLogs peers;
     private final Timer timer;
@@ -52,7 +52,7 @@ public final class BrokerSideRecovery {
     private final Set<Integer> askedBrokers = new TreeSet<>();
 
     /** Recovers the partitions of a shard's replicas. */
-    public BrokerSideRecovery(ShardEnv env, int brokerId, MetadataView metadata, Replicas replicas,
+    public BrokerSideRecovery(ShardEnv env, int brokerId, MetadataView metadata, ReplicaManager replicas,
             DirectoryReports reports, PeerLogs peers) {
         this.env = env;
         this.brokerId = brokerId;
@@ -85,7 +85,7 @@ public final class BrokerSideRecovery {
             }
             schedule();
             PartitionLog log = replica.log();
-            if (log == null || log.isClosed() || !log.isOnline() || log.damage().isEndMissing()) {
+            if (log == null || log.isClosed() || !log.isOnline() || log.corruption().isEndMissing()) {
                 continue;
             }
             if (partition.needsUncleanRecovery()) {

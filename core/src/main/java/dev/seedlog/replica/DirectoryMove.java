@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves one replica to another log directory on the same broker (KIP-113), transparently to clients and followers. The
- * log is copied to the target directory, and the copy then replaces the log. {@link MoveState} lists the steps.
+ * log is copied to the target directory, and the copy then replaces the log. {@link DirectoryMoveState} lists the
+ * steps.
  *
  * <p>The new directory is recorded in the cluster metadata before the copy replaces the log (KIP-858). As a result, a
  * broker that restarts with two logs for the partition knows which log is newer, and the controller knows which
@@ -47,7 +48,7 @@ final class DirectoryMove {
     private final LogCopy copy;
     private final ByteBudget budget;
     private final Runnable notifyController;
-    private MoveState state = MoveState.PREPARING;
+    private DirectoryMoveState state = DirectoryMoveState.PREPARING;
     private boolean awaitsDisk;
     private Attempt attempt = Attempt.NONE;
     /** The end of the attempt or the pause. */
@@ -100,21 +101,21 @@ final class DirectoryMove {
     }
 
     boolean isDone() {
-        return state == MoveState.DONE;
+        return state == DirectoryMoveState.DONE;
     }
 
     /** Whether the replica's log is in the target directory. */
     boolean isReplaced() {
-        return state == MoveState.DELETING;
+        return state == DirectoryMoveState.DELETING;
     }
 
     /** Whether the copy is still catching up with the log for the first time. */
     boolean isBehind() {
-        return state == MoveState.COPYING && copy.lag() > 0;
+        return state == DirectoryMoveState.COPYING && copy.lag() > 0;
     }
 
     /** Whether the target directory has enough free space for the batches that remain to be copied. */
-    boolean hasRoom() {
+    boolean hasSpace() {
         return isReplaced() || isDone() || copy.lag() == 0
                 || target.space().hasSpare(Math.max(0, replica.requireLog().sizeBytes() - copy().sizeBytes()));
     }
@@ -126,8 +127,9 @@ final class DirectoryMove {
 
     /** The directory that should be recorded in the metadata. */
     Uuid directory() {
-        boolean isAssigned = state == MoveState.ASSIGNING && !awaitsDisk || state == MoveState.REPLACING
-                || state == MoveState.DELETING;
+        boolean isAssigned =
+                state == DirectoryMoveState.ASSIGNING && !awaitsDisk || state == DirectoryMoveState.REPLACING
+                        || state == DirectoryMoveState.DELETING;
         return (isAssigned ? target : source).requireDirectoryId();
     }
 
@@ -150,7 +152,7 @@ final class DirectoryMove {
         };
     }
 
-    private void enter(MoveState next) {
+    private void enter(DirectoryMoveState next) {
         state = next;
         target.probes().report(LOG, new ReplicaEvent.AdvancedMove(replica.name(), next));
     }
@@ -161,7 +163,7 @@ final class DirectoryMove {
         }
         long compactedBelow = Math.max(0, source.cleanedUpTo(replica.requireLog().partition()));
         if (Math.max(0, target.cleanedUpTo(replica.requireLog().partition())) == compactedBelow) {
-            enter(MoveState.COPYING);
+            enter(DirectoryMoveState.COPYING);
             return 0;
         }
         // An earlier copy may still have records whose tombstones were compacted away since.
@@ -173,7 +175,7 @@ final class DirectoryMove {
     private long catchUp() {
         long wait = copySlice(false);
         if (copy.lag() == 0 && isAssignedTo(source)) {
-            enter(MoveState.ASSIGNING);
+            enter(DirectoryMoveState.ASSIGNING);
             copy.copy().requestFlush();
             awaitDisk(copy::flushNames, notifyController);
         }
@@ -182,7 +184,7 @@ final class DirectoryMove {
 
     private long assign() {
         if (!awaitsDisk && isAssignedTo(target)) {
-            enter(MoveState.REPLACING);
+            enter(DirectoryMoveState.REPLACING);
             return 0;
         }
         return copySlice(false);
@@ -193,7 +195,7 @@ final class DirectoryMove {
             // The controller applied two requests from this broker out of order. The newer request will be sent again.
             copy.release();
             attempt = Attempt.NONE;
-            enter(MoveState.ASSIGNING);
+            enter(DirectoryMoveState.ASSIGNING);
             return 0;
         }
         long waitNanos = copySlice(true);
@@ -222,7 +224,7 @@ final class DirectoryMove {
     }
 
     private void finish() {
-        enter(MoveState.DELETING);
+        enter(DirectoryMoveState.DELETING);
         source.add(copy.copy());
         target.add(replica.requireLog());
         // The log may have been truncated since the move began.
@@ -237,7 +239,7 @@ final class DirectoryMove {
     }
 
     private void deleteFormerFiles() {
-        enter(MoveState.DONE);
+        enter(DirectoryMoveState.DONE);
         try {
             source.delete(copy.copy());
         } catch (LogDirectoryOffline e) {
@@ -270,7 +272,7 @@ final class DirectoryMove {
      * Starts a disk operation in the target directory, and runs {@code then} afterwards unless the state has changed.
      */
     private void awaitDisk(Consumer<DiskDone> operation, Runnable then) {
-        MoveState before = state;
+        DirectoryMoveState before = state;
         awaitsDisk = true;
         operation.accept(failure -> {
             awaitsDisk = false;
@@ -302,6 +304,6 @@ final class DirectoryMove {
      */
     void abandon() {
         copy.release();
-        state = MoveState.DONE;
+        state = DirectoryMoveState.DONE;
     }
 }

@@ -32,7 +32,7 @@ public final class DirectoryMoves {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMoves.class);
     private static final long RETRY_NANOS = 10_000_000_000L;
-    private static final String NO_ROOM = "the copy would not leave the reserve free";
+    private static final String NO_SPACE = "the copy would not leave the reserve free";
     private static final PartitionLog.Listener NONE = new PartitionLog.Listener() {
     };
 
@@ -147,7 +147,7 @@ public final class DirectoryMoves {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (!target.space().hasSpare(replica.requireLog().sizeBytes())) {
-            LOG.warn("{} is not moved to {}: {}", replica, target.path(), NO_ROOM);
+            LOG.warn("{} is not moved to {}: {}", replica, target.path(), NO_SPACE);
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         try {
@@ -248,8 +248,8 @@ public final class DirectoryMoves {
     }
 
     private long advance(DirectoryMove move) {
-        if (!move.hasRoom()) {
-            return pause(move, NO_ROOM);
+        if (!move.hasSpace()) {
+            return pause(move, NO_SPACE);
         }
         boolean replaced = move.isReplaced();
         try {

@@ -76,7 +76,7 @@ final class IncompleteReplicas {
             replica.setLossReport(LossReport.NONE);
         } else if (!partition.hasLeader()) {
             replica.setLossReport(LossReport.NONE);
-            replica.requireLog().damage().addMissingEnd();
+            replica.requireLog().corruption().addMissingEnd();
         }
     }
 
@@ -89,13 +89,13 @@ final class IncompleteReplicas {
         if (isUnassigned(replica) && replica.metadata().replicas().size() > 1
                 && !replica.metadata().mayBeElected(brokerId) && log.logStartOffset() < log.logEndOffset()) {
             probes.report(LOG, new ReplicaEvent.FoundOutdatedLog(replica.name(), log.extent()));
-            log.damage().setOutdated(true);
+            log.corruption().setOutdated(true);
         }
     }
 
     /** Called when a truncation, which may have removed outdated records, has become durable. */
     void onAppendable(Replica replica) {
-        if (isUnassigned(replica) && !replica.requireLog().damage().isEndMissing()) {
+        if (isUnassigned(replica) && !replica.requireLog().corruption().isEndMissing()) {
             reportDirectory(replica);
         }
     }
@@ -111,16 +111,16 @@ final class IncompleteReplicas {
     boolean update(Replica replica, PartitionImage partition) {
         PartitionLog log = replica.requireLog();
         if (partition.mayBeElected(brokerId)) {
-            log.damage().setOutdated(false);
+            log.corruption().setOutdated(false);
         }
         if (replica.lossReport() == LossReport.DEFERRED) {
             updateDeferred(replica, partition);
         }
-        if (log.damage().isEndMissing() && mustReport(partition)) {
+        if (log.corruption().isEndMissing() && mustReport(partition)) {
             report(replica, "its log lacks records that it had");
             return false;
         }
-        log.damage().removeMissingEnd();
+        log.corruption().removeMissingEnd();
         boolean isIncomplete = partition.isIncomplete(brokerId);
         if (partition.needsUncleanRecovery() && log.isOnline()) {
             reports.repeatLogEnd(replica.id(), isIncomplete ? replica.assignedDirectory() : directoryToReport(replica),
@@ -148,7 +148,7 @@ final class IncompleteReplicas {
 
     private Uuid directoryToReport(Replica replica) {
         PartitionLog log = replica.requireLog();
-        boolean mayHaveOutdatedFiles = isUnassigned(replica) && (log.damage().isOutdated() || !log.isAppendable());
+        boolean mayHaveOutdatedFiles = isUnassigned(replica) && (log.corruption().isOutdated() || !log.isAppendable());
         // An offline directory is reported too. Otherwise the controller could elect a replica without a usable log.
         return mayHaveOutdatedFiles && log.isOnline() ? replica.assignedDirectory() : moves.directoryOf(replica);
     }

@@ -9,7 +9,7 @@ public final class IsrChecks {
 
     private static final int PARTITIONS_PER_TURN = 1_000;
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final long intervalNanos;
     private final Timer timer;
     private final ArrayDeque<Replica> left = new ArrayDeque<>();
@@ -19,7 +19,7 @@ public final class IsrChecks {
      *
      * @param lagNanos {@code replica.lag.time.max.ms}
      */
-    public IsrChecks(Replicas replicas, long lagNanos, Timers timers) {
+    public IsrChecks(ReplicaManager replicas, long lagNanos, Timers timers) {
         this.replicas = replicas;
         this.intervalNanos = Math.max(1, lagNanos / 2);
         this.timer = timers.create("isr checks", this::advance);

@@ -6,7 +6,7 @@ import dev.seedlog.base.config.CordonedLogDirs;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
-import dev.seedlog.log.directory.StrayReason;
+import dev.seedlog.log.directory.QuarantineReason;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.DirectoryIds;
 import java.util.ArrayList;
@@ -151,9 +151,9 @@ public final class LogDirectories {
      *
      * @return false if the log directory is offline, in which case the log stays until the next startup
      */
-    boolean setAside(PartitionLog log, StrayReason reason) {
+    boolean quarantine(PartitionLog log, QuarantineReason reason) {
         try {
-            of(log).setAside(log, reason);
+            of(log).quarantine(log, reason);
             return true;
         } catch (LogDirectoryOffline e) {
             LOG.warn("{} is not renamed: {}", log.directory(), e.getMessage());

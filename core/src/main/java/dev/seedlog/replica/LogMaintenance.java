@@ -16,7 +16,7 @@ public final class LogMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(LogMaintenance.class);
     private static final int LOGS_PER_TURN = 100;
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final Sweep retention;
     private final Sweep producers;
 
@@ -26,7 +26,7 @@ public final class LogMaintenance {
      * @param retentionIntervalMs {@code log.retention.check.interval.ms}
      * @param producersIntervalMs {@code producer.id.expiration.check.interval.ms}
      */
-    public LogMaintenance(Replicas replicas, long retentionIntervalMs, long producersIntervalMs, Timers timers) {
+    public LogMaintenance(ReplicaManager replicas, long retentionIntervalMs, long producersIntervalMs, Timers timers) {
         this.replicas = replicas;
         this.retention = new Sweep("log retention", retentionIntervalMs, timers, this::applyRetention);
         this.producers = new Sweep("producer expiration", producersIntervalMs, timers, PartitionLog::expireProducers);

@@ -31,7 +31,7 @@ public final class PartitionLookup {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLookup.class);
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
     private final Grants grants;
     private final RepeatedEvents corruptReads = new RepeatedEvents(LOG::error);
@@ -66,7 +66,7 @@ public final class PartitionLookup {
     }
 
     /** Searches this broker's replicas and the cluster's topics. */
-    public PartitionLookup(Replicas replicas, MetadataView metadata, Grants grants) {
+    public PartitionLookup(ReplicaManager replicas, MetadataView metadata, Grants grants) {
         this.replicas = replicas;
         this.metadata = metadata;
         this.grants = grants;

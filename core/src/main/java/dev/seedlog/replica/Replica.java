@@ -10,7 +10,7 @@ import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicPartitionId;
-import dev.seedlog.replica.follower.PartitionFollower;
+import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.leader.BrokerRegistrations;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
@@ -54,7 +54,7 @@ public final class Replica {
     /** Set while this replica acts as the leader. */
     private @Nullable PartitionLeader leader;
     /** Set while this replica is a follower. Replaced in each leader epoch. */
-    private @Nullable PartitionFollower follower;
+    private @Nullable FollowerReadView follower;
     /** The error returned to clients while {@code leader} is null. */
     private ErrorCode unavailable = ErrorCode.NOT_LEADER_OR_FOLLOWER;
     /** The partition's latest committed metadata, which may be ahead of the actual role. */
@@ -132,7 +132,7 @@ public final class Replica {
     }
 
     /** The follower state for consumers that fetch from this broker (KIP-392). */
-    public @Nullable PartitionFollower follower() {
+    public @Nullable FollowerReadView follower() {
         return follower;
     }
 
@@ -153,7 +153,7 @@ public final class Replica {
 
     /** Whether this replica should leave the ISR, because its log is corrupt and another ISR member could lead. */
     boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
-        return !requireLog().damage().isEmpty() && metadata.isr().containsInt(brokerId)
+        return !requireLog().corruption().isEmpty() && metadata.isr().containsInt(brokerId)
                 && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id) && mayRepairThis(id));
     }
 
@@ -178,7 +178,7 @@ public final class Replica {
      * corrupt replicas would pass the leadership back and forth forever.
      */
     private boolean mayRepairThis(int otherBrokerId) {
-        return !repairFailed || leader == null || !leader.isKnownDamaged(otherBrokerId);
+        return !repairFailed || leader == null || !leader.isKnownCorrupt(otherBrokerId);
     }
 
     /**
@@ -223,7 +223,7 @@ public final class Replica {
         log = newLog;
     }
 
-    void follow(PartitionFollower newFollower) {
+    void follow(FollowerReadView newFollower) {
         follower = newFollower;
     }
 
@@ -251,7 +251,7 @@ public final class Replica {
         if (ended != null) {
             ended.end(why);
         }
-        PartitionFollower unfollowed = follower;
+        FollowerReadView unfollowed = follower;
         follower = null;
         if (unfollowed != null) {
             unfollowed.end(why);

@@ -7,7 +7,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
-import dev.seedlog.log.directory.StrayReason;
+import dev.seedlog.log.directory.QuarantineReason;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
@@ -27,7 +27,7 @@ final class ReplicaLogOpener {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLogOpener.class);
 
     private final int brokerId;
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final ReplicaRoles roles;
     private final LogDirectories directories;
     private final TopicConfigs configs;
@@ -35,10 +35,10 @@ final class ReplicaLogOpener {
     private final IncompleteReplicas incomplete;
     private final DirectoryReports reports;
     private final MissingDirectories missing;
-    private final DisownedLogs disowned;
+    private final QuarantinedLogGuard disowned;
     private RecoveredLogs recovered = new RecoveredLogs();
 
-    ReplicaLogOpener(int brokerId, Replicas replicas, ReplicaRoles roles, LogDirectories directories,
+    ReplicaLogOpener(int brokerId, ReplicaManager replicas, ReplicaRoles roles, LogDirectories directories,
             TopicConfigs configs, DirectoryMoves moves, IncompleteReplicas incomplete,
             DirectoryReports reports) {
         this.brokerId = brokerId;
@@ -50,7 +50,7 @@ final class ReplicaLogOpener {
         this.incomplete = incomplete;
         this.reports = reports;
         this.missing = new MissingDirectories(brokerId, directories);
-        this.disowned = new DisownedLogs(brokerId, directories);
+        this.disowned = new QuarantinedLogGuard(brokerId, directories);
     }
 
     MissingDirectories missingDirectories() {
@@ -78,8 +78,8 @@ final class ReplicaLogOpener {
         }
         try {
             for (PartitionLog earlier : recovered.takeOthers(name, replica.topicId())) {
-                StrayReason reason = StrayReason.of(earlier.topicId(), StrayReason.OTHER_TOPIC);
-                if (!directories.setAside(earlier, reason) && log == null && earlier.topicId().isZero()) {
+                QuarantineReason reason = QuarantineReason.of(earlier.topicId(), QuarantineReason.OTHER_TOPIC);
+                if (!directories.quarantine(earlier, reason) && log == null && earlier.topicId().isZero()) {
                     // The log has no topic id, so its records may belong to this partition.
                     recovered.failed(name);
                 }
@@ -97,8 +97,9 @@ final class ReplicaLogOpener {
                 return;
             }
             boolean isMoving = copy != null && !copy.isClosed();
-            if (isMoving && log.damage().isEndMissing() && requireNonNull(copy).logEndOffset() > log.logEndOffset()) {
-                directories.setAside(copy, StrayReason.UNFINISHED_COPY);
+            if (isMoving && log.corruption().isEndMissing()
+                    && requireNonNull(copy).logEndOffset() > log.logEndOffset()) {
+                directories.quarantine(copy, QuarantineReason.UNFINISHED_COPY);
                 isMoving = false;
             }
             replicas.onOpened(replica, log);
@@ -118,10 +119,10 @@ final class ReplicaLogOpener {
     private void adopt(PartitionLog log, TopicPartition name, Uuid assigned) {
         if (directories.isGone(assigned)) {
             // This log may be a stale leftover from a move to the missing directory.
-            log.damage().addMissingEnd();
+            log.corruption().addMissingEnd();
         }
         for (PartitionLog former : recovered.takeFormer(name)) {
-            directories.setAside(former, StrayReason.MOVED);
+            directories.quarantine(former, QuarantineReason.MOVED);
         }
     }
 
@@ -137,7 +138,7 @@ final class ReplicaLogOpener {
                 || !disowned.mayCreateLog(replica)) {
             return null;
         }
-        if (copy != null && !directories.setAside(copy, StrayReason.UNFINISHED_COPY)) {
+        if (copy != null && !directories.quarantine(copy, QuarantineReason.UNFINISHED_COPY)) {
             recovered.failed(name);
             return null;
         }
@@ -182,14 +183,15 @@ final class ReplicaLogOpener {
     void renameStrayLogs() {
         for (PartitionLog stray : recovered.takeStrays()) {
             boolean moved = replicas.find(stray.topicId(), stray.partition().partition()) != null;
-            quarantine(stray, StrayReason.of(stray.topicId(), moved ? StrayReason.MOVED : StrayReason.NO_REPLICA));
+            quarantine(stray,
+                    QuarantineReason.of(stray.topicId(), moved ? QuarantineReason.MOVED : QuarantineReason.NO_REPLICA));
         }
     }
 
     /** Closes a log and renames its directory, so that an operator can still read the records. */
-    void quarantine(PartitionLog log, StrayReason reason) {
+    void quarantine(PartitionLog log, QuarantineReason reason) {
         try {
-            directories.of(log).setAside(log, reason);
+            directories.of(log).quarantine(log, reason);
             disowned.onLogQuarantined();
         } catch (LogDirectoryOffline e) {
             LOG.warn("Failed to quarantine the log {}: {}", log.directory(), e.getMessage());

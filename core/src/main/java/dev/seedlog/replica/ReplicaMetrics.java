@@ -29,7 +29,7 @@ public final class ReplicaMetrics {
     /** How long a transaction may exceed the maximum transaction timeout before it counts as late. */
     private static final long TRANSACTION_GRACE_MS = 300_000;
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final boolean eachPartition;
     private final long lateAfterMs;
 
@@ -39,7 +39,7 @@ public final class ReplicaMetrics {
      * @param eachPartition {@code seedlog.metrics.partitions}
      * @param longestTransactionMs {@code transaction.max.timeout.ms}
      */
-    public ReplicaMetrics(Replicas replicas, boolean eachPartition, long longestTransactionMs) {
+    public ReplicaMetrics(ReplicaManager replicas, boolean eachPartition, long longestTransactionMs) {
         this.replicas = replicas;
         this.lateAfterMs = longestTransactionMs + TRANSACTION_GRACE_MS;
         this.eachPartition = eachPartition;
@@ -96,7 +96,7 @@ public final class ReplicaMetrics {
         private int atMinIsr;
         private int reassigned;
         private long producerIds;
-        private long setAsideRecords;
+        private long quarantinedRecords;
         private int lateTransactions;
         private final long lateBeforeMs;
 
@@ -109,7 +109,7 @@ public final class ReplicaMetrics {
             offline += count(replica.unavailable() == ErrorCode.KAFKA_STORAGE_ERROR);
             if (replica.log() != null) {
                 producerIds += replica.log().producers().size();
-                setAsideRecords += replica.log().setAsideCommittedRecords();
+                quarantinedRecords += replica.log().quarantinedCommittedRecords();
             }
             if (isr != null) {
                 leaders++;
@@ -131,7 +131,7 @@ public final class ReplicaMetrics {
             report.gauge(name("ReassigningPartitions"), reassigned);
             report.gauge(name("ProducerIdCount"), producerIds);
             report.gauge(name("PartitionsWithLateTransactionsCount"), lateTransactions);
-            report.gauge(name("SetAsideCommittedRecords"), setAsideRecords);
+            report.gauge(name("SetAsideCommittedRecords"), quarantinedRecords);
         }
 
         private static MetricName name(String metric) {

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * a corrupt follower leaves the ISR by falling behind. Since there is no confirmation, a truncated replica is reported
  * as {@linkplain IncompleteReplicas incomplete} instead.
  */
-public final class ReplicaRepairs implements DamageListener {
+public final class ReplicaRepairs implements CorruptionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
@@ -59,7 +59,7 @@ public final class ReplicaRepairs implements DamageListener {
 
     private final ShardEnv env;
     private final int brokerId;
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final ReplicaFetcherManager following;
     private final IsrProposals resignations;
     private final LogScrubber scrubber;
@@ -90,7 +90,7 @@ public final class ReplicaRepairs implements DamageListener {
      * @param resignations sends resignations to the controller, separately from the leaders' ISR proposals
      * @param onRepaired called with each log that is intact again
      */
-    public ReplicaRepairs(ShardEnv env, int brokerId, Replicas replicas, ReplicaFetcherManager following,
+    public ReplicaRepairs(ShardEnv env, int brokerId, ReplicaManager replicas, ReplicaFetcherManager following,
             IsrProposals resignations, LogScrubber scrubber, Consumer<PartitionLog> onRepaired) {
         this.env = env;
         this.brokerId = brokerId;
@@ -104,12 +104,12 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     @Override
-    public void onDamageSuspected(PartitionLog log) {
+    public void onCorruptionSuspected(PartitionLog log) {
         scrubber.verifySuspected(log);
     }
 
     @Override
-    public void onDamageChanged(Replica replica) {
+    public void onCorruptionChanged(Replica replica) {
         Repair repair = repairs.computeIfAbsent(replica, any -> new Repair());
         repair.outdated = true;
         repair.changes++;
@@ -137,7 +137,7 @@ public final class ReplicaRepairs implements DamageListener {
             repairs.remove(replica);
             return;
         }
-        if (log.damage().isEndMissing()) {
+        if (log.corruption().isEndMissing()) {
             // The replica has no role until the controller knows of the loss.
             return;
         }
@@ -149,7 +149,7 @@ public final class ReplicaRepairs implements DamageListener {
         if (first != null && ++repair.checks % CHECKS_PER_READ == 0) {
             first.endIfRestored();
         }
-        if (log.damage().isEmpty()) {
+        if (log.corruption().isEmpty()) {
             env.probes().report(LOG, new RepairEvent.Repaired(replica.name()));
             repairs.remove(replica);
             replica.setRepairFailed(false);
@@ -168,7 +168,7 @@ public final class ReplicaRepairs implements DamageListener {
             replicas.roles().update(replica);
         }
         boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId)
-                && hasRoomToRefetch(log);
+                && hasSpaceToRefetch(log);
         repair.checksUntilResignation = Math.max(0, repair.checksUntilResignation - 1);
         if (!repair.resigning && (truncates || repair.checksUntilResignation == 0 && !following.isRepairDeferred(log)
                 && replica.shouldResign(brokerId, replicas))) {
@@ -181,7 +181,7 @@ public final class ReplicaRepairs implements DamageListener {
         repair.deferredChecks = following.isRepairDeferred(log) ? repair.deferredChecks + 1 : 0;
         if (repair.deferredChecks == 1) {
             env.probes().report(LOG, new RepairEvent.PostponedRepair(replica.name(), replica.metadata().leader(),
-                    log.damage().all().get(0).toString(), brokerId));
+                    log.corruption().all().get(0).toString(), brokerId));
             replica.setRepairFailed(true);
         } else if (repair.deferredChecks > 0 && repair.deferredChecks % CHECKS_PER_RETRY == 0) {
             following.retryRepair(log);
@@ -193,7 +193,7 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     /** Checks that there is disk space for a second copy of the records, because truncated records are quarantined. */
-    private boolean hasRoomToRefetch(PartitionLog log) {
+    private boolean hasSpaceToRefetch(PartitionLog log) {
         LocalTier segments = new LocalTier(log);
         long bytes = segments.bytesFrom(segments.segmentBaseOf(following.refetchOffset(log)));
         if (log.space().hasSpare(bytes)) {
@@ -268,7 +268,7 @@ public final class ReplicaRepairs implements DamageListener {
      * could leave a truncated log that appears intact.
      */
     private void truncateUnconfirmed(Replica replica) {
-        truncate(replica, replica.requireLog().damage()::addMissingEnd);
+        truncate(replica, replica.requireLog().corruption()::addMissingEnd);
         if (isUsable(replica.requireLog())) {
             replicas.roles().update(replica);
         }
@@ -296,7 +296,7 @@ public final class ReplicaRepairs implements DamageListener {
             // range.
             LOG.debug("Partition {}: not truncated: {}", replica, e.getMessage());
         }
-        onDamageChanged(replica);
+        onCorruptionChanged(replica);
     }
 
     /** Starts the scrubber. */

@@ -6,8 +6,8 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.follower.FollowerReads;
-import dev.seedlog.replica.follower.PartitionFollower;
 import dev.seedlog.replica.leader.LeaderContext;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
@@ -63,7 +63,7 @@ final class ReplicaRoles {
             if (replica.follower() == null || replica.follower().leaderEpoch() != partition.leaderEpoch()) {
                 end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
                 replica.follow(
-                        new PartitionFollower(replica.requireLog(), partition.leaderEpoch(), followerReads::awaited));
+                        new FollowerReadView(replica.requireLog(), partition.leaderEpoch(), followerReads::awaited));
             }
             followLeader(replica, partition);
         }

@@ -15,16 +15,16 @@ import java.util.function.Consumer;
 
 /** Passes the configuration and the role of each replica on to the shard's {@link TieredStorage}. */
 public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final TieredStorage storage;
 
-    private ReplicaTiers(Replicas replicas, TieredStorage storage) {
+    private ReplicaTiers(ReplicaManager replicas, TieredStorage storage) {
         this.replicas = replicas;
         this.storage = storage;
     }
 
     /** Creates the tiered storage of these replicas. */
-    public static TieredStorage connect(Replicas replicas, ShardEnv env, NodeConfig node, MetadataView metadata,
+    public static TieredStorage connect(ReplicaManager replicas, ShardEnv env, NodeConfig node, MetadataView metadata,
             ReplicaRequests controller) {
         Consumer<StoreIdentity> propose = next -> controller.assignDirectories(AssignReplicasToDirsRequest.builder()
                 .brokerId(node.nodeId()).brokerEpoch(replicas.epoch(node.nodeId()))

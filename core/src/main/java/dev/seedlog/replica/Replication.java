@@ -7,7 +7,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.follower.FollowerSettings;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
-import dev.seedlog.replica.follower.ReplicaFetchers;
+import dev.seedlog.replica.follower.ReplicaFetcherPool;
 import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
@@ -40,7 +40,7 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
                 config.interBrokerListenerName().orElseThrow(),
                 new IsrUpdates(env, config.nodeId(), brokerEpoch, controller),
                 new DirectoryAssignments(env, config.nodeId(), brokerEpoch, controller),
-                new ReplicaFetchers(env, FollowerSettings.of(config), brokerEpoch, throttles.fetching(), metrics),
+                new ReplicaFetcherPool(env, FollowerSettings.of(config), brokerEpoch, throttles.fetching(), metrics),
                 throttles.sending());
     }
 }

@@ -1,8 +1,8 @@
 /**
- * Manages the partition replicas that a broker hosts. Start with {@link dev.seedlog.replica.Replicas}, which applies
- * metadata changes, and {@link dev.seedlog.replica.Replica}, which holds one replica's state. {@code ReplicaLogOpener}
- * opens a replica's log, and {@code ReplicaRoles} makes the replica a leader or a follower. Requests that wait on a
- * replica end when its role ends.
+ * Manages the partition replicas that a broker hosts. Start with {@link dev.seedlog.replica.ReplicaManager}, which
+ * applies metadata changes, and {@link dev.seedlog.replica.Replica}, which holds one replica's state. {@code
+ * ReplicaLogOpener} opens a replica's log, and {@code ReplicaRoles} makes the replica a leader or a follower. Requests
+ * that wait on a replica end when its role ends.
  *
  * <p>Two classes handle storage faults. {@code IncompleteReplicas} stops a replica that has lost records from leading
  * or following until the controller knows about the loss. {@link dev.seedlog.replica.ReplicaRepairs} takes a corrupt

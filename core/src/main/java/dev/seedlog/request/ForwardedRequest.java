@@ -78,11 +78,11 @@ public final class ForwardedRequest extends RequestOrigin {
     }
 
     @Override
-    public void borrow(long bytes) {
+    public void reserve(long bytes) {
         if (whole != null) {
-            whole.connection().borrow(bytes);
+            whole.connection().reserve(bytes);
         } else if (account != null) {
-            account.borrow(bytes);
+            account.reserve(bytes);
         }
     }
 

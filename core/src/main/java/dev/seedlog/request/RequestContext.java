@@ -159,7 +159,7 @@ public final class RequestContext {
     public BufferSlice holdCopy(BufferSlice records) {
         hold(records.lengthBytes());
         if (holdsTooMuch()) {
-            connection.borrow(heldBytes);
+            connection.reserve(heldBytes);
         }
         return BufferSlice.of(records.toByteArray());
     }

@@ -91,12 +91,12 @@ public abstract class RequestOrigin {
     public abstract ClientInfo client();
 
     /** Whether the client has authenticated, and may therefore send regular requests. */
-    public boolean isLoggedIn() {
+    public boolean isAuthenticated() {
         return client().principal() != null;
     }
 
     /** The SASL authentication state, or null if the connection does not use SASL. */
-    public @Nullable SaslLogin login() {
+    public @Nullable SaslAuthenticator authentication() {
         return null;
     }
 
@@ -148,7 +148,7 @@ public abstract class RequestOrigin {
     public abstract void onResponse(RequestContext context);
 
     /** Tries to cover the given number of already charged bytes with a reservation from the node's heap. */
-    public void borrow(long bytes) {
+    public void reserve(long bytes) {
         // An origin without an account has no limit.
     }
 }

@@ -19,7 +19,7 @@ final class InitializeStateApi extends StateApi<InitializeShareGroupStateRequest
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareMachine machine, SharePartitionKey key, ShareState sent) {
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
         return machine.initialize(key, sent);
     }
 

@@ -21,7 +21,7 @@ final class ReadStateApi extends StateApi<ReadShareGroupStateRequest, ReadShareG
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareMachine machine, SharePartitionKey key, ShareState sent) {
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
         return machine.read(key, sent);
     }
 

@@ -50,7 +50,7 @@ public abstract class StateApi<Q extends WireMessage, A extends WireMessage> {
     }
 
     /** The coordinator's command for one item of a request. */
-    public abstract Command<ShareRecord, ShareState> command(ShareMachine machine, SharePartitionKey key,
+    public abstract Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key,
             ShareState sent);
 
     public abstract Q request(String groupId, List<StateItem> items);

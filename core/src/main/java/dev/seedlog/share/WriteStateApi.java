@@ -22,7 +22,7 @@ final class WriteStateApi extends StateApi<WriteShareGroupStateRequest, WriteSha
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareMachine machine, SharePartitionKey key, ShareState sent) {
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
         return machine.write(key, sent);
     }
 

@@ -8,7 +8,7 @@
  *   <li>The partition leader locks individual records for members. {@link dev.seedlog.share.InFlightRecords} implements
  *       the rules; start reading there.
  *   <li>The share coordinator persists the delivery state, so that the next leader can resume from it.
- *       {@link dev.seedlog.share.ShareMachine} implements the coordinator, and {@link dev.seedlog.share.StateApi}
+ *       {@link dev.seedlog.share.ShareStateMachine} implements the coordinator, and {@link dev.seedlog.share.StateApi}
  *       defines its requests.
  * </ul>
  *

@@ -22,7 +22,7 @@ public enum DeletionReason {
             return null;
         } else if (name.leaderEpoch() < turnOffEpoch) {
             return TURNED_OFF;
-        } else if (name.endOffset() <= manifest.deletedBelow() && !manifest.setsAside(name)) {
+        } else if (name.endOffset() <= manifest.deletedBelow() && !manifest.quarantines(name)) {
             return BELOW_START;
         }
         return manifest.covers(name) ? DUPLICATE : null;

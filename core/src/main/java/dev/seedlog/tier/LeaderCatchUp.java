@@ -44,7 +44,7 @@ final class LeaderCatchUp {
         /** The remote end offset is not known yet. */
         SEARCHING,
         /** The local records must be quarantined, because they have no verified copy in the object store. */
-        SETTING_ASIDE,
+        QUARANTINING,
         /** The local log must be emptied and restarted at the remote end offset. */
         RESTARTING,
         /** The producer state must be installed in the local log. */
@@ -62,7 +62,7 @@ final class LeaderCatchUp {
     private final TaskSteps steps;
     private final boolean mayHaveLostRecords;
     private final Runnable onProgress;
-    private final DamagedReads damagedReads = new DamagedReads();
+    private final CorruptReads corruptReads = new CorruptReads();
     private final Map<SegmentName, RemoteSegments> described = new TreeMap<>();
     private State state = State.SEARCHING;
     private long uploadedEndOffset;
@@ -104,8 +104,8 @@ final class LeaderCatchUp {
      * offset, the local log may be missing producer state or transaction markers.
      */
     private long minEndToContinue() {
-        boolean lacksState = log.tiers().lacksProducers() || !openTransactions().isEmpty();
-        return Math.max(1, log.logEndOffset() + (lacksState ? 0 : 1));
+        boolean isMissingState = log.tiers().isMissingProducerState() || !openTransactions().isEmpty();
+        return Math.max(1, log.logEndOffset() + (isMissingState ? 0 : 1));
     }
 
     boolean isFailing() {
@@ -143,11 +143,11 @@ final class LeaderCatchUp {
         } else if (uploadedEndOffset < minEndToContinue() || !Lineage.precedes(log, uploaded, writerEpoch)) {
             continueWith(State.DONE);
         } else if (uploadedEndOffset == log.logEndOffset()) {
-            readLast(uploaded, log.tiers().lacksProducers() ? State.INSTALLING : State.DONE);
+            readLast(uploaded, log.tiers().isMissingProducerState() ? State.INSTALLING : State.DONE);
         } else if (!mayHaveLostRecords && isOnlyInManifest(uploaded, found.listing())) {
             continueWith(State.DONE);
         } else {
-            readLast(uploaded, isVerified(uploaded, found.listing()) ? State.RESTARTING : State.SETTING_ASIDE);
+            readLast(uploaded, isVerified(uploaded, found.listing()) ? State.RESTARTING : State.QUARANTINING);
         }
     }
 
@@ -179,7 +179,7 @@ final class LeaderCatchUp {
             last = index;
             continueWith(next);
         }, error -> {
-            if (damagedReads.confirms(error)) {
+            if (corruptReads.confirms(error)) {
                 continueWith(next);
             } else {
                 steps.retry(error, () -> readLast(uploaded, next));
@@ -204,7 +204,7 @@ final class LeaderCatchUp {
      * the log becomes appendable.
      */
     boolean advance() {
-        if (state == State.SETTING_ASIDE) {
+        if (state == State.QUARANTINING) {
             state = State.RESTARTING;
             log.truncateTo(log.logStartOffset());
         }

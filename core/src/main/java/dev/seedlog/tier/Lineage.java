@@ -1,6 +1,6 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
@@ -45,7 +45,7 @@ final class Lineage {
      */
     static long agreedEnd(PartitionLog log, PartitionManifest manifest) {
         RemoteSegments uploaded = manifest.segments();
-        LeaderEpochs local = log.leaderEpochs();
+        LeaderEpochCache local = log.leaderEpochs();
         // Nothing in the manifest, not even its start offset, applies to records written by later leaders.
         long writerEnd = log.endOffsetFor(manifest.leaderEpoch()).endOffset();
         long limit = Math.min(uploaded.endOffset(), writerEnd < 0 ? log.logEndOffset() : writerEnd);

@@ -97,7 +97,7 @@ final class LocalRetention {
     private long expiredEnd() {
         RemoteSegments claimed = tier.claimedSegments();
         return Math.max(tier.local.expiredEnd(),
-                claimed != null && tier.isOnlyReplica() ? tier.local.damagedEnd(claimed.endOffset()) : 0);
+                claimed != null && tier.isOnlyReplica() ? tier.local.corruptEnd(claimed.endOffset()) : 0);
     }
 
     private boolean mayDeleteBelow(long offset) {
@@ -163,7 +163,7 @@ final class LocalRetention {
             begin();
         }, error -> {
             // A missing object is handled by the next object listing.
-            if (error.kind() == StoreError.Kind.DAMAGED) {
+            if (error.kind() == StoreError.Kind.CORRUPT) {
                 verifyAtNanos = tier.context.nowNanos() + settings.sweepIntervalNanos();
                 tier.onBroken(segment, error);
             }

@@ -77,7 +77,7 @@ final class ManifestOwner {
     /** The condition for the next write: the manifest must still be as this leader last read or wrote it. */
     private PutCondition unchanged = PutCondition.IF_ABSENT;
 
-    /** The value of {@link StoreCheck#generation} when the last manifest read started. */
+    /** The value of {@link ObjectStoreCheck#generation} when the last manifest read started. */
     private int readGeneration;
 
     /** The uploaded segment that is waiting to be added to the manifest, or null. */
@@ -105,7 +105,7 @@ final class ManifestOwner {
     }
 
     /**
-     * Returns the manifest if this leader was the last to write it and the {@link StoreCheck} has passed, or null
+     * Returns the manifest if this leader was the last to write it and the {@link ObjectStoreCheck} has passed, or null
      * otherwise. The leader may upload or delete segments only while the result is not null.
      */
     @Nullable PartitionManifest claimed() {

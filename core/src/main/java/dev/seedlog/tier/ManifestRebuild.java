@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * missing offsets are then treated either as a gap (records that should exist) or as expired (below the log start
  * offset). The first matching rule decides:
  * <ol>
- * <li>The object store has failed its {@link StoreCheck}: a gap, because another object store may hold the records.
+ * <li>The object store has failed its {@link ObjectStoreCheck}: a gap, because another object store may hold the
+ *     records.
  * <li>A previously known log start offset is already past the missing offsets: expired.
  * <li>This replica has not deleted any local records in reliance on remote copies: expired, because the replica's own
  *     retention removed the records.
@@ -48,10 +49,10 @@ record ManifestRebuild(PartitionTier tier, StoredManifest stored, @Nullable Part
         if (isStoreChecked && !isGap && (agreed == null || !segments.equals(agreed.segments()))) {
             report(segments, hasEarlier);
         }
-        long setAsideBelow = segments.startOffset() > chain.startOffset() ? segments.startOffset()
-                : agreed == null || agreed.deletedBelow() == 0 ? 0 : agreed.setAsideBelow();
+        long quarantinedBelow = segments.startOffset() > chain.startOffset() ? segments.startOffset()
+                : agreed == null || agreed.deletedBelow() == 0 ? 0 : agreed.quarantinedBelow();
         return new PartitionManifest(tier.describeTopic(), tier.log.partition().partition(), stored.leaderEpoch(),
-                stored.sequence(tier.context.random), false, setAsideBelow, segments);
+                stored.sequence(tier.context.random), false, quarantinedBelow, segments);
     }
 
     private void report(RemoteSegments segments, boolean hasEarlier) {
@@ -66,7 +67,7 @@ record ManifestRebuild(PartitionTier tier, StoredManifest stored, @Nullable Part
         if (hasEarlier) {
             probes.hit("tier.objects.set-aside");
             probes.report(LOG,
-                    new TierEvent.SetAsideObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
+                    new TierEvent.QuarantinedObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
         }
     }
 }

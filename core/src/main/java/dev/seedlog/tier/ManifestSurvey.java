@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 /**
  * Checks that an object store contains the data that this cluster expects, by reading partition manifests one at a
  * time. This identifies the object store until the cluster has written its first fencing token there (see
- * {@link StoreStamper}).
+ * {@link FencingTokenWriter}).
  */
 final class ManifestSurvey {
     private final TierContext context;
@@ -78,7 +78,7 @@ final class ManifestSurvey {
             switch (error.kind()) {
                 case NOT_FOUND -> searchSegments(next);
                 // Skip a corrupt manifest: the partition leader cannot rebuild it until this survey has passed.
-                case DAMAGED -> readNext();
+                case CORRUPT -> readNext();
                 default -> done.onFailure(error);
             }
         }));

@@ -128,7 +128,7 @@ final class ObjectSweep {
 
     private boolean mayRejoin(SegmentName name, PartitionManifest listed) {
         return name.leaderEpoch() >= tier.turnOffEpoch() && name.endOffset() >= listed.segments().startOffset()
-                && (hasBrokenSegments || listed.setsAside(name));
+                && (hasBrokenSegments || listed.quarantines(name));
     }
 
     private void onBroken(RemoteSegment segment, StoreError error) {

@@ -1,6 +1,6 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
@@ -20,10 +20,10 @@ final class ObjectVerification {
     private final RemoteSegment segment;
     private final StoreDone<String> done;
     private final TaskSteps steps;
-    private final DamagedReads damagedReads = new DamagedReads();
+    private final CorruptReads corruptReads = new CorruptReads();
     private final Runnable resume;
     /** The heap reservation for a chunk that is larger than an upload part. */
-    private final HeapLoan loan;
+    private final HeapReservation reservation;
     private @Nullable List<Chunk> chunks;
     private int verifiedChunks;
     private int pendingReads;
@@ -40,7 +40,7 @@ final class ObjectVerification {
         this.tier = tier;
         this.segment = segment;
         this.done = done;
-        this.loan = new HeapLoan(tier.context.env.shards());
+        this.reservation = new HeapReservation(tier.context.env.shards());
         this.steps = new TaskSteps(tier.context, "verify an upload");
         this.resume = () -> steps.run(this::start);
     }
@@ -92,10 +92,10 @@ final class ObjectVerification {
             read(next);
         } else if (next.size() > 1) {
             readWithinPart(next.subList(0, next.size() - 1));
-        } else if (loan.tryRaiseTo(sizeBytes, HeapLoan.Purpose.STORED_BATCH)) {
+        } else if (reservation.tryRaiseTo(sizeBytes, HeapReservation.Purpose.STORED_BATCH)) {
             read(next);
         } else {
-            steps.runIn(HeapLoan.RETRY_NANOS, this::advance);
+            steps.runIn(HeapReservation.RETRY_NANOS, this::advance);
         }
     }
 
@@ -114,7 +114,7 @@ final class ObjectVerification {
         } else if (readError != null) {
             onFailed(readError);
         } else {
-            loan.lowerTo(0);
+            reservation.lowerTo(0);
             steps.succeeded();
             verifiedChunks += all.size();
             advance();
@@ -123,7 +123,7 @@ final class ObjectVerification {
 
     private void onFailed(StoreError error) {
         releaseSlot();
-        if (damagedReads.confirms(error)) {
+        if (corruptReads.confirms(error)) {
             done.onFailure(error);
         } else if (error.kind() == StoreError.Kind.NOT_FOUND) {
             // Retention may have deleted the segment.
@@ -134,7 +134,7 @@ final class ObjectVerification {
     }
 
     private void releaseSlot() {
-        loan.lowerTo(0);
+        reservation.lowerTo(0);
         if (hasSlot) {
             hasSlot = false;
             tier.context.uploads.release();

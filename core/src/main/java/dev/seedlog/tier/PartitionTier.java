@@ -81,7 +81,7 @@ final class PartitionTier implements RemoteLog {
     final LocalTier local;
     final PartitionObjects objects;
     /** Tracks failed segment index reads across {@link RestartSearch} attempts. */
-    final DamagedReads restartReads = new DamagedReads();
+    final CorruptReads restartReads = new CorruptReads();
 
     private final Consumer<PartitionLog> onChanged;
     private final TaskSteps ticks;
@@ -122,7 +122,7 @@ final class PartitionTier implements RemoteLog {
         this.context = context;
         this.log = log;
         this.onChanged = onChanged;
-        this.logEnd = log.damage().isEndMissing() ? LogEnd.LOST : LogEnd.UNCONFIRMED;
+        this.logEnd = log.corruption().isEndMissing() ? LogEnd.LOST : LogEnd.UNCONFIRMED;
         this.readsFailUntilNanos = context.nowNanos();
         this.local = new LocalTier(log);
         this.objects = context.objectsOf(log.partition(), log.topicId());

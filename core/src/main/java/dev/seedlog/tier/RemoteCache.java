@@ -3,7 +3,7 @@ package dev.seedlog.tier;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.store.StoreDone;
@@ -63,7 +63,7 @@ final class RemoteCache<T> {
     private final Timer timer;
     private final Timer idle;
     /** The heap reservation for memory used above the size limit. */
-    private final HeapLoan loan;
+    private final HeapReservation reservation;
     /** The entries that are loaded or loading, least recently used first. */
     private final Map<Key, Entry<T>> entries = new LinkedHashMap<>();
 
@@ -103,7 +103,7 @@ final class RemoteCache<T> {
 
     private static final class Entry<T> {
         private final Source<T> source;
-        private final DamagedReads damagedReads = new DamagedReads();
+        private final CorruptReads corruptReads = new CorruptReads();
         private @Nullable T value;
         private boolean isLoading;
         private long askedNanos;
@@ -111,7 +111,7 @@ final class RemoteCache<T> {
         private long untilNanos;
         private long pinnedSinceNanos;
         private int failures;
-        private @Nullable StoreError damage;
+        private @Nullable StoreError corruption;
 
         private Entry(Source<T> source, long nowNanos) {
             this.source = source;
@@ -125,7 +125,7 @@ final class RemoteCache<T> {
         this.onIdle = onIdle;
         this.onEvicted = onEvicted;
         this.env = env;
-        this.loan = new HeapLoan(env.shards());
+        this.reservation = new HeapReservation(env.shards());
         this.maxBytes = maxBytes;
         this.quota = quota;
         this.settings = settings;
@@ -151,8 +151,8 @@ final class RemoteCache<T> {
         entry = waiting.get(source.key);
         if (entry != null) {
             entry.askedNanos = now;
-            if (entry.damage != null) {
-                throw new CorruptFileException("an uploaded segment", entry.damage.toString());
+            if (entry.corruption != null) {
+                throw new CorruptFileException("an uploaded segment", entry.corruption.toString());
             }
         } else if (waiting.size() < MAX_WAITING) {
             waiting.put(source.key, new Entry<>(source, now));
@@ -171,7 +171,7 @@ final class RemoteCache<T> {
         }
         Entry<T> entry = new Entry<>(source, env.clock().nanoTime());
         if (waiting.isEmpty() && quota.waitNanos() == 0 && pinnedBytes() + chargedBytes(entry) <= maxBytes / 4 * 3
-                && makeRoom(chargedBytes(entry))) {
+                && makeSpace(chargedBytes(entry))) {
             env.probes().hit("tier.read.ahead");
             load(entry);
         }
@@ -211,12 +211,12 @@ final class RemoteCache<T> {
     }
 
     /** Evicts unpinned entries as needed, and returns whether an entry of the given size may be loaded. */
-    private boolean makeRoom(long sizeBytes) {
+    private boolean makeSpace(long sizeBytes) {
         evictDownTo(maxBytes - sizeBytes);
         long excessBytes = usedBytes + sizeBytes - maxBytes;
         // The object store client holds a second copy of the data during the read.
         return excessBytes <= 0 || entries.size() < MIN_ENTRIES
-                && loan.tryRaiseTo(excessBytes + sizeBytes, HeapLoan.Purpose.STORED_BATCH);
+                && reservation.tryRaiseTo(excessBytes + sizeBytes, HeapReservation.Purpose.STORED_BATCH);
     }
 
     private void evictDownTo(long keptBytes) {
@@ -238,16 +238,16 @@ final class RemoteCache<T> {
     }
 
     private void repay() {
-        if (loan.bytes() > 0
+        if (reservation.bytes() > 0
                 && (usedBytes <= maxBytes || entries.values().stream().noneMatch(each -> each.isLoading))) {
-            loan.lowerTo(Math.max(0, usedBytes - maxBytes));
+            reservation.lowerTo(Math.max(0, usedBytes - maxBytes));
         }
     }
 
     private void loadWaiting() {
         long now = env.clock().nanoTime();
         if (waiting.isEmpty()) {
-            makeRoom(0);
+            makeSpace(0);
         }
         long delayNanos = usedBytes > maxBytes ? PINNED_NANOS : Long.MAX_VALUE;
         boolean isBlocked = false;
@@ -258,7 +258,7 @@ final class RemoteCache<T> {
             } else if (now - entry.askedNanos > ABANDONED_NANOS) {
                 waiting.remove(entry.source.key);
                 entry.source.onChanged.run();
-            } else if (!isBlocked && quota.waitNanos() == 0 && makeRoom(chargedBytes(entry))) {
+            } else if (!isBlocked && quota.waitNanos() == 0 && makeSpace(chargedBytes(entry))) {
                 waiting.remove(entry.source.key);
                 load(entry);
             } else if (!isBlocked) {
@@ -297,7 +297,7 @@ final class RemoteCache<T> {
         entries.remove(entry.source.key);
         usedBytes -= chargedBytes(entry);
         repay();
-        entry.damage = entry.damagedReads.confirms(error) ? error : null;
+        entry.corruption = entry.corruptReads.confirms(error) ? error : null;
         entry.untilNanos = env.clock().nanoTime()
                 + Math.min(ABANDONED_NANOS, settings.get().backoffNanosAfter(++entry.failures));
         waiting.put(entry.source.key, entry);

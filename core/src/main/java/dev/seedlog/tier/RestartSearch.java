@@ -94,7 +94,7 @@ final class RestartSearch {
                 tryNext(candidates, epochBefore);
             }
         }, error -> {
-            boolean isLost = error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND;
+            boolean isLost = error.kind() == StoreError.Kind.CORRUPT || error.kind() == StoreError.Kind.NOT_FOUND;
             if (isLost && (!candidates.isEmpty() || tier.restartReads.confirms(error))) {
                 steps.logFailure(error);
                 tryNext(candidates, epochBefore);

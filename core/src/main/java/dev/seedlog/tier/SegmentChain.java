@@ -1,6 +1,6 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
@@ -29,7 +29,7 @@ public final class SegmentChain {
      *
      * @param deletedBelow the offset below which records were deleted, as recorded with this segment
      */
-    private record Link(RemoteSegment segment, LeaderEpochs epochs, long deletedBelow, boolean isIntact) {
+    private record Link(RemoteSegment segment, LeaderEpochCache epochs, long deletedBelow, boolean isIntact) {
         int lastEpoch() {
             return epochs.epochOf(segment.endOffset() - 1);
         }
@@ -52,7 +52,7 @@ public final class SegmentChain {
 
     /** Adds candidates whose start offset may not be the result of a deletion, and whose objects may be missing. */
     void add(RemoteSegments found, long deletedBelow, Predicate<RemoteSegment> isIntact) {
-        LeaderEpochs epochs = LeaderEpochs.of(found.epochs());
+        LeaderEpochCache epochs = LeaderEpochCache.of(found.epochs());
         found.all().forEach(segment -> candidates.add(new Link(segment, epochs, deletedBelow, isIntact.test(segment))));
     }
 
@@ -110,7 +110,7 @@ public final class SegmentChain {
             offset = link.segment.baseOffset();
             epoch = link.epochs.epochOf(offset);
         }
-        LeaderEpochs epochs = new LeaderEpochs();
+        LeaderEpochCache epochs = new LeaderEpochCache();
         for (Link link : links) {
             epochs.append(link.epochs.between(link.segment.baseOffset(), link.segment.endOffset()));
         }

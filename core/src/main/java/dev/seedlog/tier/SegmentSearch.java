@@ -28,7 +28,7 @@ final class SegmentSearch {
     private final TaskSteps steps;
     private final @Nullable PartitionManifest stored;
     private final Map<SegmentName, RemoteSegments> described;
-    private final DamagedReads damagedReads = new DamagedReads();
+    private final CorruptReads corruptReads = new CorruptReads();
     private final SegmentChain chain = new SegmentChain();
     private final Deque<SegmentName> unread = new ArrayDeque<>();
     private final Consumer<Result> done;
@@ -117,7 +117,7 @@ final class SegmentSearch {
         }, error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
                 skip();
-            } else if (damagedReads.confirms(error)) {
+            } else if (corruptReads.confirms(error)) {
                 steps.logFailure(error);
                 skip();
             } else {
@@ -131,7 +131,7 @@ final class SegmentSearch {
      * offset was not the result of a deletion.
      */
     private void add(RemoteSegments ofIndex) {
-        boolean isDeletion = stored == null || ofIndex.startOffset() != stored.setAsideBelow();
+        boolean isDeletion = stored == null || ofIndex.startOffset() != stored.quarantinedBelow();
         chain.add(ofIndex, isDeletion ? ofIndex.startOffset() : 0, segment -> true);
     }
 

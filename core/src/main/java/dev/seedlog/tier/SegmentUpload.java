@@ -3,7 +3,7 @@ package dev.seedlog.tier;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.store.ObjectUpload;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
@@ -39,7 +39,7 @@ final class SegmentUpload {
     private final int partBytes;
     private final int sliceBytes;
     /** The heap reservation for a batch that is larger than an upload part. */
-    private final HeapLoan loan;
+    private final HeapReservation reservation;
     private UnsafeBuffer part;
     private int filledBytes;
     private long nextOffset;
@@ -57,7 +57,7 @@ final class SegmentUpload {
         this.tier = tier;
         this.name = name;
         this.done = done;
-        this.loan = new HeapLoan(tier.context.env.shards());
+        this.reservation = new HeapReservation(tier.context.env.shards());
         this.steps = new TaskSteps(tier.context, "upload a segment");
         this.object = tier.objects.store().upload(tier.objects.key(name + BucketLayout.LOG_SUFFIX));
         this.chunks = new ChunkTable(settings.chunkBytes());
@@ -92,7 +92,7 @@ final class SegmentUpload {
 
     private void releasePart() {
         part = new UnsafeBuffer(new byte[0]);
-        loan.lowerTo(0);
+        reservation.lowerTo(0);
     }
 
     private void advance() {
@@ -127,9 +127,9 @@ final class SegmentUpload {
         } else if (region == null) {
             fail("the local log no longer has offset " + nextOffset);
         } else if (region.sizeBytes() > partBytes
-                && !loan.tryRaiseTo(region.sizeBytes(), HeapLoan.Purpose.STORED_BATCH)) {
+                && !reservation.tryRaiseTo(region.sizeBytes(), HeapReservation.Purpose.STORED_BATCH)) {
             region.release();
-            steps.runIn(HeapLoan.RETRY_NANOS, this::advance);
+            steps.runIn(HeapReservation.RETRY_NANOS, this::advance);
         } else {
             try {
                 copy(region);
@@ -165,9 +165,9 @@ final class SegmentUpload {
         object.append(new BufferSlice(part, 0, partBytes), steps.then(sent -> {
             filledBytes -= partBytes;
             System.arraycopy(part.byteArray(), partBytes, part.byteArray(), 0, filledBytes);
-            if (loan.bytes() > 0 && filledBytes <= partBytes) {
+            if (reservation.bytes() > 0 && filledBytes <= partBytes) {
                 part = new UnsafeBuffer(Arrays.copyOf(part.byteArray(), partBytes + sliceBytes));
-                loan.lowerTo(0);
+                reservation.lowerTo(0);
             }
             advance();
         }, this::fail));

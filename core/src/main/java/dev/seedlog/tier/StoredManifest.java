@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 record StoredManifest(@Nullable PartitionManifest decoded, PutCondition unchanged) {
     /** Reads the manifest, retrying until the object store responds and corruption in transit is ruled out. */
     static void read(PartitionObjects objects, TaskSteps steps, Consumer<StoredManifest> done) {
-        read(objects, steps, new DamagedReads(), done);
+        read(objects, steps, new CorruptReads(), done);
     }
 
-    private static void read(PartitionObjects objects, TaskSteps steps, DamagedReads damagedReads,
+    private static void read(PartitionObjects objects, TaskSteps steps, CorruptReads corruptReads,
             Consumer<StoredManifest> done) {
-        Runnable again = () -> read(objects, steps, damagedReads, done);
+        Runnable again = () -> read(objects, steps, corruptReads, done);
         objects.readUnchecked(BucketLayout.MANIFEST, steps.then(content -> {
             PartitionManifest decoded = null;
             try {
                 decoded = objects.decodeManifest(content.bytes());
             } catch (BadObjectException e) {
                 StoreError error = e.at(objects.url() + "/" + BucketLayout.MANIFEST, content.bytes());
-                if (!damagedReads.confirms(error)) {
+                if (!corruptReads.confirms(error)) {
                     steps.retry(error, again);
                     return;
                 }

@@ -1,7 +1,7 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.TopicPartition;
@@ -47,7 +47,7 @@ final class TierContext {
     final MetadataView metadata;
     final RandomSource random;
     final ObjectStore store;
-    final StoreCheck check;
+    final ObjectStoreCheck check;
     /**
      * Segment indexes are cached separately from chunks, so that index reads and chunk reads do not block each other.
      */
@@ -62,7 +62,7 @@ final class TierContext {
 
     private final Function<String, ObjectStore> origins;
     private final RepeatedEvents failures = new RepeatedEvents(LOG::warn);
-    private final RepeatedEvents damage = new RepeatedEvents(LOG::error);
+    private final RepeatedEvents corruption = new RepeatedEvents(LOG::error);
 
     /**
      * Creates the context without sending any request.
@@ -87,13 +87,13 @@ final class TierContext {
                 BrokerConfigKeys.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM,
                 BrokerConfigKeys.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS);
         this.uploads = new UploadSlots((int) Math.max(1,
-                Math.min(MAX_UPLOADS, env.shards().partOf(HeapShare.UPLOADS) / settings.partBytes(store))));
+                Math.min(MAX_UPLOADS, env.shards().partOf(HeapBudget.UPLOADS) / settings.partBytes(store))));
         long indexBytes = cacheBytes / CACHE_TO_INDEX_BYTES;
         this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings, index -> {}, () -> {});
         this.chunkBuffers = new ChunkBuffers(settings.chunkBytes());
         this.chunks = new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings,
                 chunkBuffers::release, chunkBuffers::dropFree);
-        this.check = new StoreCheck(this);
+        this.check = new ObjectStoreCheck(this);
     }
 
     PartitionObjects objectsOf(TopicPartition partition, Uuid topicId) {
@@ -153,8 +153,8 @@ final class TierContext {
      * @param action the failed action, such as {@code upload a segment}
      */
     void logFailure(String action, StoreError error) {
-        if (error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND) {
-            damage.add(nowNanos(), "Cannot " + action + ": " + error, " (see specs/guides/tiered-storage.md)");
+        if (error.kind() == StoreError.Kind.CORRUPT || error.kind() == StoreError.Kind.NOT_FOUND) {
+            corruption.add(nowNanos(), "Cannot " + action + ": " + error, " (see specs/guides/tiered-storage.md)");
         } else {
             failures.add(nowNanos(), "Cannot " + action + " (" + error.kind() + ")", ": " + error);
         }

@@ -23,7 +23,7 @@ record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNan
         int chunkBytes, int fetchMaxWaitMs, boolean skipsAllUploaded, String adoptionCode) {
     static final int CHUNKS_IN_PART = 4;
 
-    private static final long MAX_STAMP_INTERVAL_NANOS = Nanos.ofSeconds(60);
+    private static final long MAX_TOKEN_INTERVAL_NANOS = Nanos.ofSeconds(60);
 
     static TierSettings of(Config config) {
         return new TierSettings(Nanos.ofMillis(config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS)),
@@ -40,8 +40,8 @@ record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNan
      * Returns the interval between fencing token writes. A copy of the object store or cluster that was taken within
      * this interval may be mistaken for the original.
      */
-    long stampIntervalNanos() {
-        return Math.min(sweepIntervalNanos, MAX_STAMP_INTERVAL_NANOS);
+    long tokenIntervalNanos() {
+        return Math.min(sweepIntervalNanos, MAX_TOKEN_INTERVAL_NANOS);
     }
 
     /** Returns the size of every multipart upload part except the last. */

@@ -1,6 +1,6 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -36,10 +36,11 @@ import org.jspecify.annotations.Nullable;
  * stops background tasks as topic configurations and partition leadership change.
  *
  * <p>Each log with tiered storage enabled has a {@link PartitionTier}. When tiered storage is disabled for a topic, the
- * partition leader runs a {@link TurnOffSweep} instead to delete the remote segments. A log never has both.
+ * partition leader runs a {@link DisabledTieringSweep} instead to delete the remote segments. A log never has both.
  *
- * <p>Every shard validates the object store with its own {@link StoreCheck}. Shard 0 also hosts the tasks that do not
- * belong to a partition: {@link StoreStamper} and {@link DeletedTopics}. All methods run on the shard's event loop.
+ * <p>Every shard validates the object store with its own {@link ObjectStoreCheck}. Shard 0 also hosts the tasks that do
+ * not belong to a partition: {@link FencingTokenWriter} and {@link DeletedTopics}. All methods run on the shard's event
+ * loop.
  */
 public final class TieredStorage {
     /**
@@ -56,9 +57,9 @@ public final class TieredStorage {
     private final Map<PartitionLog, PartitionTier> tiers = new LinkedHashMap<>();
 
     /** The logs that this broker leads and for which tiered storage has been disabled. */
-    private final Map<PartitionLog, TurnOffSweep> turnedOff = new LinkedHashMap<>();
+    private final Map<PartitionLog, DisabledTieringSweep> turnedOff = new LinkedHashMap<>();
 
-    private final StoreStamper stamper;
+    private final FencingTokenWriter tokenWriter;
     private final DeletedTopics deletedTopics;
     private final TaskSteps quotaUpdates;
 
@@ -80,13 +81,13 @@ public final class TieredStorage {
         Shards shards = env.shards();
         long cacheBytes = config.isSet(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
                 ? config.getLong(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES) / shards.count()
-                : Math.min(shards.partOf(HeapShare.REMOTE_CHUNKS) + shards.partOf(HeapShare.REMOTE_INDEXES),
+                : Math.min(shards.partOf(HeapBudget.REMOTE_CHUNKS) + shards.partOf(HeapBudget.REMOTE_INDEXES),
                         MAX_DEFAULT_CACHE_BYTES);
         this.context = new TierContext(env, node, metadata, cacheBytes);
         this.hasStore = node.objectStore().isPresent();
         this.onChanged = onChanged;
         this.deletedTopics = new DeletedTopics(context);
-        this.stamper = new StoreStamper(context, propose);
+        this.tokenWriter = new FencingTokenWriter(context, propose);
         this.quotaUpdates = new TaskSteps(context, "divide the remote quotas");
     }
 
@@ -96,7 +97,7 @@ public final class TieredStorage {
             context.check.start(clusterId);
             if (isFirstShard()) {
                 deletedTopics.start();
-                stamper.start();
+                tokenWriter.start();
             }
         }
     }
@@ -153,15 +154,15 @@ public final class TieredStorage {
     }
 
     private void followStore(MetadataImage before, MetadataImage after) {
-        boolean isStamped = !before.storage().store().equals(after.storage().store());
+        boolean hasFencingToken = !before.storage().store().equals(after.storage().store());
         boolean isAdopted = adoptionIn(after) != null && !Objects.equals(adoptionIn(before), adoptionIn(after));
-        context.check.onMetadata(isStamped);
-        if (isStamped && isFirstShard()) {
-            stamper.onIdentityChanged();
+        context.check.onMetadata(hasFencingToken);
+        if (hasFencingToken && isFirstShard()) {
+            tokenWriter.onIdentityChanged();
         } else if (isAdopted && isFirstShard()) {
-            stamper.begin();
+            tokenWriter.begin();
         }
-        if ((isStamped || isAdopted) && !context.check.isPassed()) {
+        if ((hasFencingToken || isAdopted) && !context.check.isPassed()) {
             context.check.checkNow();
         }
     }
@@ -199,7 +200,7 @@ public final class TieredStorage {
 
     /** Handles a log that is not tiered. {@code turnOffEpoch} is 0 unless this broker must delete remote segments. */
     private void updateWithoutTiering(PartitionLog log, int turnOffEpoch) {
-        TurnOffSweep running = turnedOff.get(log);
+        DisabledTieringSweep running = turnedOff.get(log);
         if (running != null && running.turnOffEpoch() == turnOffEpoch) {
             return;
         } else if (tiers.containsKey(log)) {
@@ -207,7 +208,7 @@ public final class TieredStorage {
         }
         remove(log);
         if (turnOffEpoch > 0) {
-            TurnOffSweep sweep = new TurnOffSweep(context, log);
+            DisabledTieringSweep sweep = new DisabledTieringSweep(context, log);
             turnedOff.put(log, sweep);
             sweep.start();
         }
@@ -245,7 +246,7 @@ public final class TieredStorage {
             tier.stop();
             log.tiers().attach(null);
         }
-        TurnOffSweep sweep = turnedOff.remove(log);
+        DisabledTieringSweep sweep = turnedOff.remove(log);
         if (sweep != null) {
             sweep.stop();
         }
@@ -282,8 +283,8 @@ public final class TieredStorage {
     public void stop() {
         isStopped = true;
         tiers.values().forEach(PartitionTier::stop);
-        turnedOff.values().forEach(TurnOffSweep::stop);
-        stamper.stop();
+        turnedOff.values().forEach(DisabledTieringSweep::stop);
+        tokenWriter.stop();
         deletedTopics.stop();
         quotaUpdates.stop();
         context.check.stop();

@@ -6,8 +6,8 @@
  * <p>{@link dev.seedlog.tier.TieredStorage} creates a {@code PartitionTier} for each tiered log. The following rules
  * prevent data loss:
  * <ul>
- * <li>No partition data is written or deleted until {@code StoreCheck} has confirmed that the object store belongs to
- *     this cluster.
+ * <li>No partition data is written or deleted until {@code ObjectStoreCheck} has confirmed that the object store
+ *     belongs to this cluster.
  * <li>While tiered storage is enabled, only {@code ManifestOwner} changes the remote segment list and the log start
  *     offset.
  * <li>{@code LocalRetention} deletes a local segment only if the manifest lists a verified copy of the same records.

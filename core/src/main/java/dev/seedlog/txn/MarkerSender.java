@@ -5,7 +5,7 @@ public interface MarkerSender {
 
     /**
      * Sends the markers of a prepared transaction. After all are written, the sender submits {@link
-     * TransactionMachine#complete}.
+     * TransactionStateMachine#complete}.
      *
      * @param coordinatorEpoch the leader epoch in which the outcome was committed
      */

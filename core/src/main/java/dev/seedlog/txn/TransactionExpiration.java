@@ -5,8 +5,8 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.machine.DecisionBuilder;
-import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.StateMachineTimers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +27,11 @@ final class TransactionExpiration {
     private final TransactionConfig config;
     private final Transactions transactions;
     private final TransactionEnd end;
-    private final MachineTimers<TransactionRecord> timers;
+    private final StateMachineTimers<TransactionRecord> timers;
     private final Probes probes;
 
     TransactionExpiration(TransactionConfig config, Transactions transactions, TransactionEnd end,
-            MachineTimers<TransactionRecord> timers, Probes probes) {
+            StateMachineTimers<TransactionRecord> timers, Probes probes) {
         this.config = config;
         this.transactions = transactions;
         this.end = end;

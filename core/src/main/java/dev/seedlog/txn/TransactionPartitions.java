@@ -4,9 +4,9 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.StateMachineTimers;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +28,14 @@ final class TransactionPartitions {
     private static final long MAX_WAIT_NANOS = 20_000_000;
 
     private final Transactions transactions;
-    private final MachineTimers<TransactionRecord> timers;
+    private final StateMachineTimers<TransactionRecord> timers;
     private final Map<String, List<Waiting>> waitingById = new TreeMap<>();
 
     /** A request to add partitions that is waiting for the previous transaction to complete. */
     private record Waiting(long request, List<TopicPartition> partitions) {
     }
 
-    TransactionPartitions(Transactions transactions, MachineTimers<TransactionRecord> timers) {
+    TransactionPartitions(Transactions transactions, StateMachineTimers<TransactionRecord> timers) {
         this.transactions = transactions;
         this.timers = timers;
     }

@@ -2,7 +2,7 @@
  * The transaction coordinator (KIP-98, KIP-890): the state of each transactional id, and the records that store this
  * state in {@code __transaction_state}.
  *
- * <p>{@link dev.seedlog.txn.TransactionMachine} is the coordinator's replicated state machine, and
+ * <p>{@link dev.seedlog.txn.TransactionStateMachine} is the coordinator's replicated state machine, and
  * {@link dev.seedlog.txn.TransactionState} defines the state transitions. A transaction ends in two phases. First, the
  * coordinator writes a prepare record with the outcome, and responds to the client once that record is committed. Only
  * then does {@link dev.seedlog.txn.MarkerSender} send transaction markers to the partitions. When all markers are

@@ -16,11 +16,11 @@ import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
-import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.StateMachineErrors;
+import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ImageLoader;
 import dev.seedlog.metadata.ImageSnapshot;
@@ -59,7 +59,7 @@ public final class ControllerFixture {
     public final TimerQueue timers = new TimerQueue(clock);
     public final MemoryLog<MetadataRecord> log = new MemoryLog<>();
     public final Controller controller;
-    public final MachineHost<MetadataRecord> host;
+    public final StateMachineRunner<MetadataRecord> host;
 
     public ControllerFixture() {
         this(TreePMap.empty(), true, 0);
@@ -80,7 +80,7 @@ public final class ControllerFixture {
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
                 new MetadataBudget(Long.MAX_VALUE, Long.MAX_VALUE, clock));
-        host = new MachineHost<>(controller, log, MachineRejections.CONTROLLER, clock, timers, Faults.NONE,
+        host = new StateMachineRunner<>(controller, log, StateMachineErrors.CONTROLLER, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 100);
         host.begin(1);
         host.loaded();

@@ -11,8 +11,8 @@ import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.TestMetadata;
-import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.group.machine.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.machine.EntrySizes;
@@ -29,7 +29,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.LoneBroker;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionMarker;
 import dev.seedlog.wire.ErrorCode;
@@ -62,8 +62,8 @@ final class LedPartition {
     private final MemoryDisk disk = new MemoryDisk();
     private final LogWorld world = LogWorld.on(disk).start();
     private final RecordApplier applier = new RecordApplier(SupportedFeatures.CURRENT);
-    private final Replicas replicas;
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final ReplicaManager replicas;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private MetadataImage image = MetadataImage.EMPTY;
     private int minInsyncReplicas = 1;
     private IntList assigned = IntList.of(BROKER);
@@ -84,7 +84,7 @@ final class LedPartition {
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image,
-                () -> new GroupMachine(config, new TestMetadata().env(new SeededRandom(3), Probes.NONE),
+                () -> new GroupStateMachine(config, new TestMetadata().env(new SeededRandom(3), Probes.NONE),
                         new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer")),
                         new EntrySizes(TestBudgets.unlimited(clock))),
                 new GroupRecordCodec(),
@@ -113,7 +113,7 @@ final class LedPartition {
         return this;
     }
 
-    CoordinatorRuntime<GroupRecord, GroupMachine> coordinators() {
+    CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators() {
         return coordinators;
     }
 

@@ -19,8 +19,8 @@ final class ClassicConsumer {
     private List<Integer> assigned = List.of();
     private String topic = "orders";
 
-    ClassicConsumer(GroupStory story, String name) {
-        participant = story.participant(name);
+    ClassicConsumer(GroupScenario scenario, String name) {
+        participant = scenario.participant(name);
     }
 
     ClassicConsumer subscribe(String other) {

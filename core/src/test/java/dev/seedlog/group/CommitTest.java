@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 
 class CommitTest {
 
-    private final GroupStory story = new GroupStory();
-    private final Participant ada = story.participant("ada");
+    private final GroupScenario scenario = new GroupScenario();
+    private final Participant ada = scenario.participant("ada");
 
     @Test
     void aClientWithoutMembershipCommitsAndFetchesOffsets() {
-        assertEquals(-1, story.committed("orders"));
+        assertEquals(-1, scenario.committed("orders"));
         assertEquals(ErrorCode.NONE, ada.commit("orders", 17));
-        assertEquals(17, story.committed("orders"));
-        assertEquals("Empty", story.state());
+        assertEquals(17, scenario.committed("orders"));
+        assertEquals("Empty", scenario.state());
     }
 
     @Test
@@ -37,16 +37,16 @@ class CommitTest {
     @Test
     void onlyMembersCommitOffsetsOfANonEmptyGroup() {
         stable();
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, story.participant("eve").commit("orders", 1));
-        assertEquals(-1, story.committed("orders"));
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, scenario.participant("eve").commit("orders", 1));
+        assertEquals(-1, scenario.committed("orders"));
         assertEquals(ErrorCode.NONE, ada.commit("orders", 5));
-        assertEquals(5, story.committed("orders"));
+        assertEquals(5, scenario.committed("orders"));
     }
 
     @Test
     void membersCommitWhileARebalanceIsPreparedButNotWhileItCompletes() {
         stable();
-        Participant bob = story.participant("bob");
+        Participant bob = scenario.participant("bob");
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         assertEquals(ErrorCode.NONE, ada.commit("orders", 6));
         Participant before = ada.twin();
@@ -56,14 +56,14 @@ class CommitTest {
         assertEquals(ErrorCode.ILLEGAL_GENERATION, before.commit("orders", 8));
         ada.sync(Map.of(ada, "p0", bob, "p1"));
         assertEquals(ErrorCode.ILLEGAL_GENERATION, before.commit("orders", 8));
-        assertEquals(6, story.committed("orders"));
+        assertEquals(6, scenario.committed("orders"));
     }
 
     @Test
     void aCommitKeepsASessionAlive() {
         stable();
         for (int i = 0; i < 5; i++) {
-            story.pass(GroupStory.SESSION_MS - 1_000);
+            scenario.pass(GroupScenario.SESSION_MS - 1_000);
             assertEquals(ErrorCode.NONE, ada.commit("orders", i));
         }
     }
@@ -74,98 +74,98 @@ class CommitTest {
                 Participant.outcome(ada.committing("orders", 1, "seventeen letters")));
         assertEquals(ErrorCode.NONE, Participant.outcome(ada.committing("orders", 1, "sixteen letters!")));
         assertEquals("sixteen letters!",
-                story.fetching("orders").response().topics().get(0).partitions().get(0).metadata());
+                scenario.fetching("orders").response().topics().get(0).partitions().get(0).metadata());
     }
 
     @Test
     void aCommitIsAcknowledgedAndReadOnceItIsCommitted() {
-        story.holdCommits();
+        scenario.holdCommits();
         RecordingReply<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
-        RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> fetch = story.fetching("orders");
+        RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> fetch = scenario.fetching("orders");
         assertFalse(commit.isDone());
         assertFalse(fetch.isDone());
-        story.commit();
+        scenario.commit();
         assertEquals(ErrorCode.NONE, Participant.outcome(commit));
         assertEquals(9, fetch.response().topics().get(0).partitions().get(0).committedOffset());
     }
 
     @Test
     void aCommitThatTimedOutCanStillSucceed() {
-        story.holdCommits();
+        scenario.holdCommits();
         RecordingReply<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
-        story.pass(GroupStory.COMMIT_TIMEOUT_MS + 100);
+        scenario.pass(GroupScenario.COMMIT_TIMEOUT_MS + 100);
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, commit.rejection().error());
-        story.commit();
-        assertEquals(9, story.committed("orders"));
+        scenario.commit();
+        assertEquals(9, scenario.committed("orders"));
     }
 
     @Test
     void rejectedAppendsCommitNoOffsets() {
-        story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        scenario.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ada.commit("orders", 9));
-        assertEquals(-1, story.committed("orders"));
+        assertEquals(-1, scenario.committed("orders"));
     }
 
     @Test
     void theLeaderRetriesAnAssignmentAfterARejectedAppend() {
-        Participant bob = story.participant("bob");
+        Participant bob = scenario.participant("bob");
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
         RecordingReply<SyncGroupResponse> waiting = bob.sync();
-        story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        scenario.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ada.sync(Map.of(ada, "p0")).rejection().error());
         assertFalse(waiting.isDone(), "the followers wait until the leader retries");
-        story.log.reject(null);
+        scenario.log.reject(null);
 
         assertEquals(1, ada.hears(ada.join()).generationId());
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        assertEquals("p1", GroupStory.text(waiting.response().assignment()));
+        assertEquals("p1", GroupScenario.text(waiting.response().assignment()));
     }
 
     @Test
     void aLeaderExpiresAfterItsAssignmentWasRejected() {
         ada.hears(joined());
-        story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        scenario.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         ada.sync(Map.of(ada, "p0"));
-        story.log.reject(null);
-        story.pass(GroupStory.SESSION_MS + 100);
-        assertEquals("Empty", story.state());
+        scenario.log.reject(null);
+        scenario.pass(GroupScenario.SESSION_MS + 100);
+        assertEquals("Empty", scenario.state());
     }
 
     @Test
     void aRepeatedSyncGetsAnAssignmentWhoseCommitTimedOut() {
-        Participant bob = story.participant("bob");
+        Participant bob = scenario.participant("bob");
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
         RecordingReply<SyncGroupResponse> follower = bob.sync();
-        story.holdCommits();
+        scenario.holdCommits();
         RecordingReply<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
-        story.pass(GroupStory.COMMIT_TIMEOUT_MS + 100);
+        scenario.pass(GroupScenario.COMMIT_TIMEOUT_MS + 100);
         assertTrue(leader.isRejected());
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, follower.rejection().error());
         RecordingReply<SyncGroupResponse> again = bob.sync();
         assertFalse(again.isDone());
-        story.commit();
-        assertEquals("p1", GroupStory.text(again.response().assignment()));
+        scenario.commit();
+        assertEquals("p1", GroupScenario.text(again.response().assignment()));
     }
 
     @Test
     void heartbeatsOfAStableGenerationGetAResponseAtOnce() {
         stable();
-        story.holdCommits();
+        scenario.holdCommits();
         ada.committing("orders", 3, "");
         assertEquals(ErrorCode.NONE, ada.heartbeat());
     }
 
     private RecordingReply<JoinGroupResponse> joined() {
         RecordingReply<JoinGroupResponse> join = ada.joinWithId();
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         return join;
     }
 

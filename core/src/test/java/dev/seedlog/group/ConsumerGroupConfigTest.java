@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 /** The settings of the broker and of single groups take effect in consumer groups. */
 class ConsumerGroupConfigTest {
 
-    private final GroupStory story = new GroupStory();
-    private final ModernConsumer a = new ModernConsumer(story, "a");
-    private final ModernConsumer b = new ModernConsumer(story, "b");
+    private final GroupScenario scenario = new GroupScenario();
+    private final ModernConsumer a = new ModernConsumer(scenario, "a");
+    private final ModernConsumer b = new ModernConsumer(scenario, "b");
 
     @Test
     void aGroupOverridesTheHeartbeatIntervalWithinTheLimits() {
@@ -26,10 +26,10 @@ class ConsumerGroupConfigTest {
         assertOverridden("group.consumer.session.timeout.ms", "group.consumer.min.session.timeout.ms",
                 "group.consumer.max.session.timeout.ms", expectedMs -> {
                     a.reset().heartbeat();
-                    story.pass(expectedMs - 100);
-                    assertEquals("Stable", story.consumerGroup().groupState());
-                    story.pass(100);
-                    assertEquals("Empty", story.consumerGroup().groupState());
+                    scenario.pass(expectedMs - 100);
+                    assertEquals("Stable", scenario.consumerGroup().groupState());
+                    scenario.pass(100);
+                    assertEquals("Empty", scenario.consumerGroup().groupState());
                 });
     }
 
@@ -39,9 +39,9 @@ class ConsumerGroupConfigTest {
                 "group.consumer.max.assignment.interval.ms", expectedMs -> {
                     a.reset().heartbeat();
                     int epoch = b.heartbeat().epoch();
-                    story.pass(expectedMs - 100);
+                    scenario.pass(expectedMs - 100);
                     assertEquals(epoch, b.heartbeat().epoch());
-                    story.pass(100);
+                    scenario.pass(100);
                     assertEquals(epoch + 1, b.heartbeat().epoch());
                     a.leave(-1);
                     b.leave(-1);
@@ -49,19 +49,19 @@ class ConsumerGroupConfigTest {
     }
 
     private void assertOverridden(String key, String min, String max, Consumer<Integer> expectMs) {
-        story.metadata.set(min, 6_000);
-        story.metadata.set(key, 7_000);
-        story.metadata.set(max, 9_000);
+        scenario.metadata.set(min, 6_000);
+        scenario.metadata.set(key, 7_000);
+        scenario.metadata.set(max, 9_000);
         expectMs.accept(7_000);
         for (int ownMs : List.of(8_000, 1, 100_000)) {
-            story.metadata.setForGroup(key.substring("group.".length()), ownMs);
+            scenario.metadata.setForGroup(key.substring("group.".length()), ownMs);
             expectMs.accept(Math.max(6_000, Math.min(9_000, ownMs)));
         }
     }
 
     @Test
     void aFullGroupRejectsOnlyNewMembers() {
-        story.metadata.set("group.consumer.max.size", 1);
+        scenario.metadata.set("group.consumer.max.size", 1);
         a.instance("host-a").heartbeat();
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, b.tryHeartbeat());
         a.reset().heartbeat().leave(-2);
@@ -70,11 +70,11 @@ class ConsumerGroupConfigTest {
 
     @Test
     void theFirstKnownAssignorIsTheDefault() {
-        story.metadata.set("group.consumer.assignors",
+        scenario.metadata.set("group.consumer.assignors",
                 "com.example.Mine,org.apache.kafka.coordinator.group.assignor.RangeAssignor");
-        story.failOver();
+        scenario.failOver();
         a.heartbeat();
-        assertEquals("range", story.consumerGroup().assignorName());
+        assertEquals("range", scenario.consumerGroup().assignorName());
         assertEquals(ErrorCode.UNSUPPORTED_ASSIGNOR, b.with(next -> next.serverAssignor("uniform")).tryHeartbeat());
     }
 }

@@ -21,18 +21,18 @@ import org.junit.jupiter.api.Test;
 /** The members of a consumer group join, revoke, leave and fail (KIP-848). */
 class ConsumerGroupTest {
 
-    private final GroupStory story = new GroupStory();
-    private final ModernConsumer a = new ModernConsumer(story, "a");
-    private final ModernConsumer b = new ModernConsumer(story, "b");
+    private final GroupScenario scenario = new GroupScenario();
+    private final ModernConsumer a = new ModernConsumer(scenario, "a");
+    private final ModernConsumer b = new ModernConsumer(scenario, "b");
 
     ConsumerGroupTest() {
-        story.metadata.topic("orders", 2);
+        scenario.metadata.topic("orders", 2);
     }
 
     /** Leaves a at epoch 2 with both partitions, of which it must revoke orders-1 for b. */
     private void beginHandOver() {
         a.heartbeat();
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         b.heartbeat();
         assertEquals("orders-0", a.heartbeat().assigned());
     }
@@ -41,8 +41,8 @@ class ConsumerGroupTest {
     void theFirstMemberGetsAllPartitionsWithItsJoin() {
         assertEquals("orders-0 orders-1", a.heartbeat().assigned());
         assertEquals(2, a.epoch());
-        assertEquals("Stable", story.consumerGroup().groupState());
-        assertEquals(List.of(GroupStory.GROUP), story.list(List.of("stable"), List.of("Consumer")));
+        assertEquals("Stable", scenario.consumerGroup().groupState());
+        assertEquals(List.of(GroupScenario.GROUP), scenario.list(List.of("stable"), List.of("Consumer")));
     }
 
     @Test
@@ -50,11 +50,11 @@ class ConsumerGroupTest {
         beginHandOver();
         assertEquals(2, a.heartbeat().epoch());
         assertEquals("", b.heartbeat().assigned());
-        assertEquals("Reconciling", story.consumerGroup().groupState());
+        assertEquals("Reconciling", scenario.consumerGroup().groupState());
 
         assertEquals(3, a.revoke().heartbeat().epoch());
         assertEquals("orders-1", b.heartbeat().assigned());
-        assertEquals("Stable", story.consumerGroup().groupState());
+        assertEquals("Stable", scenario.consumerGroup().groupState());
     }
 
     @Test
@@ -64,7 +64,7 @@ class ConsumerGroupTest {
         assertEquals("orders-0", a.heartbeat().assigned());
         assertEquals("orders-0 orders-1", a.revoke().heartbeat().assigned());
 
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         assertEquals("", b.heartbeat().assigned(), "KAFKA-16147");
     }
 
@@ -72,32 +72,32 @@ class ConsumerGroupTest {
     void joinsWithinTheAssignmentIntervalShareOneTarget() {
         a.heartbeat();
         b.heartbeat();
-        new ModernConsumer(story, "c").heartbeat();
-        assertEquals("Assigning", story.consumerGroup().groupState());
+        new ModernConsumer(scenario, "c").heartbeat();
+        assertEquals("Assigning", scenario.consumerGroup().groupState());
         assertEquals(2, b.epoch());
 
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         assertEquals(4, b.heartbeat().epoch());
     }
 
     @Test
     void aHeartbeatWithoutChangesWritesNothingAndRepeatsNoAssignment() {
         a.heartbeat();
-        int records = story.log.records().size();
-        var response = a.send(ConsumerGroupHeartbeatRequest.builder().groupId(GroupStory.GROUP).memberId("a")
+        int records = scenario.log.records().size();
+        var response = a.send(ConsumerGroupHeartbeatRequest.builder().groupId(GroupScenario.GROUP).memberId("a")
                 .memberEpoch(2).build()).response();
         assertNull(response.assignment());
         assertEquals(5_000, response.heartbeatIntervalMs());
-        assertEquals(records, story.log.records().size());
+        assertEquals(records, scenario.log.records().size());
     }
 
     @Test
     void aResponseWaitsUntilItsAssignmentIsCommitted() {
-        story.holdCommits();
+        scenario.holdCommits();
         var first = a.send();
         var retry = a.send();
         assertFalse(first.isDone() || retry.isDone());
-        story.commit();
+        scenario.commit();
         assertEquals(first.response(), retry.response());
     }
 
@@ -105,7 +105,7 @@ class ConsumerGroupTest {
     void aMemberSurvivesAnyNumberOfLostResponses() {
         a.heartbeat();
         for (int partitions = 3; partitions <= 5; partitions++) {
-            story.metadata.topic("orders", partitions);
+            scenario.metadata.topic("orders", partitions);
             a.send();
         }
         assertEquals(5, a.heartbeat().owned().size());
@@ -114,7 +114,7 @@ class ConsumerGroupTest {
 
     @Test
     void otherEpochsAreFencedAndTheMemberCanJoinAgain() {
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         assertEquals(ErrorCode.FENCED_MEMBER_EPOCH, a.epoch(4).tryHeartbeat());
         assertEquals(ErrorCode.FENCED_MEMBER_EPOCH, a.epoch(1).tryHeartbeat());
         assertEquals(ErrorCode.FENCED_MEMBER_EPOCH, a.epoch(2).claim("orders", 1).tryHeartbeat());
@@ -125,17 +125,17 @@ class ConsumerGroupTest {
 
     @Test
     void aClaimGainsNoPartition() {
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         assertEquals("orders-0", a.claim("orders", 1).claim("orders", Integer.MAX_VALUE).heartbeat().assigned());
         assertEquals("orders-1", b.heartbeat().assigned());
     }
 
     @Test
     void aSilentMemberIsRemovedAfterItsSession() {
-        stabilize(story, a, b);
-        story.pass(SESSION_MS - 100);
+        stabilize(scenario, a, b);
+        scenario.pass(SESSION_MS - 100);
         assertEquals("orders-0", a.heartbeat().assigned());
-        story.pass(100);
+        scenario.pass(100);
         assertEquals("orders-0 orders-1", a.heartbeat().assigned());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, b.tryHeartbeat());
     }
@@ -143,11 +143,11 @@ class ConsumerGroupTest {
     @Test
     void aMemberThatDoesNotRevokeIsRemovedAfterItsRebalanceTimeoutAlsoByTheNextCoordinator() {
         beginHandOver();
-        story.failOver();
-        for (int waitedMs = 0; waitedMs < GroupStory.REBALANCE_MS; waitedMs += 10_000) {
+        scenario.failOver();
+        for (int waitedMs = 0; waitedMs < GroupScenario.REBALANCE_MS; waitedMs += 10_000) {
             a.heartbeat();
             assertEquals("", b.heartbeat().assigned());
-            story.pass(10_000);
+            scenario.pass(10_000);
         }
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.tryHeartbeat());
         assertEquals("orders-0 orders-1", b.heartbeat().assigned());
@@ -155,57 +155,57 @@ class ConsumerGroupTest {
 
     @Test
     void aStaticMemberReturnsToItsPartitionsWithoutARebalance() {
-        stabilize(story, a, b.instance("host-b"));
-        ModernConsumer next = new ModernConsumer(story, "next").instance("host-b");
+        stabilize(scenario, a, b.instance("host-b"));
+        ModernConsumer next = new ModernConsumer(scenario, "next").instance("host-b");
         assertEquals(ErrorCode.UNRELEASED_INSTANCE_ID, next.tryHeartbeat());
         assertEquals("orders-1", b.reset().heartbeat().assigned(), "the holder itself may join again");
 
         assertEquals(ErrorCode.NONE, b.leave(-2));
         assertEquals("orders-0", a.heartbeat().assigned());
         assertEquals("orders-1", next.heartbeat().assigned());
-        assertEquals(3, story.consumerGroup().groupEpoch());
+        assertEquals(3, scenario.consumerGroup().groupEpoch());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, b.epoch(3).tryHeartbeat());
     }
 
     @Test
     void aStaticMemberThatDoesNotReturnLosesItsPartitions() {
-        stabilize(story, a, b.instance("host-b"));
+        stabilize(scenario, a, b.instance("host-b"));
         b.leave(-2);
-        story.pass(SESSION_MS / 2);
+        scenario.pass(SESSION_MS / 2);
         a.heartbeat();
-        story.pass(SESSION_MS / 2);
+        scenario.pass(SESSION_MS / 2);
         assertEquals("orders-0 orders-1", a.heartbeat().assigned());
     }
 
     @Test
     void theGroupFollowsItsTopics() {
         a.subscribe("orders", "later").heartbeat();
-        story.metadata.topic("unrelated", 1);
+        scenario.metadata.topic("unrelated", 1);
         assertEquals(2, a.heartbeat().epoch());
-        story.metadata.topic("later", 1);
+        scenario.metadata.topic("later", 1);
         assertEquals("orders-0 orders-1 later-0", a.heartbeat().assigned());
-        story.metadata.delete("orders");
+        scenario.metadata.delete("orders");
         assertEquals("later-0", a.heartbeat().assigned());
     }
 
     @Test
     void aStaleTargetDoesNotKeepAnUnsubscribedTopic() {
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         assertEquals("", a.subscribe("other").heartbeat().assigned());
-        assertEquals("Assigning", story.consumerGroup().groupState());
+        assertEquals("Assigning", scenario.consumerGroup().groupState());
     }
 
     @Test
     void aRevokingMemberLosesADroppedTopicAtOnceAndOwnsItUntilItHasRevoked() {
-        story.metadata.topic("other", 1);
+        scenario.metadata.topic("other", 1);
         a.subscribe("orders", "other").heartbeat();
         b.heartbeat();
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         assertTrue(a.heartbeat().assigned().contains("other-0"));
         assertNotEquals(String.join(" ", a.owned()), a.assigned(), "it revokes for the new member");
         assertFalse(a.subscribe("orders").heartbeat().assigned().contains("other-0"), "KAFKA-19431");
-        story.failOver();
-        story.pass(INTERVAL_MS);
+        scenario.failOver();
+        scenario.pass(INTERVAL_MS);
         assertEquals("", b.subscribe("other").heartbeat().assigned());
         a.revoke().heartbeat();
         assertEquals("other-0", b.heartbeat().assigned());
@@ -214,9 +214,9 @@ class ConsumerGroupTest {
     @Test
     void theGroupUsesTheAssignorThatMostMembersPrefer() {
         a.heartbeat();
-        assertEquals("uniform", story.consumerGroup().assignorName());
+        assertEquals("uniform", scenario.consumerGroup().assignorName());
         assertEquals(3, a.with(next -> next.serverAssignor("range")).heartbeat().epoch());
-        assertEquals("range", story.consumerGroup().assignorName());
+        assertEquals("range", scenario.consumerGroup().assignorName());
         assertEquals(ErrorCode.UNSUPPORTED_ASSIGNOR, b.with(next -> next.serverAssignor("mine")).tryHeartbeat());
     }
 
@@ -233,7 +233,7 @@ class ConsumerGroupTest {
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, b.commit(1, 2));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.commit(0, 4));
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, a.commit(0, 3, 8));
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.NONE, a.commitInTransaction(0, 2));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.commitInTransaction(1, 2));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.fetchOffsets(2));
@@ -251,71 +251,71 @@ class ConsumerGroupTest {
     @Test
     void offsetsExpireAfterTheRetentionTimeWithoutMembers() {
         a.heartbeat().commit(0, 2);
-        for (long waitedMs = 0; waitedMs < 2 * GroupStory.RETENTION_MS; waitedMs += 30_000) {
-            story.pass(30_000);
+        for (long waitedMs = 0; waitedMs < 2 * GroupScenario.RETENTION_MS; waitedMs += 30_000) {
+            scenario.pass(30_000);
             a.heartbeat();
         }
-        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), story.delete(GroupStory.GROUP));
+        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), scenario.delete(GroupScenario.GROUP));
         a.leave(-1);
-        story.failOver();
-        story.pass(GroupStory.RETENTION_MS - 1_000);
-        assertEquals(42, story.committed("orders"));
+        scenario.failOver();
+        scenario.pass(GroupScenario.RETENTION_MS - 1_000);
+        assertEquals(42, scenario.committed("orders"));
 
-        story.pass(GroupStory.RETENTION_CHECK_MS + 1_000);
-        assertEquals(-1, story.committed("orders"));
-        assertEquals(0, story.sizeBytes());
+        scenario.pass(GroupScenario.RETENTION_CHECK_MS + 1_000);
+        assertEquals(-1, scenario.committed("orders"));
+        assertEquals(0, scenario.sizeBytes());
     }
 
     @Test
     void aCompactedLogLoadsWithoutTheRecordThatReleasedAPartition() {
-        stabilize(story, a, b);
-        story.metadata.topic("orders", 3);
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
+        scenario.metadata.topic("orders", 3);
+        stabilize(scenario, a, b);
         // Compaction has removed the middle records of a, but not yet its first one (KAFKA-19862).
-        List<GroupRecord> ofA = story.log.records().stream().filter(record -> record
+        List<GroupRecord> ofA = scenario.log.records().stream().filter(record -> record
                 .key() instanceof ConsumerGroupCurrentMemberAssignmentKey key && key.memberId().equals("a")).toList();
-        story.failOver(record -> !ofA.subList(1, ofA.size() - 1).contains(record));
+        scenario.failOver(record -> !ofA.subList(1, ofA.size() - 1).contains(record));
 
         assertEquals(ErrorCode.NONE, a.leave(-1));
-        story.pass(INTERVAL_MS);
-        assertEquals("", new ModernConsumer(story, "c").subscribe("none").heartbeat().assigned());
+        scenario.pass(INTERVAL_MS);
+        assertEquals("", new ModernConsumer(scenario, "c").subscribe("none").heartbeat().assigned());
         assertEquals(3, b.heartbeat().owned().size());
     }
 
     @Test
     void theNextCoordinatorCompletesATargetOfWhichOnlySomeBatchesSurvived() {
         a.heartbeat();
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         b.heartbeat();
-        List<GroupRecord> records = List.copyOf(story.log.records());
+        List<GroupRecord> records = List.copyOf(scenario.log.records());
         int lastTarget = records.size() - 3;
         assertEquals(CoordinatorRecordType.CONSUMER_GROUP_TARGET_ASSIGNMENT_MEMBER, records.get(lastTarget).type());
-        story.failOver(record -> records.indexOf(record) < lastTarget);
+        scenario.failOver(record -> records.indexOf(record) < lastTarget);
 
-        stabilize(story, a, b.reset());
+        stabilize(scenario, a, b.reset());
         assertEquals(List.of("orders-0", "orders-1"), List.of(a.assigned(), b.assigned()));
     }
 
     @Test
     void aCoordinatorUnloadsWithAPendingWrite() {
         a.heartbeat();
-        story.holdCommits();
+        scenario.holdCommits();
         var pending = b.send();
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.NOT_COORDINATOR, Participant.rejectionOf(pending), "KAFKA-20115, KAFKA-20634");
-        story.commit();
-        assertEquals(1, story.consumerGroup().members().size());
+        scenario.commit();
+        assertEquals(1, scenario.consumerGroup().members().size());
     }
 
     @Test
     void invalidHeartbeatsChangeNothing() {
         a.heartbeat();
-        int records = story.log.records().size();
+        int records = scenario.log.records().size();
         List<Consumer<ConsumerGroupHeartbeatRequest.Builder>> invalid = List.of(next -> next.memberId(""),
                 next -> next.instanceId(""), next -> next.rackId(" "), next -> next.rebalanceTimeoutMs(-1),
                 next -> next.subscribedTopicNames(null), next -> next.groupId(""));
         invalid.forEach(change -> assertEquals(ErrorCode.INVALID_REQUEST,
-                new ModernConsumer(story, "b").with(change).tryHeartbeat()));
+                new ModernConsumer(scenario, "b").with(change).tryHeartbeat()));
         assertEquals(ErrorCode.INVALID_REQUEST, b.epoch(-2).tryHeartbeat());
         assertEquals(ErrorCode.INVALID_REQUEST, b.epoch(-3).tryHeartbeat());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, b.epoch(-1).tryHeartbeat());
@@ -323,24 +323,24 @@ class ConsumerGroupTest {
         assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, b.reset()
                 .with(next -> next.subscribedTopicNames(Collections.nCopies(1_000_000, "orders"))).tryHeartbeat());
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, a.with(next -> next.groupId("other")).tryHeartbeat());
-        assertEquals(records, story.log.records().size());
+        assertEquals(records, scenario.log.records().size());
     }
 
     @Test
     void aLoadedGroupWithAStaleTargetContinuesAboveTheBudget() {
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         b.leave(-1);
-        story.budget(1);
+        scenario.budget(1);
         assertEquals("orders-0 orders-1", a.heartbeat().assigned());
     }
 
     @Test
     void theMemberThatSubscribesToTooManyPartitionsIsRejectedAndNotTheOthers() {
-        story.metadata.topic("wide", 2_000);
-        story.budget(50_000);
+        scenario.metadata.topic("wide", 2_000);
+        scenario.budget(50_000);
         a.heartbeat();
         assertEquals(ErrorCode.POLICY_VIOLATION, b.subscribe("wide").tryHeartbeat());
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         assertEquals(2, a.heartbeat().epoch());
     }
 }

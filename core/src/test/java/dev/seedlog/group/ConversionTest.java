@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 /** A group converts between the classic and the consumer protocol, with live members and without. */
 class ConversionTest {
 
-    private final GroupStory story = new GroupStory();
-    private final ClassicConsumer old = new ClassicConsumer(story, "old");
-    private final ModernConsumer modern = new ModernConsumer(story, "modern");
+    private final GroupScenario scenario = new GroupScenario();
+    private final ClassicConsumer old = new ClassicConsumer(scenario, "old");
+    private final ModernConsumer modern = new ModernConsumer(scenario, "modern");
 
     ConversionTest() {
-        story.metadata.topic("orders", 2);
+        scenario.metadata.topic("orders", 2);
     }
 
     private void startClassicGroup(BufferSlice userData) {
         RecordingReply<JoinGroupResponse> joined = old.join();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         old.participant.hears(joined);
         old.assignToItself(userData, 0, 1);
     }
@@ -40,7 +40,7 @@ class ConversionTest {
     }
 
     private void assertType(String type) {
-        assertEquals(List.of(GroupStory.GROUP), story.list(List.of(), List.of(type)));
+        assertEquals(List.of(GroupScenario.GROUP), scenario.list(List.of(), List.of(type)));
     }
 
     @Test
@@ -48,7 +48,7 @@ class ConversionTest {
         startClassicGroup(null);
         assertEquals("", modern.heartbeat().assigned());
         assertType("consumer");
-        story.failOver();
+        scenario.failOver();
 
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
         assertEquals(List.of(0), old.rejoin().assigned());
@@ -56,7 +56,7 @@ class ConversionTest {
         old.revoke().rejoin();
         assertEquals("orders-1", modern.heartbeat().assigned());
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
-        assertEquals("Stable", story.consumerGroup().groupState());
+        assertEquals("Stable", scenario.consumerGroup().groupState());
     }
 
     @Test
@@ -64,20 +64,20 @@ class ConversionTest {
         startClassicGroup(null);
         old.participant.hears(old.join());
         // This join interrupts the generation, so the classic group forgets its assignment.
-        RecordingReply<JoinGroupResponse> waiting = new ClassicConsumer(story, "late").join();
+        RecordingReply<JoinGroupResponse> waiting = new ClassicConsumer(scenario, "late").join();
 
         assertEquals("", modern.heartbeat().assigned());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, Participant.rejectionOf(waiting));
-        assertEquals(2, story.consumerGroup().members().size());
+        assertEquals(2, scenario.consumerGroup().members().size());
     }
 
     @Test
     void aClassicMemberThatDoesNotJoinAgainIsRemoved() {
         startClassicGroup(null);
         modern.heartbeat();
-        for (int waitedMs = 0; waitedMs < GroupStory.REBALANCE_MS; waitedMs += 5_000) {
+        for (int waitedMs = 0; waitedMs < GroupScenario.REBALANCE_MS; waitedMs += 5_000) {
             assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
-            story.pass(5_000);
+            scenario.pass(5_000);
             modern.heartbeat();
         }
         assertEquals("orders-0 orders-1", modern.assigned());
@@ -88,11 +88,11 @@ class ConversionTest {
     void theGroupIsDowngradedAndRebalancedWhenTheLastModernMemberLeavesAlsoAcrossAFailover() {
         startMixedGroup();
         modern.leave(-1);
-        story.pass(1);
+        scenario.pass(1);
         assertType("classic");
-        assertEquals("PreparingRebalance", story.state());
+        assertEquals("PreparingRebalance", scenario.state());
 
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
         old.participant.hears(old.join());
         assertTrue(old.participant.leads());
@@ -103,9 +103,9 @@ class ConversionTest {
     void theRebalanceAfterADowngradeNamesTheMemberThatLeft() {
         startMixedGroup();
         modern.leave(-1);
-        story.pass(1);
+        scenario.pass(1);
         old.participant.hears(old.join());
-        assertEquals("member modern left, downgraded from the consumer protocol", story.rebalanceReason);
+        assertEquals("member modern left, downgraded from the consumer protocol", scenario.rebalanceReason);
     }
 
     @Test
@@ -113,22 +113,22 @@ class ConversionTest {
         modern.instance("host").heartbeat();
         old.participant.instance("host");
         old.participant.hears(old.subscribe("other").join());
-        story.pass(1);
+        scenario.pass(1);
         assertType("classic");
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat(), "KAFKA-19546");
     }
 
     /** Restarts two static members of a stable group with the classic protocol, and returns the second. */
     private ClassicConsumer returnToClassic() {
-        ModernConsumer other = new ModernConsumer(story, "other").instance("two");
-        ModernConsumer.stabilize(story, modern.instance("one").with(next -> next.serverAssignor("range")), other);
+        ModernConsumer other = new ModernConsumer(scenario, "other").instance("two");
+        ModernConsumer.stabilize(scenario, modern.instance("one").with(next -> next.serverAssignor("range")), other);
         modern.leave(-2);
         old.participant.instance("one");
         assertEquals(List.of(0), old.rejoin().assigned());
         other.heartbeat().leave(-2);
-        ClassicConsumer last = new ClassicConsumer(story, "last");
+        ClassicConsumer last = new ClassicConsumer(scenario, "last");
         last.participant.instance("two").hears(last.join());
-        story.pass(1);
+        scenario.pass(1);
         assertType("classic");
         return last;
     }
@@ -137,27 +137,27 @@ class ConversionTest {
     void staticMembersChangeTheirProtocolInBothDirectionsWithoutARebalance() {
         ClassicConsumer last = returnToClassic();
         assertEquals(List.of(1), last.hears(last.participant.sync()).assigned());
-        story.pass(6_000);
+        scenario.pass(6_000);
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
-        ClassicConsumer again = new ClassicConsumer(story, "again");
+        ClassicConsumer again = new ClassicConsumer(scenario, "again");
         again.participant.instance("two");
         assertEquals(List.of(1), again.rejoin().assigned());
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
-        assertEquals("orders-1", new ModernConsumer(story, "back").instance("two").heartbeat().assigned());
+        assertEquals("orders-1", new ModernConsumer(scenario, "back").instance("two").heartbeat().assigned());
     }
 
     @Test
     void aGroupThatWasDowngradedWithoutARebalanceGetsNewPartitions() {
         returnToClassic();
-        story.metadata.topic("orders", 3);
-        story.pass(6_000);
+        scenario.metadata.topic("orders", 3);
+        scenario.pass(6_000);
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
     }
 
     @Test
     void theNextCoordinatorRebalancesAGroupThatHasNoLeaderToWatchItsTopics() {
         returnToClassic();
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
     }
 
@@ -165,43 +165,43 @@ class ConversionTest {
     void aGroupThatIsTooLargeForADowngradeContinuesAsAConsumerGroup() {
         startMixedGroup();
         modern.leave(-1);
-        int maxBatchRecords = story.log.maxBatchRecords();
-        story.log.maxBatchRecords(3);
-        story.pass(INTERVAL_MS);
+        int maxBatchRecords = scenario.log.maxBatchRecords();
+        scenario.log.maxBatchRecords(3);
+        scenario.pass(INTERVAL_MS);
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
         assertEquals(List.of(0, 1), old.rejoin().assigned());
 
-        story.log.maxBatchRecords(maxBatchRecords);
-        story.pass(8_000);
+        scenario.log.maxBatchRecords(maxBatchRecords);
+        scenario.pass(8_000);
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
-        story.pass(2_000);
+        scenario.pass(2_000);
         assertType("classic");
     }
 
     @Test
     void thePolicyCanForbidEitherDirection() {
-        story.metadata.set("group.consumer.migration.policy", "downgrade");
-        story.failOver();
+        scenario.metadata.set("group.consumer.migration.policy", "downgrade");
+        scenario.failOver();
         startClassicGroup(null);
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
 
-        story.metadata.set("group.consumer.migration.policy", "upgrade");
-        story.failOver();
+        scenario.metadata.set("group.consumer.migration.policy", "upgrade");
+        scenario.failOver();
         modern.heartbeat().leave(-1);
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         assertType("consumer");
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
         assertEquals(List.of(0, 1), old.rejoin().assigned());
 
-        story.metadata.set("group.consumer.migration.policy", "disabled");
-        story.failOver();
+        scenario.metadata.set("group.consumer.migration.policy", "disabled");
+        scenario.failOver();
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(old.participant.join()));
     }
 
     @Test
     void anAssignorWithDataOfItsOwnPreventsTheUpgrade() {
-        startClassicGroup(GroupStory.bytes("mine"));
+        startClassicGroup(GroupScenario.bytes("mine"));
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
     }
@@ -211,9 +211,9 @@ class ConversionTest {
         BufferSlice huge = EmbeddedProtocol.write(ConsumerProtocolSubscription.builder().ownedPartitions(
                 Collections.nCopies(300_000, ConsumerProtocolSubscription.TopicPartition.builder().build())).build(),
                 (short) 3);
-        Participant hostile = story.participant("hostile").knowsOnly("range", huge);
+        Participant hostile = scenario.participant("hostile").knowsOnly("range", huge);
         hostile.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
 
         hostile.leave();
@@ -223,18 +223,18 @@ class ConversionTest {
 
     @Test
     void otherProtocolsDoNotMixWithConsumerGroups() {
-        Participant worker = story.participant("worker").protocolType("connect");
+        Participant worker = scenario.participant("worker").protocolType("connect");
         worker.joinWithId();
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
         worker.leave();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
 
         modern.heartbeat();
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(worker.memberId("").join()));
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
-                Participant.rejectionOf(story.participant("x").knowsOnly("range", GroupStory.bytes("?")).join()));
+                Participant.rejectionOf(scenario.participant("x").knowsOnly("range", GroupScenario.bytes("?")).join()));
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(),
-                story.describing(GroupStory.GROUP, true).response().errorCode());
+                scenario.describing(GroupScenario.GROUP, true).response().errorCode());
     }
 
     @Test
@@ -242,13 +242,13 @@ class ConversionTest {
         modern.commit(0, -1);
         assertType("classic");
         modern.heartbeat().leave(-1);
-        story.failOver();
+        scenario.failOver();
         assertType("consumer");
 
         old.join();
-        assertEquals("PreparingRebalance", story.state());
-        story.failOver();
+        assertEquals("PreparingRebalance", scenario.state());
+        scenario.failOver();
         assertType("classic");
-        assertEquals(42, story.committed("orders"));
+        assertEquals(42, scenario.committed("orders"));
     }
 }

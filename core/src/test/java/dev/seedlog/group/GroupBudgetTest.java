@@ -16,48 +16,48 @@ class GroupBudgetTest {
 
     private static final int BUDGET_BYTES = 100_000;
 
-    private final GroupStory story = new GroupStory().budget(BUDGET_BYTES);
+    private final GroupScenario scenario = new GroupScenario().budget(BUDGET_BYTES);
 
     /** Seed 20261227002559 on commit 8dec0035: the hostile user's data kept a member from starting its group. */
     @Test
     void aSmallGroupStartsAfterALargeOneHasTakenAllThatItCan() {
         fill("large");
-        assertTrue(story.sizeBytes() > BUDGET_BYTES / 2);
+        assertTrue(scenario.sizeBytes() > BUDGET_BYTES / 2);
 
-        Participant member = startGroup(story.participant("small"));
+        Participant member = startGroup(scenario.participant("small"));
         assertEquals(ErrorCode.NONE, member.commit("orders", 1));
     }
 
     @Test
     void aDeletedGroupReturnsItsBytesAlsoAfterAFailover() {
         int offsets = fill("first");
-        story.failOver();
-        assertEquals(0, story.delete("first"));
+        scenario.failOver();
+        assertEquals(0, scenario.delete("first"));
         assertEquals(offsets, fill("third"));
     }
 
     /** Otherwise a client could repeat this with new groups, until their records no longer fit into the heap. */
     @Test
     void aGroupThatShrinksWithoutARecordKeepsItsSize() {
-        Participant member = startGroup(story.participant("a").knowsOnly("range", BufferSlice.of(new byte[40_000])));
+        Participant member = startGroup(scenario.participant("a").knowsOnly("range", BufferSlice.of(new byte[40_000])));
         member.hears(member.knowsOnly("range", BufferSlice.EMPTY).join());
-        long admittedBytes = story.sizeBytes();
+        long admittedBytes = scenario.sizeBytes();
 
-        story.failOver();
-        assertEquals(admittedBytes, story.sizeBytes());
+        scenario.failOver();
+        assertEquals(admittedBytes, scenario.sizeBytes());
     }
 
     @Test
     void aGroupShrinksWithItsNextRecord() {
-        Participant member = startGroup(story.participant("a").knowsOnly("range", BufferSlice.of(new byte[40_000])));
+        Participant member = startGroup(scenario.participant("a").knowsOnly("range", BufferSlice.of(new byte[40_000])));
         member.hears(member.knowsOnly("range", BufferSlice.EMPTY).join());
         member.sync();
-        assertTrue(story.sizeBytes() < 2_000);
+        assertTrue(scenario.sizeBytes() < 2_000);
     }
 
     private Participant startGroup(Participant member) {
         var joined = member.joinVersion(3).join();
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         assertEquals(ErrorCode.NONE, Participant.rejectionOf(joined));
         member.hears(joined);
         assertEquals(ErrorCode.NONE, Participant.rejectionOf(member.sync()));
@@ -71,8 +71,8 @@ class GroupBudgetTest {
                     .topics(List.of(OffsetCommitRequestTopic.builder().name("orders").partitions(
                             List.of(OffsetCommitRequestPartition.builder().partitionIndex(partition).build())).build()))
                     .build();
-            var reply = story.submit(groups -> groups.commit(request, (short) 9).by("User:greedy"));
-            story.settle();
+            var reply = scenario.submit(groups -> groups.commit(request, (short) 9).by("User:greedy"));
+            scenario.settle();
             if (Participant.outcome(reply) == ErrorCode.POLICY_VIOLATION) {
                 return partition;
             }

@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Test;
 
 class GroupCoordinatorMetricsTest {
 
-    private final GroupStory story = new GroupStory();
-    private final Participant ada = story.participant("ada");
+    private final GroupScenario scenario = new GroupScenario();
+    private final Participant ada = scenario.participant("ada");
 
     private void assertCount(int count, String event) {
         MetricReport report = new MetricReport();
-        story.metrics.report(report);
+        scenario.metrics.report(report);
         assertEquals(count, MetricNumbers.of(report)
                 .get("kafka.server:type=group-coordinator-metrics." + event + "-count"), event);
     }
 
     private void rebalance() {
         RecordingReply<JoinGroupResponse> join = ada.joinWithId();
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         ada.hears(join);
         assertCount(0, "group-completed-rebalance");
         ada.sync(Map.of(ada, "p0"));
@@ -44,16 +44,16 @@ class GroupCoordinatorMetricsTest {
         rebalance();
         ada.commit("orders", 4);
         ada.commit("refunds", 5);
-        story.commitInTransaction(7, "refunds", 6);
+        scenario.commitInTransaction(7, "refunds", 6);
         assertCount(3, "offset-commit");
-        OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
+        OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupScenario.GROUP).topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("refunds").partitions(List.of(
                         OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
                         .build()))
                 .build();
-        story.submit(groups -> groups.deleteOffsets(request));
+        scenario.submit(groups -> groups.deleteOffsets(request));
         assertCount(1, "offset-deletion");
-        story.failOver();
+        scenario.failOver();
         assertCount(3, "offset-commit");
         assertCount(0, "offset-expiration");
     }
@@ -62,8 +62,8 @@ class GroupCoordinatorMetricsTest {
     void expiredOffsetsAreCounted() {
         ada.commit("orders", 4);
         ada.commit("refunds", 5);
-        story.pass(GroupStory.RETENTION_MS + GroupStory.RETENTION_CHECK_MS);
-        assertEquals(-1, story.committed("orders"));
+        scenario.pass(GroupScenario.RETENTION_MS + GroupScenario.RETENTION_CHECK_MS);
+        assertEquals(-1, scenario.committed("orders"));
         assertCount(2, "offset-expiration");
         assertCount(0, "offset-deletion");
     }

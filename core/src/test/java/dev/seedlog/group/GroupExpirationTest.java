@@ -15,60 +15,60 @@ import org.junit.jupiter.api.Test;
 
 class GroupExpirationTest {
 
-    private static final long AFTER_RETENTION_MS = GroupStory.RETENTION_MS + 2 * GroupStory.RETENTION_CHECK_MS;
+    private static final long AFTER_RETENTION_MS = GroupScenario.RETENTION_MS + 2 * GroupScenario.RETENTION_CHECK_MS;
 
-    private final GroupStory story = new GroupStory();
-    private final Participant ada = story.participant("ada");
+    private final GroupScenario scenario = new GroupScenario();
+    private final Participant ada = scenario.participant("ada");
 
     @Test
     void onlyEmptyGroupsAreDeletedAndTheirOffsetsWithThem() {
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(), story.delete(GroupStory.GROUP));
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(), scenario.delete(GroupScenario.GROUP));
         stable();
         ada.commit("orders", 4);
-        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), story.delete(GroupStory.GROUP));
+        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), scenario.delete(GroupScenario.GROUP));
         ada.leave();
-        assertEquals(ErrorCode.NONE.code(), story.delete(GroupStory.GROUP));
-        assertEquals(-1, story.committed("orders"));
-        assertEquals(List.of(), story.list(List.of(), List.of()));
-        story.failOver();
-        assertEquals(-1, story.committed("orders"));
-        assertEquals(List.of(), story.list(List.of(), List.of()));
+        assertEquals(ErrorCode.NONE.code(), scenario.delete(GroupScenario.GROUP));
+        assertEquals(-1, scenario.committed("orders"));
+        assertEquals(List.of(), scenario.list(List.of(), List.of()));
+        scenario.failOver();
+        assertEquals(-1, scenario.committed("orders"));
+        assertEquals(List.of(), scenario.list(List.of(), List.of()));
     }
 
     @Test
     void offsetsWithoutMembersExpireAfterTheirCommit() {
         ada.commit("orders", 4);
-        story.pass(GroupStory.RETENTION_MS / 2);
+        scenario.pass(GroupScenario.RETENTION_MS / 2);
         ada.commit("refunds", 5);
-        story.pass(GroupStory.RETENTION_MS / 2 + 2 * GroupStory.RETENTION_CHECK_MS);
-        assertEquals(-1, story.committed("orders"));
-        assertEquals(5, story.committed("refunds"));
-        story.pass(AFTER_RETENTION_MS);
-        assertEquals(-1, story.committed("refunds"));
-        assertEquals(List.of(), story.list(List.of(), List.of()), "the group is deleted");
+        scenario.pass(GroupScenario.RETENTION_MS / 2 + 2 * GroupScenario.RETENTION_CHECK_MS);
+        assertEquals(-1, scenario.committed("orders"));
+        assertEquals(5, scenario.committed("refunds"));
+        scenario.pass(AFTER_RETENTION_MS);
+        assertEquals(-1, scenario.committed("refunds"));
+        assertEquals(List.of(), scenario.list(List.of(), List.of()), "the group is deleted");
     }
 
     /** KAFKA-19163. */
     @Test
     void aGroupWithOffsetsInAnOpenTransactionStays() {
         ada.commit("orders", 4);
-        story.commitInTransaction(7, "orders", 5);
-        story.pass(AFTER_RETENTION_MS);
-        assertEquals(4, story.committed("orders"));
-        story.endTransaction(7, true);
-        assertEquals(5, story.committed("orders"));
-        story.commitInTransaction(8, "orders", 6);
-        assertEquals(ErrorCode.NONE.code(), story.delete(GroupStory.GROUP));
-        story.endTransaction(8, true);
-        assertEquals(-1, story.committed("orders"), "deleted offsets do not return");
+        scenario.commitInTransaction(7, "orders", 5);
+        scenario.pass(AFTER_RETENTION_MS);
+        assertEquals(4, scenario.committed("orders"));
+        scenario.endTransaction(7, true);
+        assertEquals(5, scenario.committed("orders"));
+        scenario.commitInTransaction(8, "orders", 6);
+        assertEquals(ErrorCode.NONE.code(), scenario.delete(GroupScenario.GROUP));
+        scenario.endTransaction(8, true);
+        assertEquals(-1, scenario.committed("orders"), "deleted offsets do not return");
     }
 
     @Test
     void theRetentionTimeOfACommitPrevails() {
         ada.committing("orders", 4, "", 90_000, 4);
-        story.failOver();
-        story.pass(90_000 + 2 * GroupStory.RETENTION_CHECK_MS);
-        assertEquals(-1, story.committed("orders"));
+        scenario.failOver();
+        scenario.pass(90_000 + 2 * GroupScenario.RETENTION_CHECK_MS);
+        assertEquals(-1, scenario.committed("orders"));
     }
 
     @Test
@@ -76,12 +76,12 @@ class GroupExpirationTest {
         stable();
         ada.commit("orders", 4);
         beat(AFTER_RETENTION_MS);
-        assertEquals(4, story.committed("orders"), "the group still has a subscriber of the topic");
+        assertEquals(4, scenario.committed("orders"), "the group still has a subscriber of the topic");
         ada.leave();
-        story.pass(GroupStory.RETENTION_MS - GroupStory.RETENTION_CHECK_MS);
-        assertEquals(4, story.committed("orders"));
-        story.pass(3 * GroupStory.RETENTION_CHECK_MS);
-        assertEquals(-1, story.committed("orders"));
+        scenario.pass(GroupScenario.RETENTION_MS - GroupScenario.RETENTION_CHECK_MS);
+        assertEquals(4, scenario.committed("orders"));
+        scenario.pass(3 * GroupScenario.RETENTION_CHECK_MS);
+        assertEquals(-1, scenario.committed("orders"));
     }
 
     @Test
@@ -90,17 +90,17 @@ class GroupExpirationTest {
         ada.commit("orders", 4);
         ada.commit("refunds", 5);
         beat(AFTER_RETENTION_MS);
-        assertEquals(4, story.committed("orders"));
-        assertEquals(-1, story.committed("refunds"));
+        assertEquals(4, scenario.committed("orders"));
+        assertEquals(-1, scenario.committed("refunds"));
     }
 
     @Test
     void offsetsEndWithTheirTopic() {
         ada.commit("orders", 4);
         ada.commit("refunds", 5);
-        story.deleteTopic("orders", "refunds");
-        assertEquals(-1, story.committed("orders"));
-        assertEquals(5, story.committed("refunds"));
+        scenario.deleteTopic("orders", "refunds");
+        assertEquals(-1, scenario.committed("orders"));
+        assertEquals(5, scenario.committed("refunds"));
     }
 
     @Test
@@ -111,8 +111,8 @@ class GroupExpirationTest {
         ada.commit("refunds", 5);
         assertEquals(ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC.code(), partition(deleting("orders")).errorCode());
         assertEquals(ErrorCode.NONE.code(), partition(deleting("refunds")).errorCode());
-        assertEquals(4, story.committed("orders"));
-        assertEquals(-1, story.committed("refunds"));
+        assertEquals(4, scenario.committed("orders"));
+        assertEquals(-1, scenario.committed("refunds"));
     }
 
     @Test
@@ -123,56 +123,56 @@ class GroupExpirationTest {
         assertEquals(ErrorCode.NON_EMPTY_GROUP, Participant.rejectionOf(deleting("orders")));
         ada.leave();
         assertEquals(ErrorCode.NONE.code(), partition(deleting("orders")).errorCode());
-        assertEquals(-1, story.committed("orders"));
+        assertEquals(-1, scenario.committed("orders"));
     }
 
     @Test
     void groupsAreListedByStateAndType() {
         stable();
-        assertEquals(List.of(GroupStory.GROUP), story.list(List.of(), List.of()));
-        assertEquals(List.of(GroupStory.GROUP), story.list(List.of("stable", "Dead"), List.of("Classic")));
-        assertEquals(List.of(), story.list(List.of("Empty"), List.of()));
-        assertEquals(List.of(), story.list(List.of(), List.of("consumer")));
+        assertEquals(List.of(GroupScenario.GROUP), scenario.list(List.of(), List.of()));
+        assertEquals(List.of(GroupScenario.GROUP), scenario.list(List.of("stable", "Dead"), List.of("Classic")));
+        assertEquals(List.of(), scenario.list(List.of("Empty"), List.of()));
+        assertEquals(List.of(), scenario.list(List.of(), List.of("consumer")));
     }
 
     @Test
     void describesMembersAndTheMetadataOfStableGroups() {
         RecordingReply<JoinGroupResponse> join = ada.joinWithId();
-        DescribeGroupsResponse.DescribedGroup joining = story.describing(GroupStory.GROUP, true).response();
+        DescribeGroupsResponse.DescribedGroup joining = scenario.describing(GroupScenario.GROUP, true).response();
         assertEquals("PreparingRebalance", joining.groupState());
         assertEquals(0, joining.members().get(0).memberMetadata().lengthBytes());
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         ada.hears(join);
         ada.sync(Map.of(ada, "p0"));
 
-        DescribeGroupsResponse.DescribedGroup stable = story.describing(GroupStory.GROUP, true).response();
+        DescribeGroupsResponse.DescribedGroup stable = scenario.describing(GroupScenario.GROUP, true).response();
         assertEquals("Stable", stable.groupState());
         assertEquals("consumer", stable.protocolType());
         assertEquals("range", stable.protocolData());
         DescribeGroupsResponse.DescribedGroupMember member = stable.members().get(0);
         assertEquals("ada", member.clientId());
         assertEquals("/10.0.0.1", member.clientHost());
-        assertEquals("p0", GroupStory.text(member.memberAssignment()));
+        assertEquals("p0", GroupScenario.text(member.memberAssignment()));
     }
 
     @Test
     void describesUnknownGroupsAsDeadOrNotFoundByVersion() {
-        DescribeGroupsResponse.DescribedGroup old = story.describing("nobody", false).response();
+        DescribeGroupsResponse.DescribedGroup old = scenario.describing("nobody", false).response();
         assertEquals("Dead", old.groupState());
         assertEquals(ErrorCode.NONE.code(), old.errorCode());
-        DescribeGroupsResponse.DescribedGroup fresh = story.describing("nobody", true).response();
+        DescribeGroupsResponse.DescribedGroup fresh = scenario.describing("nobody", true).response();
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(), fresh.errorCode());
         assertTrue(fresh.errorMessage().contains("nobody"));
     }
 
     private RecordingReply<OffsetDeleteResponse> deleting(String topic) {
-        OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
+        OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupScenario.GROUP).topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
                         .build()))
                 .build();
-        RecordingReply<OffsetDeleteResponse> reply = story.submit(groups -> groups.deleteOffsets(request));
-        story.settle();
+        RecordingReply<OffsetDeleteResponse> reply = scenario.submit(groups -> groups.deleteOffsets(request));
+        scenario.settle();
         return reply;
     }
 
@@ -182,26 +182,26 @@ class GroupExpirationTest {
     }
 
     private void beat(long millis) {
-        for (long left = millis; left > 0; left -= GroupStory.SESSION_MS / 2) {
-            story.pass(GroupStory.SESSION_MS / 2);
+        for (long left = millis; left > 0; left -= GroupScenario.SESSION_MS / 2) {
+            scenario.pass(GroupScenario.SESSION_MS / 2);
             assertEquals(ErrorCode.NONE, ada.heartbeat());
         }
     }
 
     private void stable() {
         RecordingReply<JoinGroupResponse> join = ada.joinWithId();
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         ada.hears(join);
         ada.sync(Map.of(ada, "p0"));
     }
 
     @Test
     void deletingATopicDeletesItsPendingTransactionalOffsets() {
-        story.commitInTransaction(7, "orders", 5);
-        story.commitInTransaction(7, "refunds", 6);
-        story.deleteTopic("orders", "refunds");
-        story.endTransaction(7, true);
-        assertEquals(-1, story.committed("orders"));
-        assertEquals(6, story.committed("refunds"));
+        scenario.commitInTransaction(7, "orders", 5);
+        scenario.commitInTransaction(7, "refunds", 6);
+        scenario.deleteTopic("orders", "refunds");
+        scenario.endTransaction(7, true);
+        assertEquals(-1, scenario.committed("orders"));
+        assertEquals(6, scenario.committed("refunds"));
     }
 }

@@ -1,6 +1,6 @@
 package dev.seedlog.group;
 
-import static dev.seedlog.group.GroupStory.text;
+import static dev.seedlog.group.GroupScenario.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -14,19 +14,19 @@ import org.junit.jupiter.api.Test;
 
 class GroupFailoverTest {
 
-    private final GroupStory story = new GroupStory();
-    private final Participant ada = story.participant("ada");
-    private final Participant bob = story.participant("bob");
+    private final GroupScenario scenario = new GroupScenario();
+    private final Participant ada = scenario.participant("ada");
+    private final Participant bob = scenario.participant("bob");
 
     @Test
     void aStableGenerationContinuesUnderTheNextCoordinator() {
         stable();
         ada.commit("orders", 12);
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.NONE, ada.heartbeat());
         assertEquals("p1", text(bob.sync().response().assignment()));
         assertEquals(ErrorCode.NONE, bob.commit("refunds", 3));
-        assertEquals(12, story.committed("orders"));
+        assertEquals(12, scenario.committed("orders"));
         assertEquals(1, bob.join().response().generationId(),
                 "a repeated JoinGroup with the same metadata causes no rebalance");
     }
@@ -34,11 +34,11 @@ class GroupFailoverTest {
     @Test
     void failoverRestartsSessionTimeouts() {
         stable();
-        story.pass(GroupStory.SESSION_MS - 100);
-        story.failOver();
-        story.pass(GroupStory.SESSION_MS - 100);
+        scenario.pass(GroupScenario.SESSION_MS - 100);
+        scenario.failOver();
+        scenario.pass(GroupScenario.SESSION_MS - 100);
         assertEquals(ErrorCode.NONE, ada.heartbeat());
-        story.pass(200);
+        scenario.pass(200);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, bob.heartbeat());
     }
 
@@ -46,12 +46,12 @@ class GroupFailoverTest {
     void failoverCompletesPendingRequestsWithErrors() {
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
         RecordingReply<SyncGroupResponse> sync = bob.sync();
-        RecordingReply<JoinGroupResponse> join = story.participant("eve").joinVersion(3).join();
-        story.failOver();
+        RecordingReply<JoinGroupResponse> join = scenario.participant("eve").joinVersion(3).join();
+        scenario.failOver();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, sync.rejection().error());
         assertEquals(ErrorCode.NOT_COORDINATOR, join.rejection().error());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, ada.heartbeat(), "the generation was not committed");
@@ -60,16 +60,16 @@ class GroupFailoverTest {
     @Test
     void failoverDiscardsUncommittedAssignments() {
         stable();
-        bob.knowsOnly("range", GroupStory.subscription("orders", "refunds"));
+        bob.knowsOnly("range", GroupScenario.subscription("orders", "refunds"));
         RecordingReply<JoinGroupResponse> second = bob.join();
         Participant adaBefore = ada.twin();
         ada.hears(ada.join());
         bob.hears(second);
-        story.holdCommits();
+        scenario.holdCommits();
         RecordingReply<SyncGroupResponse> follower = bob.sync();
         RecordingReply<SyncGroupResponse> leader = ada.sync(Map.of(ada, "all"));
-        story.failOver();
-        story.commit();
+        scenario.failOver();
+        scenario.commit();
         assertEquals(ErrorCode.NOT_COORDINATOR, leader.rejection().error());
         assertEquals(ErrorCode.NOT_COORDINATOR, follower.rejection().error());
         assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.heartbeat());
@@ -79,14 +79,14 @@ class GroupFailoverTest {
     @Test
     void failoverKeepsTheNewestSubscriptions() {
         stable();
-        bob.knowsOnly("range", GroupStory.subscription("refunds")).rebalanceMs(7_000);
+        bob.knowsOnly("range", GroupScenario.subscription("refunds")).rebalanceMs(7_000);
         RecordingReply<JoinGroupResponse> second = bob.join();
         ada.hears(ada.join());
         bob.hears(second);
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        story.failOver();
-        DescribeGroupsResponse.DescribedGroup group = story.describing(GroupStory.GROUP, true).response();
-        assertEquals(GroupStory.subscription("refunds"), group.members().stream()
+        scenario.failOver();
+        DescribeGroupsResponse.DescribedGroup group = scenario.describing(GroupScenario.GROUP, true).response();
+        assertEquals(GroupScenario.subscription("refunds"), group.members().stream()
                 .filter(member -> member.memberId().equals(bob.memberId())).findFirst().orElseThrow()
                 .memberMetadata());
         assertEquals(2, bob.join().response().generationId());
@@ -95,7 +95,7 @@ class GroupFailoverTest {
     @Test
     void anAppendWithoutLeadershipUnloadsTheCoordinator() {
         stable();
-        story.log.lose();
+        scenario.log.lose();
         assertEquals(ErrorCode.NOT_COORDINATOR, ada.commit("orders", 1));
         assertEquals(ErrorCode.NOT_COORDINATOR, ada.heartbeat());
     }
@@ -105,15 +105,15 @@ class GroupFailoverTest {
         stable();
         RecordingReply<JoinGroupResponse> join = ada.join();
         assertFalse(join.isDone());
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.NOT_COORDINATOR, join.rejection().error());
-        assertEquals("Stable", story.state());
+        assertEquals("Stable", scenario.state());
     }
 
     private void stable() {
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
         bob.sync();

@@ -45,16 +45,16 @@ class GroupRecordCodecTest {
             GroupMetadataValue value = GroupMetadataValue.builder().protocolType("consumer").generation(4)
                     .protocol("range").leader("a").members(List.of(GroupMetadataValue.MemberMetadata.builder()
                             .memberId("a").clientId("c").clientHost("/h").sessionTimeout(7_000)
-                            .rebalanceTimeout(version == 0 ? -1 : 9_000).subscription(GroupStory.bytes("s"))
-                            .assignment(GroupStory.bytes("x")).build()))
+                            .rebalanceTimeout(version == 0 ? -1 : 9_000).subscription(GroupScenario.bytes("s"))
+                            .assignment(GroupScenario.bytes("x")).build()))
                     .build();
             GroupRecord record = CODEC.read(
                     numbered(2, GroupMetadataKey.builder().group("g").build(), 0), numbered(version, value, version));
             GroupMetadataValue.MemberMetadata member = ((GroupMetadataValue) record.value()).members().get(0);
             assertEquals(7_000, member.sessionTimeout());
             assertEquals(version == 0 ? -1 : 9_000, member.rebalanceTimeout());
-            assertEquals("s", GroupStory.text(member.subscription()));
-            assertEquals("x", GroupStory.text(member.assignment()));
+            assertEquals("s", GroupScenario.text(member.subscription()));
+            assertEquals("x", GroupScenario.text(member.assignment()));
         }
     }
 
@@ -86,14 +86,14 @@ class GroupRecordCodecTest {
     @Test
     void explicitExpiryRoundTrips() {
         CommittedOffset offset = new CommittedOffset(9, -1, "m", 5, 77, Uuid.ZERO);
-        GroupRecord again = GroupStory.reread(OffsetStore.record("g", "t", 3, offset));
+        GroupRecord again = GroupScenario.reread(OffsetStore.record("g", "t", 3, offset));
         assertEquals(offset, CommittedOffset.of((OffsetCommitValue) again.value()));
     }
 
     @Test
     void theTopicIdOfAnOffsetRoundTrips() {
         CommittedOffset offset = new CommittedOffset(9, 2, "m", 5, CommittedOffset.NO_EXPIRY, new Uuid(1, 2));
-        GroupRecord again = GroupStory.reread(OffsetStore.record("g", "t", 3, offset));
+        GroupRecord again = GroupScenario.reread(OffsetStore.record("g", "t", 3, offset));
         assertEquals(offset, CommittedOffset.of((OffsetCommitValue) again.value()));
     }
 

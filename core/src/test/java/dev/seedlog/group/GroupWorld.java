@@ -22,7 +22,7 @@ final class GroupWorld {
 
     private static final int PARTITIONS = 6;
 
-    private final GroupStory story = new GroupStory();
+    private final GroupScenario scenario = new GroupScenario();
     private final List<Client> clients = new ArrayList<>();
     private final List<RecordingReply<?>> asked = new ArrayList<>();
     /** The owners by the SyncGroup responses: generation and partition to member. */
@@ -49,18 +49,18 @@ final class GroupWorld {
             case 6 -> client.commit();
             case 7 -> client.forgetResponse();
             case 8 -> client.changeMind();
-            case 9 -> story.pass(Math.floorMod(who, 9) * 1_000L);
+            case 9 -> scenario.pass(Math.floorMod(who, 9) * 1_000L);
             case 10 -> {
                 if (who % 2 == 0) {
-                    story.holdCommits();
+                    scenario.holdCommits();
                 } else {
-                    story.commit();
+                    scenario.commit();
                 }
             }
             default -> {
                 if (who % 3 == 0) {
-                    story.failOver();
-                    story.commit();
+                    scenario.failOver();
+                    scenario.commit();
                 } else {
                     client.leave();
                 }
@@ -72,21 +72,21 @@ final class GroupWorld {
 
     /** Stops all failures. The group must become stable with all clients as members. */
     void calmDown() {
-        story.commit();
+        scenario.commit();
         for (int round = 0; round < 300; round++) {
             clients.forEach(Client::nextStep);
             clients.forEach(Client::listen);
             clients.forEach(Client::beat);
-            story.pass(500);
+            scenario.pass(500);
             clients.forEach(Client::listen);
         }
         for (Client client : clients) {
             if (client.doing != Doing.MEMBER) {
-                throw new AssertionError(client + " is " + client.doing + ", the group " + story.state());
+                throw new AssertionError(client + " is " + client.doing + ", the group " + scenario.state());
             }
         }
-        if (!story.state().equals("Stable")) {
-            throw new AssertionError("the group is " + story.state());
+        if (!scenario.state().equals("Stable")) {
+            throw new AssertionError("the group is " + scenario.state());
         }
         Set<String> owned = new HashSet<>();
         clients.forEach(client -> owned.addAll(client.owned));
@@ -113,7 +113,7 @@ final class GroupWorld {
 
         private Client(String name) {
             this.name = name;
-            participant = story.participant(name);
+            participant = scenario.participant(name);
         }
 
         void nextStep() {
@@ -173,7 +173,7 @@ final class GroupWorld {
 
         void changeMind() {
             mind++;
-            participant.knowsOnly("range", GroupStory.subscription("orders", "topic-" + mind));
+            participant.knowsOnly("range", GroupScenario.subscription("orders", "topic-" + mind));
             if (doing == Doing.MEMBER) {
                 doing = Doing.OUTSIDE;
             }
@@ -181,7 +181,7 @@ final class GroupWorld {
 
         void leave() {
             keep(participant.leaving(participant.memberId(), null));
-            participant = story.participant(name);
+            participant = scenario.participant(name);
             owned = new HashSet<>();
             join = null;
             sync = null;
@@ -203,7 +203,7 @@ final class GroupWorld {
                 if (sync.isRejected()) {
                     react(sync.rejection().error());
                 } else {
-                    synced(GroupStory.text(sync.response().assignment()));
+                    synced(GroupScenario.text(sync.response().assignment()));
                 }
             }
         }
@@ -253,7 +253,7 @@ final class GroupWorld {
             List<SyncGroupRequest.SyncGroupRequestAssignment> all = new ArrayList<>();
             byMember.forEach((id, partitions) -> all.add(
                     SyncGroupRequest.SyncGroupRequestAssignment.builder().memberId(id)
-                            .assignment(GroupStory.bytes(String.join(",", partitions))).build()));
+                            .assignment(GroupScenario.bytes(String.join(",", partitions))).build()));
             return all;
         }
 

@@ -26,16 +26,16 @@ class LargeGroupTest {
 
     /** All members join, get their assignment, and leave. */
     private static long bytesOfEachMember(int count) {
-        GroupStory story = new GroupStory(count);
-        List<Participant> members = IntStream.range(0, count).mapToObj(i -> story.participant("m" + i)).toList();
+        GroupScenario scenario = new GroupScenario(count);
+        List<Participant> members = IntStream.range(0, count).mapToObj(i -> scenario.participant("m" + i)).toList();
         long beforeBytes = THREADS.getCurrentThreadAllocatedBytes();
         var joins = members.stream().map(Participant::joinWithId).toList();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         IntStream.range(0, count).forEach(i -> members.get(i).hears(joins.get(i)));
         members.forEach(Participant::sync);
-        assertEquals("Stable", story.state());
+        assertEquals("Stable", scenario.state());
         members.forEach(Participant::leave);
-        assertEquals("Empty", story.state());
+        assertEquals("Empty", scenario.state());
         return (THREADS.getCurrentThreadAllocatedBytes() - beforeBytes) / count;
     }
 }

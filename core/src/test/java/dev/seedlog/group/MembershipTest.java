@@ -1,6 +1,6 @@
 package dev.seedlog.group;
 
-import static dev.seedlog.group.GroupStory.text;
+import static dev.seedlog.group.GroupScenario.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class MembershipTest {
 
-    private final GroupStory story = new GroupStory();
-    private final Participant ada = story.participant("ada");
+    private final GroupScenario scenario = new GroupScenario();
+    private final Participant ada = scenario.participant("ada");
 
     @Test
     void sessionTimeoutsHaveLimits() {
@@ -28,21 +28,21 @@ class MembershipTest {
     @Test
     void aRejectedFirstJoinCreatesNoGroup() {
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ada.protocolType("").join().rejection().error());
-        assertEquals(List.of(), story.list(List.of(), List.of()));
+        assertEquals(List.of(), scenario.list(List.of(), List.of()));
     }
 
     @Test
     void rejectsMembersWithoutACommonProtocol() {
         alone();
-        Participant bob = story.participant("bob").knowsOnly("robin", GroupStory.bytes("b"));
+        Participant bob = scenario.participant("bob").knowsOnly("robin", GroupScenario.bytes("b"));
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, bob.join().rejection().error());
-        Participant eve = story.participant("eve").protocolType("connect");
+        Participant eve = scenario.participant("eve").protocolType("connect");
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, eve.join().rejection().error());
     }
 
     @Test
     void theMemberIdOfTheLongestClientIdCanBeEncoded() {
-        JoinGroupResponse response = story.participant("c".repeat(Short.MAX_VALUE)).join().response();
+        JoinGroupResponse response = scenario.participant("c".repeat(Short.MAX_VALUE)).join().response();
         assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), response.errorCode());
         assertTrue(response.memberId().length() <= Short.MAX_VALUE);
     }
@@ -61,7 +61,7 @@ class MembershipTest {
 
     @Test
     void withoutTheGroupEveryMemberIsUnknown() {
-        Participant stranger = story.participant("eve").generation(3);
+        Participant stranger = scenario.participant("eve").generation(3);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.heartbeat());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.sync().rejection().error());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.leave());
@@ -91,7 +91,7 @@ class MembershipTest {
     @Test
     void aPendingMemberCanLeave() {
         alone();
-        Participant bob = story.participant("bob");
+        Participant bob = scenario.participant("bob");
         String promised = bob.join().response().memberId();
         assertEquals(ErrorCode.NONE, bob.leaveAs(promised, null));
         RecordingReply<JoinGroupResponse> again = ada.join();
@@ -102,32 +102,32 @@ class MembershipTest {
     void thePendingMemberOfAnEmptyGroupLeavesWithoutARebalance() {
         String promised = ada.join().response().memberId();
         ada.leaveAs(promised, null);
-        assertEquals("Empty", story.state());
+        assertEquals("Empty", scenario.state());
     }
 
     @Test
     void aFullGroupRejectsNewMembers() {
-        GroupStory small = new GroupStory(1);
+        GroupScenario small = new GroupScenario(1);
         Participant one = small.participant("one");
         RecordingReply<JoinGroupResponse> join = one.joinWithId();
         Participant two = small.participant("two");
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().response().errorCode());
-        small.pass(GroupStory.DELAY_MS);
+        small.pass(GroupScenario.DELAY_MS);
         one.hears(join);
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().response().errorCode());
     }
 
     @Test
     void aGroupAboveALoweredLimitKeepsTheFirstMembersToRejoin() {
-        Participant bob = story.participant("bob");
+        Participant bob = scenario.participant("bob");
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
         ada.sync(Map.of());
-        story.limit(1);
-        story.failOver();
+        scenario.limit(1);
+        scenario.failOver();
 
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
         RecordingReply<JoinGroupResponse> stays = bob.join();
@@ -138,21 +138,21 @@ class MembershipTest {
     @Test
     void aPendingFirstJoinExpires() {
         alone();
-        Participant ghost = story.participant("ghost").joinVersion(3).rebalanceMs(2_000_000);
+        Participant ghost = scenario.participant("ghost").joinVersion(3).rebalanceMs(2_000_000);
         RecordingReply<JoinGroupResponse> join = ghost.join();
         for (int i = 0; i < 59; i++) {
-            story.pass(5_000);
+            scenario.pass(5_000);
             ada.heartbeat();
         }
         assertFalse(join.isDone());
-        story.pass(5_000);
+        scenario.pass(5_000);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, join.rejection().error());
     }
 
     @Test
     void aRestartedStaticMemberCausesNoRebalance() {
         ada.instance("desk-1").hears(joined(ada));
-        Participant bob = story.participant("bob");
+        Participant bob = scenario.participant("bob");
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         RecordingReply<JoinGroupResponse> first = ada.join();
         ada.hears(first);
@@ -160,7 +160,7 @@ class MembershipTest {
         bob.sync();
         ada.sync(Map.of(ada, "p0", bob, "p1"));
 
-        Participant restarted = story.participant("ada").instance("desk-1");
+        Participant restarted = scenario.participant("ada").instance("desk-1");
         JoinGroupResponse response = restarted.hears(restarted.join());
         assertEquals(2, response.generationId());
         assertTrue(response.skipAssignment(), "the leader must not assign partitions again");
@@ -172,7 +172,7 @@ class MembershipTest {
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.commit("orders", 1));
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.join().rejection().error());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.leave());
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.NONE, restarted.heartbeat());
     }
 
@@ -180,7 +180,7 @@ class MembershipTest {
     void anOldStaticLeaderRejoinsAsAFollower() {
         ada.instance("desk-1").hears(joined(ada));
         ada.sync(Map.of(ada, "p0"));
-        Participant restarted = story.participant("ada").instance("desk-1").joinVersion(8);
+        Participant restarted = scenario.participant("ada").instance("desk-1").joinVersion(8);
         JoinGroupResponse response = restarted.hears(restarted.join());
         assertFalse(response.skipAssignment());
         assertFalse(restarted.leads());
@@ -189,9 +189,9 @@ class MembershipTest {
     @Test
     void aRestartedStaticMemberFencesItsPendingJoin() {
         RecordingReply<JoinGroupResponse> waiting = ada.instance("desk-1").join();
-        RecordingReply<JoinGroupResponse> second = story.participant("ada").instance("desk-1").join();
+        RecordingReply<JoinGroupResponse> second = scenario.participant("ada").instance("desk-1").join();
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, waiting.rejection().error());
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         assertEquals(1, second.response().generationId());
     }
 
@@ -199,19 +199,19 @@ class MembershipTest {
     void anAdministratorRemovesAStaticMemberByItsInstance() {
         ada.instance("desk-1").hears(joined(ada));
         ada.sync(Map.of(ada, "p0"));
-        Participant admin = story.participant("admin");
+        Participant admin = scenario.participant("admin");
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, admin.leaveAs("", "desk-2"));
         assertEquals(ErrorCode.NONE, admin.leaveAs("", "desk-1"));
-        assertEquals("Empty", story.state());
+        assertEquals("Empty", scenario.state());
     }
 
     @Test
     void staticMembersStayWhenTheyMissARebalance() {
         ada.instance("desk-1").sessionMs(60_000).rebalanceMs(10_000).hears(joined(ada));
         ada.sync(Map.of(ada, "p0"));
-        Participant bob = story.participant("bob").rebalanceMs(10_000);
+        Participant bob = scenario.participant("bob").rebalanceMs(10_000);
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(10_000);
+        scenario.pass(10_000);
         assertEquals(2, bob.hears(second).members().size());
         assertTrue(bob.leads());
         RecordingReply<SyncGroupResponse> sync = bob.sync(Map.of(ada, "p0", bob, "p1"));
@@ -220,7 +220,7 @@ class MembershipTest {
 
     private RecordingReply<JoinGroupResponse> joined(Participant member) {
         RecordingReply<JoinGroupResponse> join = member.joinWithId();
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         return join;
     }
 

@@ -24,7 +24,7 @@ final class ModernConsumer {
     static final int SESSION_MS = 45_000;
     static final int INTERVAL_MS = 1_000;
 
-    private final GroupStory story;
+    private final GroupScenario scenario;
     private final ConsumerGroupHeartbeatRequest.Builder request;
     private final String id;
     private Predicate<String> mayDescribe = topic -> true;
@@ -33,11 +33,11 @@ final class ModernConsumer {
     private Assignment<Uuid> assigned = Assignment.empty();
 
     /** A client that subscribes to the topic "orders". */
-    ModernConsumer(GroupStory story, String id) {
-        this.story = story;
+    ModernConsumer(GroupScenario scenario, String id) {
+        this.scenario = scenario;
         this.id = id;
-        request = ConsumerGroupHeartbeatRequest.builder().groupId(GroupStory.GROUP).memberId(id)
-                .rebalanceTimeoutMs(GroupStory.REBALANCE_MS).subscribedTopicNames(List.of("orders"));
+        request = ConsumerGroupHeartbeatRequest.builder().groupId(GroupScenario.GROUP).memberId(id)
+                .rebalanceTimeoutMs(GroupScenario.REBALANCE_MS).subscribedTopicNames(List.of("orders"));
     }
 
     /** Changes the fields of the following heartbeats. */
@@ -73,7 +73,7 @@ final class ModernConsumer {
     }
 
     ModernConsumer claim(String topic, int partition) {
-        owned = owned.plus(Assignment.<Uuid>builder(1).add(story.metadata.idOf(topic), partition).build());
+        owned = owned.plus(Assignment.<Uuid>builder(1).add(scenario.metadata.idOf(topic), partition).build());
         return this;
     }
 
@@ -88,9 +88,9 @@ final class ModernConsumer {
     }
 
     RecordingReply<ConsumerGroupHeartbeatResponse> send(ConsumerGroupHeartbeatRequest heartbeat) {
-        var reply = story.submit(groups -> groups.of(ConsumerGroups.class).heartbeat(heartbeat, (short) 1,
+        var reply = scenario.submit(groups -> groups.of(ConsumerGroups.class).heartbeat(heartbeat, (short) 1,
                 new ClientIdentity(id, "/10.0.0.1"), mayDescribe));
-        story.settle();
+        scenario.settle();
         return reply;
     }
 
@@ -145,7 +145,7 @@ final class ModernConsumer {
 
     private List<String> names(Assignment<Uuid> partitions) {
         return IntStream.range(0, partitions.size())
-                .mapToObj(i -> story.metadata.nameOf(partitions.topic(i)) + "-" + partitions.partition(i)).toList();
+                .mapToObj(i -> scenario.metadata.nameOf(partitions.topic(i)) + "-" + partitions.partition(i)).toList();
     }
 
     ErrorCode commit(int partition, int withEpoch) {
@@ -153,28 +153,29 @@ final class ModernConsumer {
     }
 
     ErrorCode commit(int partition, int withEpoch, int version) {
-        return errorOf(story.submit(groups -> groups.commit(commitRequest(partition, withEpoch), (short) version)));
+        return errorOf(scenario.submit(groups -> groups.commit(commitRequest(partition, withEpoch), (short) version)));
     }
 
     ErrorCode commitInTransaction(int partition, int withEpoch) {
-        return errorOf(story.submit(groups -> groups.commitInTransaction(commitRequest(partition, withEpoch),
+        return errorOf(scenario.submit(groups -> groups.commitInTransaction(commitRequest(partition, withEpoch),
                 new ProducerIdAndEpoch(1, (short) 0))));
     }
 
     ErrorCode fetchOffsets(int withEpoch) {
-        return errorOf(story.submit(groups -> groups.fetch(OffsetFetchRequest.OffsetFetchRequestGroup.builder()
-                .groupId(GroupStory.GROUP).memberId(id).memberEpoch(withEpoch).build(), false)));
+        return errorOf(scenario.submit(groups -> groups.fetch(OffsetFetchRequest.OffsetFetchRequestGroup.builder()
+                .groupId(GroupScenario.GROUP).memberId(id).memberEpoch(withEpoch).build(), false)));
     }
 
     private ErrorCode errorOf(RecordingReply<?> reply) {
-        story.settle();
+        scenario.settle();
         return Participant.rejectionOf(reply);
     }
 
     private OffsetCommitRequest commitRequest(int partition, int withEpoch) {
-        return OffsetCommitRequest.builder().groupId(GroupStory.GROUP).memberId(id).generationIdOrMemberEpoch(withEpoch)
+        return OffsetCommitRequest.builder().groupId(GroupScenario.GROUP).memberId(id)
+                .generationIdOrMemberEpoch(withEpoch)
                 .topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("orders")
-                        .topicId(story.metadata.idOf("orders"))
+                        .topicId(scenario.metadata.idOf("orders"))
                         .partitions(List.of(OffsetCommitRequest.OffsetCommitRequestPartition.builder()
                                 .partitionIndex(partition).committedOffset(42).build()))
                         .build()))
@@ -182,12 +183,12 @@ final class ModernConsumer {
     }
 
     /** Lets members revoke and send heartbeats until all have their targets. */
-    static void stabilize(GroupStory story, ModernConsumer... members) {
+    static void stabilize(GroupScenario scenario, ModernConsumer... members) {
         Stream.of(members).forEach(ModernConsumer::heartbeat);
-        story.pass(INTERVAL_MS);
+        scenario.pass(INTERVAL_MS);
         for (int round = 0; round < 3; round++) {
             Stream.of(members).forEach(member -> member.revoke().heartbeat());
         }
-        assertEquals("Stable", story.consumerGroup().groupState());
+        assertEquals("Stable", scenario.consumerGroup().groupState());
     }
 }

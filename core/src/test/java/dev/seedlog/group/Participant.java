@@ -21,22 +21,22 @@ import java.util.Map;
 /** A client that joins a group. It sends the requests of a test and remembers the responses. */
 final class Participant {
 
-    private final GroupStory story;
+    private final GroupScenario scenario;
     private final String name;
     private String instanceId;
     private String memberId = "";
     private int generation = -1;
     private String leader = "";
     private short joinVersion = 9;
-    private int sessionMs = GroupStory.SESSION_MS;
-    private int rebalanceMs = GroupStory.REBALANCE_MS;
+    private int sessionMs = GroupScenario.SESSION_MS;
+    private int rebalanceMs = GroupScenario.REBALANCE_MS;
     private String protocolType = "consumer";
     private final List<JoinGroupRequest.JoinGroupRequestProtocol> protocols = new ArrayList<>();
 
-    Participant(GroupStory story, String name) {
-        this.story = story;
+    Participant(GroupScenario scenario, String name) {
+        this.scenario = scenario;
         this.name = name;
-        knows("range", GroupStory.subscription("orders"));
+        knows("range", GroupScenario.subscription("orders"));
     }
 
     Participant instance(String id) {
@@ -77,7 +77,7 @@ final class Participant {
 
     /** Another process with a copy of this client's state. */
     Participant twin() {
-        Participant twin = new Participant(story, name).instance(instanceId).joinVersion(joinVersion);
+        Participant twin = new Participant(scenario, name).instance(instanceId).joinVersion(joinVersion);
         twin.memberId = memberId;
         twin.generation = generation;
         return twin;
@@ -106,13 +106,13 @@ final class Participant {
     }
 
     RecordingReply<JoinGroupResponse> join() {
-        JoinGroupRequest request = JoinGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
+        JoinGroupRequest request = JoinGroupRequest.builder().groupId(GroupScenario.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).sessionTimeoutMs(sessionMs).rebalanceTimeoutMs(rebalanceMs)
                 .protocolType(protocolType).protocols(protocols).build();
         JoinCommand command = new JoinCommand(request, joinVersion, new ClientIdentity(name, "/10.0.0.1"));
         RecordingReply<JoinGroupResponse> reply =
-                story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).join(command));
-        story.settle();
+                scenario.submit(groups -> groups.of(ClassicApis.class, GroupScenario.GROUP).join(command));
+        scenario.settle();
         return reply;
     }
 
@@ -146,32 +146,32 @@ final class Participant {
     RecordingReply<SyncGroupResponse> sync(Map<Participant, String> assignment) {
         List<SyncGroupRequest.SyncGroupRequestAssignment> assignments = new ArrayList<>();
         assignment.forEach((member, text) -> assignments.add(SyncGroupRequest.SyncGroupRequestAssignment.builder()
-                .memberId(member.memberId).assignment(GroupStory.bytes(text)).build()));
+                .memberId(member.memberId).assignment(GroupScenario.bytes(text)).build()));
         return syncRaw(assignments, protocolType, protocols.get(0).name());
     }
 
     RecordingReply<SyncGroupResponse> syncRaw(List<SyncGroupRequest.SyncGroupRequestAssignment> assignments,
             String type,
             String protocol) {
-        SyncGroupRequest request = SyncGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
+        SyncGroupRequest request = SyncGroupRequest.builder().groupId(GroupScenario.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationId(generation).protocolType(type).protocolName(protocol)
                 .assignments(assignments).build();
         RecordingReply<SyncGroupResponse> reply =
-                story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).sync(request));
-        story.settle();
+                scenario.submit(groups -> groups.of(ClassicApis.class, GroupScenario.GROUP).sync(request));
+        scenario.settle();
         return reply;
     }
 
     ErrorCode heartbeat() {
         RecordingReply<ErrorCode> reply = beating();
-        story.settle();
+        scenario.settle();
         return heartbeatError(reply);
     }
 
     RecordingReply<ErrorCode> beating() {
-        return story.submit(
-                groups -> groups.of(ClassicApis.class, GroupStory.GROUP)
-                        .heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
+        return scenario.submit(
+                groups -> groups.of(ClassicApis.class, GroupScenario.GROUP)
+                        .heartbeat(HeartbeatRequest.builder().groupId(GroupScenario.GROUP)
                                 .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
     }
 
@@ -193,11 +193,11 @@ final class Participant {
 
     RecordingReply<LeaveGroupResponse> leaving(String asMember, String asInstance) {
         RecordingReply<LeaveGroupResponse> reply =
-                story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).leave(GroupStory.GROUP,
+                scenario.submit(groups -> groups.of(ClassicApis.class, GroupScenario.GROUP).leave(GroupScenario.GROUP,
                         List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(asMember)
                                 .groupInstanceId(asInstance)
                                 .build())));
-        story.settle();
+        scenario.settle();
         return reply;
     }
 
@@ -207,15 +207,15 @@ final class Participant {
 
     RecordingReply<OffsetCommitResponse> committing(String topic, long offset, String metadata, long retentionMs,
             int version) {
-        OffsetCommitRequest request = OffsetCommitRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
+        OffsetCommitRequest request = OffsetCommitRequest.builder().groupId(GroupScenario.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationIdOrMemberEpoch(generation).retentionTimeMs(retentionMs)
                 .topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
                                 .committedOffset(offset).committedMetadata(metadata).build()))
                         .build()))
                 .build();
-        RecordingReply<OffsetCommitResponse> reply = story.submit(groups -> groups.commit(request, (short) version));
-        story.settle();
+        RecordingReply<OffsetCommitResponse> reply = scenario.submit(groups -> groups.commit(request, (short) version));
+        scenario.settle();
         return reply;
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.group;
 
-import static dev.seedlog.group.GroupStory.text;
+import static dev.seedlog.group.GroupScenario.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class RebalanceTest {
 
-    private final GroupStory story = new GroupStory();
-    private final Participant ada = story.participant("ada");
-    private final Participant bob = story.participant("bob");
+    private final GroupScenario scenario = new GroupScenario();
+    private final Participant ada = scenario.participant("ada");
+    private final Participant bob = scenario.participant("bob");
 
     @Test
     void aNewMemberJoinsWithItsAssignedId() {
@@ -33,18 +33,18 @@ class RebalanceTest {
     void olderClientsJoinWithoutAnAssignedId() {
         RecordingReply<JoinGroupResponse> join = ada.joinVersion(3).join();
         assertFalse(join.isDone());
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         assertEquals(1, ada.hears(join).generationId());
     }
 
     @Test
     void anInitialRebalanceLastsLongerWhileMembersKeepComing() {
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
-        story.pass(GroupStory.DELAY_MS - 100);
+        scenario.pass(GroupScenario.DELAY_MS - 100);
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(GroupStory.DELAY_MS - 100);
+        scenario.pass(GroupScenario.DELAY_MS - 100);
         assertFalse(first.isDone());
-        story.pass(200);
+        scenario.pass(200);
 
         assertEquals(2, ada.hears(first).members().size());
         assertEquals(0, bob.hears(second).members().size(), "only the leader gets the members");
@@ -56,33 +56,33 @@ class RebalanceTest {
         bothJoin();
         RecordingReply<SyncGroupResponse> follower = bob.sync();
         assertFalse(follower.isDone());
-        story.holdCommits();
+        scenario.holdCommits();
         RecordingReply<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
         assertFalse(leader.isDone());
         assertFalse(follower.isDone());
-        story.commit();
+        scenario.commit();
 
         assertEquals("p0", text(leader.response().assignment()));
         assertEquals("p1", text(follower.response().assignment()));
         assertEquals("range", follower.response().protocolName());
-        assertEquals("Stable", story.state());
+        assertEquals("Stable", scenario.state());
     }
 
     @Test
     void aLateSyncWaitsForTheCommittedAssignment() {
         bothJoin();
-        story.holdCommits();
+        scenario.holdCommits();
         ada.sync(Map.of(ada, "p0", bob, "p1"));
         RecordingReply<SyncGroupResponse> late = bob.sync();
         assertFalse(late.isDone());
-        story.commit();
+        scenario.commit();
         assertEquals("p1", text(late.response().assignment()));
     }
 
     @Test
     void aThirdMemberMakesTheOthersJoinAgain() {
         stable();
-        Participant eve = story.participant("eve");
+        Participant eve = scenario.participant("eve");
         RecordingReply<JoinGroupResponse> third = eve.joinWithId();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.heartbeat());
@@ -99,7 +99,7 @@ class RebalanceTest {
     @Test
     void aCooperativeRebalanceTakesTwoGenerations() {
         stable();
-        Participant eve = story.participant("eve");
+        Participant eve = scenario.participant("eve");
         RecordingReply<JoinGroupResponse> third = eve.joinWithId();
         RecordingReply<JoinGroupResponse> first = ada.join();
         RecordingReply<JoinGroupResponse> second = bob.join();
@@ -113,7 +113,7 @@ class RebalanceTest {
         assertEquals("p1", text(less.response().assignment()));
 
         // Bob has revoked the partitions, and joins again with other metadata.
-        bob.knowsOnly("range", GroupStory.subscription("orders", "refunds"));
+        bob.knowsOnly("range", GroupScenario.subscription("orders", "refunds"));
         second = bob.join();
         assertFalse(second.isDone());
         first = ada.join();
@@ -126,15 +126,15 @@ class RebalanceTest {
     @Test
     void aMemberThatDoesNotRejoinIsRemoved() {
         stable();
-        Participant eve = story.participant("eve");
+        Participant eve = scenario.participant("eve");
         RecordingReply<JoinGroupResponse> third = eve.joinWithId();
         RecordingReply<JoinGroupResponse> first = ada.join();
-        for (int i = 0; i < GroupStory.REBALANCE_MS / 5_000 - 1; i++) {
-            story.pass(5_000);
+        for (int i = 0; i < GroupScenario.REBALANCE_MS / 5_000 - 1; i++) {
+            scenario.pass(5_000);
             assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.heartbeat());
         }
         assertFalse(first.isDone());
-        story.pass(5_000);
+        scenario.pass(5_000);
 
         assertEquals(2, ada.hears(first).members().size());
         assertEquals(2, eve.hears(third).generationId());
@@ -155,8 +155,8 @@ class RebalanceTest {
     @Test
     void electsANewLeaderWhenTheLeaderDoesNotRejoin() {
         stable();
-        RecordingReply<JoinGroupResponse> second = bob.knowsOnly("range", GroupStory.subscription("x")).join();
-        story.pass(GroupStory.SESSION_MS);
+        RecordingReply<JoinGroupResponse> second = bob.knowsOnly("range", GroupScenario.subscription("x")).join();
+        scenario.pass(GroupScenario.SESSION_MS);
         bob.hears(second);
         assertTrue(bob.leads());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, ada.heartbeat());
@@ -166,7 +166,7 @@ class RebalanceTest {
     void aMemberWithoutHeartbeatsExpiresAfterItsSessionTimeout() {
         stable();
         for (int i = 0; i < 3; i++) {
-            story.pass(GroupStory.SESSION_MS / 2);
+            scenario.pass(GroupScenario.SESSION_MS / 2);
             ada.heartbeat();
         }
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, bob.heartbeat());
@@ -177,7 +177,7 @@ class RebalanceTest {
     void heartbeatsKeepAMemberIn() {
         stable();
         for (int i = 0; i < 10; i++) {
-            story.pass(GroupStory.SESSION_MS - 1_000);
+            scenario.pass(GroupScenario.SESSION_MS - 1_000);
             assertEquals(ErrorCode.NONE, ada.heartbeat());
             assertEquals(ErrorCode.NONE, bob.heartbeat());
         }
@@ -187,10 +187,10 @@ class RebalanceTest {
     void membersThatNeverSyncAreRemovedDespiteHeartbeats() {
         bothJoin();
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        for (int i = 0; i < GroupStory.REBALANCE_MS / 5_000; i++) {
+        for (int i = 0; i < GroupScenario.REBALANCE_MS / 5_000; i++) {
             assertEquals(ErrorCode.NONE, bob.heartbeat());
             ada.heartbeat();
-            story.pass(5_000);
+            scenario.pass(5_000);
         }
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, bob.heartbeat());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
@@ -200,9 +200,9 @@ class RebalanceTest {
     void aLeaderThatNeverSyncsIsRemovedAndTheGroupRebalances() {
         bothJoin();
         RecordingReply<SyncGroupResponse> follower = bob.sync();
-        for (int i = 0; i < GroupStory.REBALANCE_MS / 5_000; i++) {
+        for (int i = 0; i < GroupScenario.REBALANCE_MS / 5_000; i++) {
             ada.heartbeat();
-            story.pass(5_000);
+            scenario.pass(5_000);
         }
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, follower.rejection().error());
         bob.hears(bob.join());
@@ -214,7 +214,7 @@ class RebalanceTest {
         bothJoin();
         JoinGroupResponse again = bob.join().response();
         assertEquals(1, again.generationId());
-        assertEquals("CompletingRebalance", story.state());
+        assertEquals("CompletingRebalance", scenario.state());
         assertEquals(2, ada.join().response().members().size(), "the leader gets the members again");
         assertEquals(1, ada.generation());
     }
@@ -223,9 +223,9 @@ class RebalanceTest {
     void onlyTheLeadersUnchangedJoinStartsARebalance() {
         stable();
         assertEquals(1, bob.join().response().generationId());
-        assertEquals("Stable", story.state());
+        assertEquals("Stable", scenario.state());
         assertFalse(ada.join().isDone());
-        assertEquals("PreparingRebalance", story.state());
+        assertEquals("PreparingRebalance", scenario.state());
     }
 
     @Test
@@ -251,27 +251,27 @@ class RebalanceTest {
     @Test
     void aRebalanceWaitsForPendingMembersUntilTheyExpire() {
         stable();
-        Participant eve = story.participant("eve");
+        Participant eve = scenario.participant("eve");
         assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), eve.join().response().errorCode());
         RecordingReply<JoinGroupResponse> first = ada.join();
         RecordingReply<JoinGroupResponse> second = bob.join();
         assertFalse(first.isDone(), "the rebalance waits for eve, who has a member id");
-        story.pass(GroupStory.SESSION_MS);
+        scenario.pass(GroupScenario.SESSION_MS);
         assertEquals(2, ada.hears(first).members().size());
         assertEquals(2, bob.hears(second).generationId());
     }
 
     @Test
     void choosesTheMostPreferredCommonProtocol() {
-        Participant eve = story.participant("eve");
-        ada.knowsOnly("sticky", GroupStory.bytes("s")).knows("range", GroupStory.bytes("r"))
-                .knows("robin", GroupStory.bytes("a"));
-        bob.knowsOnly("robin", GroupStory.bytes("b")).knows("range", GroupStory.bytes("r"));
-        eve.knowsOnly("robin", GroupStory.bytes("e")).knows("range", GroupStory.bytes("r"));
+        Participant eve = scenario.participant("eve");
+        ada.knowsOnly("sticky", GroupScenario.bytes("s")).knows("range", GroupScenario.bytes("r"))
+                .knows("robin", GroupScenario.bytes("a"));
+        bob.knowsOnly("robin", GroupScenario.bytes("b")).knows("range", GroupScenario.bytes("r"));
+        eve.knowsOnly("robin", GroupScenario.bytes("e")).knows("range", GroupScenario.bytes("r"));
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         RecordingReply<JoinGroupResponse> third = eve.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
 
         JoinGroupResponse response = ada.hears(first);
         assertEquals("robin", response.protocolName());
@@ -285,32 +285,32 @@ class RebalanceTest {
         stable();
         ada.leave();
         bob.leave();
-        assertEquals("Empty", story.state());
-        assertNotEquals(0, story.log.records().size());
-        story.failOver();
-        assertEquals("Empty", story.state());
-        story.pass(0);
-        Participant eve = story.participant("eve");
+        assertEquals("Empty", scenario.state());
+        assertNotEquals(0, scenario.log.records().size());
+        scenario.failOver();
+        assertEquals("Empty", scenario.state());
+        scenario.pass(0);
+        Participant eve = scenario.participant("eve");
         RecordingReply<JoinGroupResponse> join = eve.joinWithId();
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         assertEquals(3, eve.hears(join).generationId(), "the next generation follows the last one");
     }
 
     @Test
     void acceptsARebalanceTimeoutOfZero() {
         RecordingReply<JoinGroupResponse> join = ada.rebalanceMs(0).joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(join);
         ada.sync(Map.of(ada, "p0"));
-        story.participant("eve").rebalanceMs(-7).joinWithId();
-        story.pass(GroupStory.SESSION_MS);
+        scenario.participant("eve").rebalanceMs(-7).joinWithId();
+        scenario.pass(GroupScenario.SESSION_MS);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, ada.heartbeat());
     }
 
     private void bothJoin() {
         RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         RecordingReply<JoinGroupResponse> second = bob.joinWithId();
-        story.pass(2 * GroupStory.DELAY_MS);
+        scenario.pass(2 * GroupScenario.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
     }

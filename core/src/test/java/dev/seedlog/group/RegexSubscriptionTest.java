@@ -15,77 +15,77 @@ import org.junit.jupiter.api.Test;
 /** Members of a consumer group subscribe by a regular expression. */
 class RegexSubscriptionTest {
 
-    private final GroupStory story = new GroupStory();
-    private final ModernConsumer a = new ModernConsumer(story, "a").pattern("log-.*");
+    private final GroupScenario scenario = new GroupScenario();
+    private final ModernConsumer a = new ModernConsumer(scenario, "a").pattern("log-.*");
 
     RegexSubscriptionTest() {
-        story.metadata.topic("log-a", 1);
-        story.metadata.topic("orders", 1);
+        scenario.metadata.topic("log-a", 1);
+        scenario.metadata.topic("orders", 1);
     }
 
     @Test
     void aPatternSelectsPresentAndLaterTopics() {
         assertEquals("log-a-0", a.heartbeat().assigned());
-        story.metadata.topic("log-b", 1);
+        scenario.metadata.topic("log-b", 1);
         assertEquals("log-a-0 log-b-0", a.heartbeat().assigned());
 
-        story.failOver();
+        scenario.failOver();
         assertEquals(3, a.heartbeat().epoch());
     }
 
     @Test
     void aPatternSelectsOnlyTopicsThatItsSubscriberMayDescribe() {
-        story.metadata.set("group.consumer.regex.refresh.interval.ms", 20_000);
-        story.metadata.topic("log-secret", 1);
+        scenario.metadata.set("group.consumer.regex.refresh.interval.ms", 20_000);
+        scenario.metadata.topic("log-secret", 1);
         assertEquals("log-a-0", a.mayDescribe(topic -> !topic.contains("secret")).heartbeat().assigned());
 
         a.mayDescribe(topic -> true);
-        story.pass(19_000);
+        scenario.pass(19_000);
         assertEquals("log-a-0", a.heartbeat().assigned());
-        story.pass(1_000);
+        scenario.pass(1_000);
         assertEquals("log-a-0 log-secret-0", a.heartbeat().assigned());
     }
 
     @Test
     void aChangedAclTakesEffectBeforeTheRefreshInterval() {
         a.heartbeat().mayDescribe(topic -> false);
-        story.metadata.apply(List.of(AccessControlEntryRecord.builder().id(new Uuid(1, 1)).resourceType((byte) 2)
+        scenario.metadata.apply(List.of(AccessControlEntryRecord.builder().id(new Uuid(1, 1)).resourceType((byte) 2)
                 .resourceName("log-a").patternType((byte) 3).principal("User:a").host("*").operation((byte) 8)
                 .permissionType((byte) 2).build()));
-        story.pass(10_000);
+        scenario.pass(10_000);
         assertEquals("", a.heartbeat().assigned());
     }
 
     @Test
     void aDroppedPatternRaisesTheEpochAndFreesItsState() {
-        ModernConsumer b = new ModernConsumer(story, "b").subscribe("orders", "log-a");
-        ModernConsumer.stabilize(story, a, b);
+        ModernConsumer b = new ModernConsumer(scenario, "b").subscribe("orders", "log-a");
+        ModernConsumer.stabilize(scenario, a, b);
         assertEquals("log-a-0", a.assigned());
 
         a.pattern("");
-        ModernConsumer.stabilize(story, a, b);
+        ModernConsumer.stabilize(scenario, a, b);
         assertEquals("log-a-0 orders-0", b.assigned(), "KAFKA-19891");
         a.leave(-1);
         b.leave(-1);
-        long emptyBytes = story.sizeBytes();
-        story.failOver();
-        assertEquals(emptyBytes, story.sizeBytes());
+        long emptyBytes = scenario.sizeBytes();
+        scenario.failOver();
+        assertEquals(emptyBytes, scenario.sizeBytes());
     }
 
     @Test
     void manyTopicsAreMatchedInLaterTurns() {
         a.heartbeat();
         for (int i = 0; i < 10_000; i++) {
-            story.metadata.topic("other-" + i, 1);
+            scenario.metadata.topic("other-" + i, 1);
         }
-        story.metadata.topic("log-z", 1);
+        scenario.metadata.topic("log-z", 1);
         List<String> checked = new ArrayList<>();
         assertEquals("log-a-0", a.mayDescribe(checked::add).heartbeat().assigned());
-        story.pass(1);
+        scenario.pass(1);
         assertEquals("log-a-0 log-z-0", a.heartbeat().assigned());
 
         checked.clear();
-        story.metadata.topic("log-new", 1);
+        scenario.metadata.topic("log-new", 1);
         assertEquals(3, a.heartbeat().owned().size());
         assertEquals(List.of("log-new"), checked);
     }
@@ -93,37 +93,37 @@ class RegexSubscriptionTest {
     @Test
     void aLoadedGroupContinuesAboveTheBudget() {
         a.heartbeat();
-        story.budget(1);
+        scenario.budget(1);
         assertEquals(ErrorCode.NONE, a.tryHeartbeat());
     }
 
     @Test
     void theTopicsOfAPatternCountForEachDistinctSubscription() {
         for (int i = 0; i < 500; i++) {
-            story.metadata.topic("log-" + i, 1);
+            scenario.metadata.topic("log-" + i, 1);
         }
-        story.budget(500_000);
+        scenario.budget(500_000);
         a.heartbeat();
-        long aloneBytes = story.sizeBytes();
+        long aloneBytes = scenario.sizeBytes();
         List<ModernConsumer> others = IntStream.range(0, 50)
-                .mapToObj(i -> new ModernConsumer(story, "m" + i).pattern("log-.*")).toList();
+                .mapToObj(i -> new ModernConsumer(scenario, "m" + i).pattern("log-.*")).toList();
         others.forEach(ModernConsumer::heartbeat);
 
         List<ErrorCode> errors = IntStream.range(0, others.size())
                 .mapToObj(i -> others.get(i).subscribe("missing-" + i).tryHeartbeat()).distinct().toList();
         assertEquals(List.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION), errors);
         others.forEach(member -> member.leave(-1));
-        assertEquals(aloneBytes, story.sizeBytes());
+        assertEquals(aloneBytes, scenario.sizeBytes());
     }
 
     @Test
     void aDroppedPatternLeavesNoScanBehind() {
         for (int i = 0; i < 10_000; i++) {
-            story.metadata.topic("other-" + i, 1);
+            scenario.metadata.topic("other-" + i, 1);
         }
         a.heartbeat().pattern("").heartbeat();
-        long deadlineNanos = story.submit(groups -> at -> Decision.immediate(groups.nextDeadlineNanos())).response();
-        assertTrue(deadlineNanos > story.clock.nanoTime(), "a timer keeps the scan, which no budget counts");
+        long deadlineNanos = scenario.submit(groups -> at -> Decision.immediate(groups.nextDeadlineNanos())).response();
+        assertTrue(deadlineNanos > scenario.clock.nanoTime(), "a timer keeps the scan, which no budget counts");
     }
 
     @Test

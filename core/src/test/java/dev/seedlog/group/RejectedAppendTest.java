@@ -30,30 +30,30 @@ class RejectedAppendTest {
 
     @TestFactory
     Stream<DynamicTest> aRejectedAppendChangesNothing() {
-        Story undisturbed = new Story(NONE);
+        Fixture undisturbed = new Fixture(NONE);
         undisturbed.run();
         assertTrue(undisturbed.appends() >= 15, "the scenario has " + undisturbed.appends() + " appends");
         return IntStream.range(0, undisturbed.appends()).mapToObj(append -> DynamicTest.dynamicTest(
                 "append " + append + ", " + undisturbed.chapterOf(append), () -> {
-                    Story disturbed = new Story(append);
+                    Fixture disturbed = new Fixture(append);
                     disturbed.run();
                     assertEquals(String.join("\n", undisturbed.events), String.join("\n", disturbed.events));
                 }));
     }
 
     /** The scenario with one rejected append. */
-    private static final class Story {
-        private final GroupStory story = new GroupStory();
+    private static final class Fixture {
+        private final GroupScenario scenario = new GroupScenario();
         private final List<String> events = new ArrayList<>();
         private final List<RecordingReply<?>> waiting = new ArrayList<>();
         private final List<String> chapters = new ArrayList<>();
 
-        private Story(int rejectedAppend) {
-            story.log.rejectOnly(rejectedAppend, REJECTED);
+        private Fixture(int rejectedAppend) {
+            scenario.log.rejectOnly(rejectedAppend, REJECTED);
         }
 
         int appends() {
-            return story.log.appendsAsked();
+            return scenario.log.appendsAsked();
         }
 
         String chapterOf(int append) {
@@ -61,12 +61,12 @@ class RejectedAppendTest {
         }
 
         void run() {
-            Participant ada = story.participant("ada");
-            Participant bob = story.participant("bob").instance("bob-1");
+            Participant ada = scenario.participant("ada");
+            Participant bob = scenario.participant("bob").instance("bob-1");
             generation(ada, bob);
             happened("the leader's assignment is appended");
 
-            Participant restarted = story.participant("bob").instance("bob-1");
+            Participant restarted = scenario.participant("bob").instance("bob-1");
             restarted.hears(ask(restarted::join));
             happened("a static member restarts");
 
@@ -83,63 +83,63 @@ class RejectedAppendTest {
         }
 
         private void timeouts() {
-            generation(story.participant("ada"));
-            story.pass(GroupStory.SESSION_MS + 500);
+            generation(scenario.participant("ada"));
+            scenario.pass(GroupScenario.SESSION_MS + 500);
             happened("the session of the last member expires");
 
-            Participant ada = story.participant("ada");
-            Participant bob = story.participant("bob");
+            Participant ada = scenario.participant("ada");
+            Participant bob = scenario.participant("bob");
             generation(ada, bob);
             ada.leave();
-            heartbeats(bob, GroupStory.REBALANCE_MS + 500);
+            heartbeats(bob, GroupScenario.REBALANCE_MS + 500);
             happened("nobody joins within the rebalance timeout");
 
-            Participant eve = story.participant("eve");
+            Participant eve = scenario.participant("eve");
             join(eve);
-            heartbeats(eve, GroupStory.REBALANCE_MS + 500);
+            heartbeats(eve, GroupScenario.REBALANCE_MS + 500);
             happened("the only member does not sync within the rebalance timeout");
 
             generation(ada.memberId("").generation(-1));
-            story.participant("eve").join();
+            scenario.participant("eve").join();
             ada.leave();
-            story.pass(GroupStory.SESSION_MS + 500);
+            scenario.pass(GroupScenario.SESSION_MS + 500);
             happened("a pending member does not come back");
         }
 
         private void transactions() {
-            ask(() -> story.commitInTransaction(7, "orders", 5));
+            ask(() -> scenario.commitInTransaction(7, "orders", 5));
             happened("a transaction commits an offset");
-            story.endTransaction(7, true);
+            scenario.endTransaction(7, true);
             happened("the transaction is committed");
 
-            ask(() -> story.commitInTransaction(8, "refunds", 6));
-            ask(() -> story.deleteTopic("orders", "refunds"));
+            ask(() -> scenario.commitInTransaction(8, "refunds", 6));
+            ask(() -> scenario.deleteTopic("orders", "refunds"));
             happened("a topic with an offset is deleted");
-            ask(() -> story.deleteTopic("refunds", "returns"));
+            ask(() -> scenario.deleteTopic("refunds", "returns"));
             happened("a topic with an offset in an open transaction is deleted");
-            story.endTransaction(8, true);
+            scenario.endTransaction(8, true);
             happened("that transaction is committed");
         }
 
         private void removals() {
-            Participant admin = story.participant("admin");
+            Participant admin = scenario.participant("admin");
             for (String topic : List.of("refunds", "returns", "old")) {
                 ask(() -> admin.committing(topic, 7, ""));
                 happened("an administrator commits an offset");
             }
-            OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
+            OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupScenario.GROUP).topics(List.of(
                     OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("refunds").partitions(List.of(
                             OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
                             .build()))
                     .build();
-            ask(() -> story.submit(groups -> groups.deleteOffsets(request)));
+            ask(() -> scenario.submit(groups -> groups.deleteOffsets(request)));
             happened("an offset is deleted");
-            story.pass(GroupStory.RETENTION_MS + 2 * GroupStory.RETENTION_CHECK_MS);
+            scenario.pass(GroupScenario.RETENTION_MS + 2 * GroupScenario.RETENTION_CHECK_MS);
             happened("offsets and group expire");
 
             ask(() -> admin.committing("orders", 8, ""));
             happened("somebody commits without a group");
-            ask(() -> story.submit(groups -> groups.delete(List.of(GroupStory.GROUP))));
+            ask(() -> scenario.submit(groups -> groups.delete(List.of(GroupScenario.GROUP))));
             happened("the group is deleted");
         }
 
@@ -160,16 +160,16 @@ class RejectedAppendTest {
             for (Participant member : members) {
                 joins.add(member.joinWithId());
             }
-            story.pass(3 * GroupStory.DELAY_MS);
+            scenario.pass(3 * GroupScenario.DELAY_MS);
             for (int i = 0; i < members.length; i++) {
                 members[i].hears(joins.get(i));
             }
         }
 
         private void heartbeats(Participant member, long millis) {
-            for (long left = millis; left > 0; left -= GroupStory.SESSION_MS / 2) {
+            for (long left = millis; left > 0; left -= GroupScenario.SESSION_MS / 2) {
                 member.heartbeat();
-                story.pass(Math.min(left, GroupStory.SESSION_MS / 2));
+                scenario.pass(Math.min(left, GroupScenario.SESSION_MS / 2));
             }
         }
 
@@ -177,27 +177,27 @@ class RejectedAppendTest {
         private <A> RecordingReply<A> ask(Supplier<RecordingReply<A>> request) {
             String before = snapshot();
             RecordingReply<A> reply = request.get();
-            story.settle();
+            scenario.settle();
             if (reply.isRejected() && reply.rejection().equals(REJECTED)) {
                 assertEquals(before, snapshot());
                 reply = request.get();
-                story.settle();
+                scenario.settle();
             }
             return reply;
         }
 
         private String snapshot() {
-            return story.describing(GroupStory.GROUP, false).response() + " " + story.committed("orders") + " "
-                    + waiting.stream().map(RecordingReply::isDone).toList() + " " + story.log.records().size();
+            return scenario.describing(GroupScenario.GROUP, false).response() + " " + scenario.committed("orders") + " "
+                    + waiting.stream().map(RecordingReply::isDone).toList() + " " + scenario.log.records().size();
         }
 
         private void happened(String chapter) {
-            DescribeGroupsResponse.DescribedGroup group = story.describing(GroupStory.GROUP, false).response();
+            DescribeGroupsResponse.DescribedGroup group = scenario.describing(GroupScenario.GROUP, false).response();
             events.add(chapter + ": " + group.groupState() + " "
                     + group.members().stream().map(member -> member.clientId() + "="
-                            + GroupStory.text(member.memberAssignment())).toList()
-                    + " " + story.committed("orders") + " " + story.committed("refunds") + ", "
-                    + story.log.records().size() + " records");
+                            + GroupScenario.text(member.memberAssignment())).toList()
+                    + " " + scenario.committed("orders") + " " + scenario.committed("refunds") + ", "
+                    + scenario.log.records().size() + " records");
             while (chapters.size() < appends()) {
                 chapters.add(chapter);
             }

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Test;
 /** The members of a share group, and the states of its partitions, at the group coordinator. */
 class ShareGroupTest {
 
-    private final GroupStory story = new GroupStory();
+    private final GroupScenario scenario = new GroupScenario();
     private final Map<String, Integer> epochs = new TreeMap<>();
     private final Map<String, List<Integer>> assigned = new TreeMap<>();
     private StateChange change;
 
     @BeforeEach
     void createTopic() {
-        story.metadata.topic("jobs", 2);
+        scenario.metadata.topic("jobs", 2);
     }
 
     @Test
@@ -61,7 +61,7 @@ class ShareGroupTest {
                 before.values().stream().sorted(Comparator.comparing(List::toString)).toList());
         int epoch = describe().groupEpoch();
 
-        story.failOver();
+        scenario.failOver();
         before.keySet().forEach(this::heartbeat);
         assertEquals(before, assigned);
         assertEquals(epoch, describe().groupEpoch());
@@ -69,20 +69,20 @@ class ShareGroupTest {
 
     @Test
     void anInitializationWithoutAResultIsRepeated() {
-        story.metadata.set("group.share.initialize.retry.interval.ms", 4_000);
+        scenario.metadata.set("group.share.initialize.retry.interval.ms", 4_000);
         heartbeat("a");
         StateChange lost = change;
-        story.pass(3_900);
+        scenario.pass(3_900);
         heartbeat("a");
         assertSame(lost, change);
 
-        story.pass(200);
+        scenario.pass(200);
         heartbeat("a");
         assertNotSame(lost, change);
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE,
                 submit(groups -> groups.end(lost, Set.of())).rejection().error());
         StateChange beforeFailover = change;
-        story.failOver();
+        scenario.failOver();
         heartbeat("a");
         assertNotSame(beforeFailover, change);
     }
@@ -91,7 +91,7 @@ class ShareGroupTest {
     void aMemberThatMissedAResponseGetsItsPartitionsAgainAndAnOlderOneIsFenced() {
         joinInitialized("a");
         int epoch = epochs.get("a");
-        story.metadata.topic("jobs", 3);
+        scenario.metadata.topic("jobs", 3);
         heartbeat("a");
         assertEquals(List.of(0L), List.copyOf(change.startOffsets().values()));
 
@@ -104,7 +104,7 @@ class ShareGroupTest {
 
     @Test
     void aFullGroupRejectsNewMembers() {
-        story.metadata.set("group.share.max.size", 1);
+        scenario.metadata.set("group.share.max.size", 1);
         heartbeat("a");
 
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, send("b", 0).rejection().error());
@@ -116,29 +116,29 @@ class ShareGroupTest {
                 "group.share.max.heartbeat.interval.ms", 8_000, "group.share.min.session.timeout.ms", 10_000,
                 "group.share.session.timeout.ms", 11_000, "group.share.max.session.timeout.ms", 12_000,
                 "group.share.min.assignment.interval.ms", 2_000, "group.share.assignment.interval.ms", 3_000,
-                "group.share.max.assignment.interval.ms", 4_000).forEach(story.metadata::set);
+                "group.share.max.assignment.interval.ms", 4_000).forEach(scenario.metadata::set);
         heartbeat("a");
         end(Set.of());
         expectTimes(7_000, 11_000, 3_000);
         List<String> own =
                 List.of("share.heartbeat.interval.ms", "share.session.timeout.ms", "share.assignment.interval.ms");
-        own.forEach(key -> story.metadata.setForGroup(key, 1));
+        own.forEach(key -> scenario.metadata.setForGroup(key, 1));
         expectTimes(6_000, 10_000, 2_000);
-        own.forEach(key -> story.metadata.setForGroup(key, 100_000));
+        own.forEach(key -> scenario.metadata.setForGroup(key, 100_000));
         expectTimes(8_000, 12_000, 4_000);
     }
 
     private void expectTimes(int heartbeatMs, int sessionMs, int assignmentMs) {
         assertEquals(heartbeatMs, heartbeat("a").heartbeatIntervalMs());
-        story.pass(assignmentMs - 100);
+        scenario.pass(assignmentMs - 100);
         heartbeat("b");
         assertEquals(List.of(), assigned.get("b"));
-        story.pass(100);
+        scenario.pass(100);
         heartbeat("b");
         assertEquals(1, assigned.get("b").size());
-        story.pass(sessionMs - 100);
+        scenario.pass(sessionMs - 100);
         assertEquals(1, describe().members().size());
-        story.pass(100);
+        scenario.pass(100);
         assertEquals("Empty", describe().groupState());
         epochs.clear();
     }
@@ -147,25 +147,25 @@ class ShareGroupTest {
     void anEmptyShareGroupKeepsItsIdAndItsStatesUntilItIsDeleted() {
         joinInitialized("a");
         send("a", -1);
-        story.pass(3 * GroupStory.RETENTION_MS);
+        scenario.pass(3 * GroupScenario.RETENTION_MS);
 
-        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, story.participant("classic").join().rejection().error());
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, story.commitInTransaction(1, "jobs", 5).rejection().error());
-        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), story.delete(GroupStory.GROUP));
-        change = submit(groups -> groups.deleteAllOffsets(GroupStory.GROUP)).response().orElseThrow();
-        story.failOver();
-        change = submit(groups -> groups.deleteAllOffsets(GroupStory.GROUP)).response().orElseThrow();
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, scenario.participant("classic").join().rejection().error());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, scenario.commitInTransaction(1, "jobs", 5).rejection().error());
+        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), scenario.delete(GroupScenario.GROUP));
+        change = submit(groups -> groups.deleteAllOffsets(GroupScenario.GROUP)).response().orElseThrow();
+        scenario.failOver();
+        change = submit(groups -> groups.deleteAllOffsets(GroupScenario.GROUP)).response().orElseThrow();
         assertEquals(2, change.startOffsets().size());
         end(Set.of());
-        assertEquals(0, story.delete(GroupStory.GROUP));
-        story.failOver();
-        assertEquals(0, story.sizeBytes());
+        assertEquals(0, scenario.delete(GroupScenario.GROUP));
+        scenario.failOver();
+        assertEquals(0, scenario.sizeBytes());
     }
 
     private void joinInitialized(String... members) {
         Stream.of(members).forEach(this::heartbeat);
         end(Set.of());
-        story.pass(1_100);
+        scenario.pass(1_100);
         Stream.of(members).forEach(this::heartbeat);
     }
 
@@ -185,18 +185,19 @@ class ShareGroupTest {
     }
 
     private RecordingReply<ShareGroups.HeartbeatResult> send(String member, int epoch) {
-        var request = ShareGroupHeartbeatRequest.builder().groupId(GroupStory.GROUP).memberId(member).memberEpoch(epoch)
-                .subscribedTopicNames(epoch == 0 ? List.of("jobs") : null).build();
+        var request =
+                ShareGroupHeartbeatRequest.builder().groupId(GroupScenario.GROUP).memberId(member).memberEpoch(epoch)
+                        .subscribedTopicNames(epoch == 0 ? List.of("jobs") : null).build();
         return submit(groups -> groups.heartbeat(request, new ClientIdentity("worker", "/host")));
     }
 
     private ShareGroupDescribeResponse.DescribedGroup describe() {
-        return submit(groups -> groups.describe(GroupStory.GROUP)).response();
+        return submit(groups -> groups.describe(GroupScenario.GROUP)).response();
     }
 
     private <A> RecordingReply<A> submit(Function<ShareGroups, Command<GroupRecord, A>> command) {
-        RecordingReply<A> reply = story.submit(machine -> command.apply(machine.of(ShareGroups.class)));
-        story.settle();
+        RecordingReply<A> reply = scenario.submit(machine -> command.apply(machine.of(ShareGroups.class)));
+        scenario.settle();
         return reply;
     }
 }

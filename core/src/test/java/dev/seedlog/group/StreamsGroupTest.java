@@ -36,15 +36,15 @@ class StreamsGroupTest {
     private static final int ASSIGNMENT_DELAYED = 5;
     private static final int MISSING_CLIENT_TAGS = 6;
 
-    private final GroupStory story = new GroupStory();
-    private final StreamsThread a = new StreamsThread(story, "a", "one");
-    private final StreamsThread b = new StreamsThread(story, "b", "two");
+    private final GroupScenario scenario = new GroupScenario();
+    private final StreamsThread a = new StreamsThread(scenario, "a", "one");
+    private final StreamsThread b = new StreamsThread(scenario, "b", "two");
 
     @BeforeEach
     void createTopics() {
-        story.metadata.topic("orders", 2);
-        story.metadata.topic("counts", 2);
-        story.metadata.set("group.streams.initial.rebalance.delay.ms", 0);
+        scenario.metadata.topic("orders", 2);
+        scenario.metadata.topic("counts", 2);
+        scenario.metadata.set("group.streams.initial.rebalance.delay.ms", 0);
     }
 
     private static Subtopology.Builder reading(String id, String... topics) {
@@ -53,46 +53,46 @@ class StreamsGroupTest {
 
     @Test
     void anEmptyGroupWaitsForMoreMembers() {
-        story.metadata.set("group.streams.initial.rebalance.delay.ms", 2_000);
+        scenario.metadata.set("group.streams.initial.rebalance.delay.ms", 2_000);
         assertEquals(List.of(ASSIGNMENT_DELAYED), a.heartbeat().status());
-        story.pass(1_900);
+        scenario.pass(1_900);
         assertEquals(List.of(), b.heartbeat().active());
-        story.pass(100);
+        scenario.pass(100);
         assertEquals(List.of("0_0"), a.heartbeat().active());
         assertEquals(List.of("0_1"), b.heartbeat().active());
 
         a.leave();
         b.leave();
-        story.metadata.setForGroup("streams.initial.rebalance.delay.ms", 0);
+        scenario.metadata.setForGroup("streams.initial.rebalance.delay.ms", 0);
         assertEquals(2, a.heartbeat().active().size());
     }
 
     @Test
     void tasksWaitForSourcesAndInternalTopics() {
-        story.metadata.delete("orders");
-        story.metadata.delete("counts");
+        scenario.metadata.delete("orders");
+        scenario.metadata.delete("counts");
         assertEquals(List.of(MISSING_SOURCE_TOPICS), a.heartbeat().status());
-        assertEquals("NotReady", story.streamsGroup().groupState());
+        assertEquals("NotReady", scenario.streamsGroup().groupState());
 
-        story.metadata.topic("orders", 3);
+        scenario.metadata.topic("orders", 3);
         assertEquals(List.of(MISSING_INTERNAL_TOPICS), a.heartbeat().status());
         assertEquals(List.of("counts:3"), a.missingTopics());
         assertEquals(List.of(), a.heartbeat().missingTopics(), "an attempt has just begun");
-        story.pass(500);
+        scenario.pass(500);
         assertEquals(List.of("counts:3"), a.heartbeat().missingTopics());
 
-        story.metadata.topic("counts", 3);
+        scenario.metadata.topic("counts", 3);
         assertEquals(List.of("0_0", "0_1", "0_2"), a.heartbeat().active());
         assertEquals(List.of(), a.status());
 
-        story.metadata.topic("orders", 4);
+        scenario.metadata.topic("orders", 4);
         assertEquals(List.of(INCORRECTLY_PARTITIONED_TOPICS), a.heartbeat().status());
         assertEquals(List.of(), a.revoke().active());
     }
 
     @Test
     void repartitionTopicsTakeTheCountsOfTheirWritersAndOfTheirJoins() {
-        story.metadata.topic("users", 5);
+        scenario.metadata.topic("users", 5);
         CopartitionGroup join = CopartitionGroup.builder().sourceTopics(List.of((short) 0))
                 .repartitionSourceTopics(List.of((short) 0)).build();
         a.topology(0,
@@ -108,7 +108,7 @@ class StreamsGroupTest {
 
     @Test
     void joinedSourcesNeedEqualCounts() {
-        story.metadata.topic("users", 5);
+        scenario.metadata.topic("users", 5);
         a.topology(0, reading("0", "orders", "users").copartitionGroups(
                 List.of(CopartitionGroup.builder().sourceTopics(List.of((short) 0, (short) 1)).build())).build());
         assertEquals(List.of(INCORRECTLY_PARTITIONED_TOPICS), a.heartbeat().status());
@@ -130,7 +130,7 @@ class StreamsGroupTest {
         }
         assertEquals(ErrorCode.INVALID_REQUEST,
                 a.topology(0, reading("0").sourceTopicRegex(List.of(".*")).build()).tryHeartbeat());
-        assertEquals(List.of(), story.log.records());
+        assertEquals(List.of(), scenario.log.records());
     }
 
     @Test
@@ -154,7 +154,7 @@ class StreamsGroupTest {
         a.leave();
         b.leave();
         assertEquals(List.of(), b.heartbeat().status());
-        assertEquals(List.of(), story.streamsGroup().topology().subtopologies().get(0).stateChangelogTopics());
+        assertEquals(List.of(), scenario.streamsGroup().topology().subtopologies().get(0).stateChangelogTopics());
     }
 
     @Test
@@ -167,7 +167,7 @@ class StreamsGroupTest {
     @Test
     void anActiveTaskMovesOnlyAfterItsRevocationAndFencesOlderCommits() {
         a.heartbeat();
-        story.pass(ModernConsumer.INTERVAL_MS);
+        scenario.pass(ModernConsumer.INTERVAL_MS);
         b.heartbeat();
         a.heartbeat();
         assertEquals(List.of(), b.heartbeat().active());
@@ -175,7 +175,7 @@ class StreamsGroupTest {
 
         a.revoke().heartbeat();
         assertEquals(List.of("0_1"), b.heartbeat().active());
-        story.failOver();
+        scenario.failOver();
         assertEquals(ErrorCode.NONE, a.commitInTransaction(0, 2));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.commitInTransaction(1, 2));
         assertEquals(3, a.heartbeat().epoch());
@@ -183,7 +183,7 @@ class StreamsGroupTest {
 
     @Test
     void aMemberGetsAnAssignmentWhoseResponseWasLost() {
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         b.leave();
         a.send();
         assertEquals(List.of("0_0", "0_1"), a.heartbeat().active());
@@ -192,65 +192,65 @@ class StreamsGroupTest {
 
     @Test
     void standbyTasksFollowTheSettingWithinItsLimit() {
-        StreamsThread c = new StreamsThread(story, "c", "three");
-        story.metadata.set("group.streams.num.standby.replicas", 1);
-        stabilize(story, a, b, c);
+        StreamsThread c = new StreamsThread(scenario, "c", "three");
+        scenario.metadata.set("group.streams.num.standby.replicas", 1);
+        stabilize(scenario, a, b, c);
         assertEquals(2, a.standby().size() + b.standby().size() + c.standby().size());
 
-        story.metadata.setForGroup("streams.num.standby.replicas", 2);
-        stabilize(story, a, b, c);
+        scenario.metadata.setForGroup("streams.num.standby.replicas", 2);
+        stabilize(scenario, a, b, c);
         assertEquals(List.of("0_0", "0_1"), c.standby());
 
-        story.metadata.set("group.streams.max.standby.replicas", 0);
-        stabilize(story, a, b, c);
+        scenario.metadata.set("group.streams.max.standby.replicas", 0);
+        stabilize(scenario, a, b, c);
         assertEquals(List.of(), c.standby());
     }
 
     @Test
     void aResponseHasTheSettingsForTaskOffsets() {
-        story.metadata.set("group.streams.task.offset.interval.ms", 30_000);
-        story.metadata.set("group.streams.acceptable.recovery.lag", 7);
+        scenario.metadata.set("group.streams.task.offset.interval.ms", 30_000);
+        scenario.metadata.set("group.streams.acceptable.recovery.lag", 7);
         assertEquals(30_000, a.heartbeat().response().taskOffsetIntervalMs());
         assertEquals(7, a.response().acceptableRecoveryLag());
 
-        story.metadata.set("group.streams.min.task.offset.interval.ms", 20_000);
-        story.metadata.setForGroup("streams.task.offset.interval.ms", 16_000);
-        story.metadata.setForGroup("streams.acceptable.recovery.lag", Long.MAX_VALUE);
+        scenario.metadata.set("group.streams.min.task.offset.interval.ms", 20_000);
+        scenario.metadata.setForGroup("streams.task.offset.interval.ms", 16_000);
+        scenario.metadata.setForGroup("streams.acceptable.recovery.lag", Long.MAX_VALUE);
         assertEquals(20_000, a.heartbeat().response().taskOffsetIntervalMs());
         assertEquals(Long.MAX_VALUE, a.response().acceptableRecoveryLag());
     }
 
     @Test
     void aMemberIsToldWhichTagsItLacks() {
-        story.metadata.set("group.streams.rack.aware.assignment.tags", "zone,row");
+        scenario.metadata.set("group.streams.rack.aware.assignment.tags", "zone,row");
         a.with(next -> next.clientTags(
                 List.of(StreamsGroupHeartbeatRequest.KeyValue.builder().key("zone").value("west").build())));
         assertEquals(List.of(MISSING_CLIENT_TAGS), a.heartbeat().status());
         int epoch = a.epoch();
-        story.failOver();
+        scenario.failOver();
         assertEquals(epoch, a.heartbeat().epoch());
 
-        story.metadata.setForGroup("streams.rack.aware.assignment.tags", "zone");
+        scenario.metadata.setForGroup("streams.rack.aware.assignment.tags", "zone");
         assertEquals(List.of(), a.heartbeat().status());
         assertEquals(epoch + 1, a.epoch());
     }
 
     @Test
     void aTaskGoesToTheMemberWithItsMostRecentState() {
-        story.metadata.set("group.streams.initial.rebalance.delay.ms", 1);
+        scenario.metadata.set("group.streams.initial.rebalance.delay.ms", 1);
         a.with(next -> next.taskOffsets(List.of(state(1, 90), state(0, 10), state(7, 1))));
         b.with(next -> next.taskOffsets(List.of(state(0, 50), state(1, 20))));
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         assertEquals(List.of("0_1"), a.active());
 
         a.with(next -> next.taskOffsets(null)).heartbeat();
-        assertEquals(10, story.streamsGroup().members().get(0).taskOffsets().get(0).offset());
+        assertEquals(10, scenario.streamsGroup().members().get(0).taskOffsets().get(0).offset());
         a.with(next -> next.taskEndOffsets(List.of(state(0, 1), state(0, 2))));
         assertEquals(ErrorCode.INVALID_REQUEST, a.tryHeartbeat());
 
         a.with(next -> next.taskEndOffsets(null)).leave();
         a.heartbeat();
-        assertEquals(List.of(), story.streamsGroup().members().get(0).taskOffsets());
+        assertEquals(List.of(), scenario.streamsGroup().members().get(0).taskOffsets());
     }
 
     private static StreamsGroupHeartbeatRequest.TaskOffset state(int partition, long offset) {
@@ -260,11 +260,11 @@ class StreamsGroupTest {
 
     @Test
     void theMembersLearnTheEndpointsOfAllInstancesWhenTheyChange() {
-        StreamsThread sibling = new StreamsThread(story, "sibling", "one");
+        StreamsThread sibling = new StreamsThread(scenario, "sibling", "one");
         var endpoint = StreamsGroupHeartbeatRequest.Endpoint.builder().host("one").port(80).build();
-        stabilize(story, a.with(next -> next.userEndpoint(endpoint)),
+        stabilize(scenario, a.with(next -> next.userEndpoint(endpoint)),
                 sibling.with(next -> next.userEndpoint(endpoint)));
-        story.failOver();
+        scenario.failOver();
         assertNull(a.heartbeat().response().partitionsByUserEndpoint());
 
         var entries = b.heartbeat().response().partitionsByUserEndpoint();
@@ -274,7 +274,7 @@ class StreamsGroupTest {
 
     @Test
     void aShutdownReachesAllMembersAndEndsWithTheLast() {
-        stabilize(story, a, b);
+        stabilize(scenario, a, b);
         a.with(next -> next.shutdownApplication(true)).leave();
         assertEquals(List.of(SHUTDOWN_APPLICATION), b.heartbeat().status());
         b.leave();
@@ -284,24 +284,24 @@ class StreamsGroupTest {
     @Test
     void aLoadedGroupContinuesAboveTheBudget() {
         a.heartbeat();
-        story.budget(1);
+        scenario.budget(1);
         assertEquals(ErrorCode.NONE, a.tryHeartbeat());
     }
 
     @Test
     void aShutdownEndsWhenAllStaticMembersHaveStopped() {
-        stabilize(story, a.with(next -> next.instanceId("first")), b.with(next -> next.instanceId("second")));
+        stabilize(scenario, a.with(next -> next.instanceId("first")), b.with(next -> next.instanceId("second")));
         a.with(next -> next.shutdownApplication(true)).epoch(-2).heartbeat();
         assertEquals(List.of(SHUTDOWN_APPLICATION), b.heartbeat().status());
         b.epoch(-2).heartbeat();
 
-        StreamsThread restarted = new StreamsThread(story, "c", "one").with(next -> next.instanceId("first"));
+        StreamsThread restarted = new StreamsThread(scenario, "c", "one").with(next -> next.instanceId("first"));
         assertEquals(List.of(), restarted.heartbeat().status());
     }
 
     @Test
     void aFullGroupRejectsNewMembers() {
-        story.metadata.set("group.streams.max.size", 1);
+        scenario.metadata.set("group.streams.max.size", 1);
         a.heartbeat();
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, b.tryHeartbeat());
     }
@@ -313,43 +313,44 @@ class StreamsGroupTest {
                 "group.streams.min.session.timeout.ms", 10_000, "group.streams.session.timeout.ms", 11_000,
                 "group.streams.max.session.timeout.ms", 12_000, "group.streams.min.assignment.interval.ms", 2_000,
                 "group.streams.assignment.interval.ms", 3_000, "group.streams.max.assignment.interval.ms", 4_000);
-        settings.forEach(story.metadata::set);
+        settings.forEach(scenario.metadata::set);
         expectTimes(7_000, 11_000, 3_000);
         List<String> own = List.of("streams.heartbeat.interval.ms", "streams.session.timeout.ms",
                 "streams.assignment.interval.ms");
-        own.forEach(key -> story.metadata.setForGroup(key, 1));
+        own.forEach(key -> scenario.metadata.setForGroup(key, 1));
         expectTimes(6_000, 10_000, 2_000);
-        own.forEach(key -> story.metadata.setForGroup(key, 100_000));
+        own.forEach(key -> scenario.metadata.setForGroup(key, 100_000));
         expectTimes(8_000, 12_000, 4_000);
     }
 
     private void expectTimes(int heartbeatMs, int sessionMs, int assignmentMs) {
         assertEquals(heartbeatMs, a.heartbeat().response().heartbeatIntervalMs());
-        story.pass(assignmentMs - 100);
+        scenario.pass(assignmentMs - 100);
         assertEquals(List.of(ASSIGNMENT_DELAYED), b.heartbeat().status());
-        story.pass(100);
+        scenario.pass(100);
         assertEquals(List.of(), b.heartbeat().status());
-        story.pass(sessionMs - 100);
-        assertEquals(1, story.streamsGroup().members().size());
-        story.pass(100);
-        assertEquals("Empty", story.streamsGroup().groupState());
+        scenario.pass(sessionMs - 100);
+        assertEquals(1, scenario.streamsGroup().members().size());
+        scenario.pass(100);
+        assertEquals("Empty", scenario.streamsGroup().groupState());
         a.leave();
         b.leave();
     }
 
     @Test
     void aGroupIdBelongsToOneType() {
-        ModernConsumer consumer = new ModernConsumer(story, "consumer");
+        ModernConsumer consumer = new ModernConsumer(scenario, "consumer");
         consumer.commit(0, -1);
         a.heartbeat();
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, consumer.tryHeartbeat());
-        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(story.participant("old").join()));
-        assertEquals(42, story.committed("orders"));
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
+                Participant.rejectionOf(scenario.participant("old").join()));
+        assertEquals(42, scenario.committed("orders"));
 
         a.leave();
-        assertEquals(0, story.delete(GroupStory.GROUP));
-        story.failOver();
-        assertEquals(0, story.sizeBytes());
+        assertEquals(0, scenario.delete(GroupScenario.GROUP));
+        scenario.failOver();
+        assertEquals(0, scenario.sizeBytes());
         consumer.heartbeat();
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, a.tryHeartbeat());
     }
@@ -357,7 +358,7 @@ class StreamsGroupTest {
     @Property(tries = 100)
     void aTaskIsActiveOnceAndOpenOnceInEachProcess(@ForAll long seed) {
         Random random = new Random(seed);
-        GroupStory world = new GroupStory();
+        GroupScenario world = new GroupScenario();
         world.metadata.topic("orders", 5);
         world.metadata.topic("counts", 5);
         world.metadata.set("group.streams.num.standby.replicas", 1);

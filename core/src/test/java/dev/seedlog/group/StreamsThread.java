@@ -22,7 +22,7 @@ final class StreamsThread {
     static final Subtopology COUNTING = Subtopology.builder().subtopologyId("0").sourceTopics(List.of("orders"))
             .stateChangelogTopics(List.of(internal("counts", 0))).build();
 
-    private final GroupStory story;
+    private final GroupScenario scenario;
     private final String id;
     private final StreamsGroupHeartbeatRequest.Builder request;
     private StreamsGroupHeartbeatRequest.Topology topology;
@@ -33,11 +33,11 @@ final class StreamsThread {
     private List<TaskIds> standby = List.of();
     private int epoch;
 
-    StreamsThread(GroupStory story, String id, String processId) {
-        this.story = story;
+    StreamsThread(GroupScenario scenario, String id, String processId) {
+        this.scenario = scenario;
         this.id = id;
-        request = StreamsGroupHeartbeatRequest.builder().groupId(GroupStory.GROUP).memberId(id).processId(processId)
-                .rebalanceTimeoutMs(GroupStory.REBALANCE_MS);
+        request = StreamsGroupHeartbeatRequest.builder().groupId(GroupScenario.GROUP).memberId(id).processId(processId)
+                .rebalanceTimeoutMs(GroupScenario.REBALANCE_MS);
         topology(0, COUNTING);
     }
 
@@ -69,10 +69,10 @@ final class StreamsThread {
     RecordingReply<StreamsHeartbeatResult> send() {
         StreamsGroupHeartbeatRequest heartbeat = request.memberEpoch(epoch).topology(epoch == 0 ? topology : null)
                 .activeTasks(active).standbyTasks(standby).warmupTasks(List.of()).build();
-        var reply = story.submit(
+        var reply = scenario.submit(
                 groups -> groups.of(StreamsGroups.class).heartbeat(heartbeat, (short) 1,
                         new ClientIdentity(id, "/10.0.0.1")));
-        story.settle();
+        scenario.settle();
         return reply;
     }
 
@@ -144,16 +144,16 @@ final class StreamsThread {
     }
 
     ErrorCode commitInTransaction(int partition, int withEpoch) {
-        return new ModernConsumer(story, id).commitInTransaction(partition, withEpoch);
+        return new ModernConsumer(scenario, id).commitInTransaction(partition, withEpoch);
     }
 
     /** Lets members revoke and send heartbeats until all have their targets. */
-    static void stabilize(GroupStory story, StreamsThread... members) {
+    static void stabilize(GroupScenario scenario, StreamsThread... members) {
         Stream.of(members).forEach(StreamsThread::heartbeat);
-        story.pass(GroupStory.DELAY_MS);
+        scenario.pass(GroupScenario.DELAY_MS);
         for (int round = 0; round < 3; round++) {
             Stream.of(members).forEach(member -> member.revoke().heartbeat());
         }
-        assertEquals("Stable", story.streamsGroup().groupState());
+        assertEquals("Stable", scenario.streamsGroup().groupState());
     }
 }

@@ -42,8 +42,9 @@ public final class TestMetadata {
     }
 
     void setForGroup(String key, Object value) {
-        apply(List.of(ConfigRecord.builder().resourceType(ConfigResource.GROUP).resourceName(GroupStory.GROUP).name(key)
-                .value(String.valueOf(value)).build()));
+        apply(List.of(
+                ConfigRecord.builder().resourceType(ConfigResource.GROUP).resourceName(GroupScenario.GROUP).name(key)
+                        .value(String.valueOf(value)).build()));
     }
 
     /** Creates a topic with its replicas on broker 1, or adds partitions to it. */

@@ -168,7 +168,7 @@ class PageCacheTrackerTest {
         disk.failPrefetches = true;
         readWarm(0);
         world.turn();
-        assertNotNull(log.damage().takeSuspicion());
+        assertNotNull(log.corruption().takeSuspicion());
         disk.failReads = true;
         assertThrows(LogDirectoryOffline.class, () -> readWarm(0));
     }

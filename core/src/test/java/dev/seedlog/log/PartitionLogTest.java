@@ -262,7 +262,7 @@ class PartitionLogTest {
 
     /** The truncated range is intact, but rebuilding the producer state reads the damaged batch before it. */
     @Test
-    void truncationWaitsForDamagedRecordsToBeRestored() {
+    void truncationWaitsForCorruptRecordsToBeRestored() {
         world.config = LogConfig.DEFAULT.withIndexIntervalBytes(100);
         PartitionLog log = withBatches(10, 5);
         String path = log.directory() + "/00000000000000000000.log";

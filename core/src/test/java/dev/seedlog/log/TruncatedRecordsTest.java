@@ -45,7 +45,7 @@ class TruncatedRecordsTest {
         return List.copyOf(offsets);
     }
 
-    private List<Long> setAside() {
+    private List<Long> quarantine() {
         writer.world.turns(20);
         assertTrue(writer.log.isAppendable());
         disk.cutPower(new SeededRandom(1));
@@ -55,22 +55,22 @@ class TruncatedRecordsTest {
     @Test
     void uncommittedRecordsAreDeleted() {
         logCommittedUpTo(3).truncateTo(3);
-        assertEquals(List.of(), setAside());
+        assertEquals(List.of(), quarantine());
     }
 
     @Test
-    void committedRecordsAreSetAsideWithAllLaterOnes() {
+    void committedRecordsAreQuarantinedWithAllLaterOnes() {
         logCommittedUpTo(3).truncateTo(1);
-        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), setAside());
-        assertEquals(2, writer.log.state().setAsideCommittedRecords);
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), quarantine());
+        assertEquals(2, writer.log.state().quarantinedCommittedRecords);
     }
 
     @Test
     void aFullTruncationDeletesOnlyTheSegmentsBelowTheNewStart() {
         logCommittedUpTo(6).truncateFullyAndStartAt(2);
-        assertEquals(List.of(2L, 3L, 4L, 5L), setAside());
+        assertEquals(List.of(2L, 3L, 4L, 5L), quarantine());
         logCommittedUpTo(6).truncateFullyAndStartAt(6);
-        assertEquals(List.of(), setAside());
+        assertEquals(List.of(), quarantine());
     }
 
     @Test
@@ -79,18 +79,18 @@ class TruncatedRecordsTest {
             logCommittedUpTo(6).truncateTo(3);
             writer.world.turns(turns);
             writer.log.truncateTo(0);
-            assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), setAside());
+            assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), quarantine());
         }
     }
 
     @Test
-    void recordsAreSetAsideAfterAKillThatCameBeforeTheCheckpoint() {
+    void recordsAreQuarantinedAfterAKillThatCameBeforeTheCheckpoint() {
         logCommittedUpTo(6);
         disk.kill();
         writer.log = writer.world.start().load();
         assertEquals(0, writer.log.highWatermark());
         writer.log.truncateTo(3);
-        assertEquals(List.of(3L, 4L, 5L), setAside());
+        assertEquals(List.of(3L, 4L, 5L), quarantine());
     }
 
     @Test

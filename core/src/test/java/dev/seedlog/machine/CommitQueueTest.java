@@ -30,7 +30,7 @@ class CommitQueueTest {
         queue.committed(7);
 
         assertEquals(List.of("a", "b"), told);
-        assertEquals(ReplicatedMachine.NEVER, queue.nextDeadlineNanos());
+        assertEquals(ReplicatedStateMachine.NEVER, queue.nextDeadlineNanos());
     }
 
     @Test

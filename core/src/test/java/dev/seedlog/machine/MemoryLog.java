@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A machine's log in memory. The test controls its commits and errors. */
-public final class MemoryLog<T> implements MachineLog<T> {
+public final class MemoryLog<T> implements StateMachineLog<T> {
 
     private final List<T> records = new ArrayList<>();
     private final List<Integer> batchSizes = new ArrayList<>();

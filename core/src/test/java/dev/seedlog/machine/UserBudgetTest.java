@@ -135,7 +135,7 @@ class UserBudgetTest {
     }
 
     @Test
-    void aPartitionKeepsItsRoomWhenAnotherOneFillsTheShard() {
+    void aPartitionKeepsItsSpaceWhenAnotherOneFillsTheShard() {
         budget.leads(2);
         fill("mallory");
         new EntrySizes(budget).add("loaded", SHARE_BYTES);

@@ -55,7 +55,7 @@ final class RandomHistory {
 
     /** Returns the next record, which is already applied to the image. */
     MetadataRecord next() {
-        MetadataRecord record = offset == 0 ? metadataVersion() : draw();
+        MetadataRecord record = offset == 0 ? metadataVersion() : generate();
         image = applier.apply(image, record, offset);
         offset++;
         return record;
@@ -68,7 +68,7 @@ final class RandomHistory {
                 .featureLevel((short) level).build());
     }
 
-    private MetadataRecord draw() {
+    private MetadataRecord generate() {
         return switch (random.nextInt(5)) {
             case 0 -> node();
             case 1, 2 -> topic();

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 
 class StorageImageTest {
     private static final String URL = "/mnt/an archive";
-    private static final StoreStamp SEVEN = new StoreStamp(7, -1);
-    private static final StoreStamp EIGHT = new StoreStamp(8, 2);
+    private static final FencingToken SEVEN = new FencingToken(7, -1);
+    private static final FencingToken EIGHT = new FencingToken(8, 2);
     private static final StoreIdentity STAMPED = StoreIdentity.NONE.reserve(SEVEN).confirm(URL);
 
     @Test
     void theOwnStoreMatchesAfterEachStep() {
         StoreIdentity reserved = STAMPED.reserve(EIGHT);
 
-        assertEquals(StoreIdentity.Match.UNSTAMPED, StoreIdentity.NONE.reserve(SEVEN).compare(URL, List.of(SEVEN)));
+        assertEquals(StoreIdentity.Match.UNCLAIMED, StoreIdentity.NONE.reserve(SEVEN).compare(URL, List.of(SEVEN)));
         assertEquals(StoreIdentity.Match.CURRENT, reserved.compare(URL, List.of(SEVEN)));
         assertEquals(StoreIdentity.Match.CURRENT, reserved.compare(URL, List.of(SEVEN, EIGHT)));
         assertEquals(StoreIdentity.Match.CURRENT, reserved.confirm(URL).compare(URL, List.of(SEVEN, EIGHT)));
@@ -30,15 +30,15 @@ class StorageImageTest {
     @Test
     void copiesOfTheStoreAndOfTheClusterDoNotMatch() {
         assertEquals(StoreIdentity.Match.OTHER_URL, STAMPED.compare("/copy", List.of(SEVEN)));
-        assertEquals(StoreIdentity.Match.STORE_BEHIND, STAMPED.compare(URL, List.of(new StoreStamp(6, 1))));
+        assertEquals(StoreIdentity.Match.STORE_BEHIND, STAMPED.compare(URL, List.of(new FencingToken(6, 1))));
         assertEquals(StoreIdentity.Match.CLUSTER_BEHIND, STAMPED.compare(URL, List.of(SEVEN, EIGHT)));
-        assertEquals(StoreIdentity.Match.CLUSTER_BEHIND, STAMPED.compare(URL, List.of(SEVEN, new StoreStamp(7, 5))));
+        assertEquals(StoreIdentity.Match.CLUSTER_BEHIND, STAMPED.compare(URL, List.of(SEVEN, new FencingToken(7, 5))));
     }
 
     @Test
     void ofTwoProposalsOnlyTheFirstIsAccepted() {
         StoreIdentity first = STAMPED.reserve(EIGHT);
-        StoreIdentity second = STAMPED.reserve(new StoreStamp(8, 3));
+        StoreIdentity second = STAMPED.reserve(new FencingToken(8, 3));
 
         assertTrue(STAMPED.canBecome(first) && first.canBecome(first.confirm(URL)));
         assertFalse(first.canBecome(second) || first.canBecome(second.confirm(URL)));

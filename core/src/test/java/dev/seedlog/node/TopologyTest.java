@@ -58,7 +58,7 @@ class TopologyTest {
     }
 
     @Test
-    void theFirstControllerFoundsADynamicQuorum() {
+    void theFirstControllerBootstrapsADynamicQuorum() {
         Topology dynamic = mixed.withDynamicVoters();
         Map<String, String> settings = dynamic.settings(dynamic.member(3), TopologyTest::direct);
         assertEquals("n1:2,n2:2", settings.get("controller.quorum.bootstrap.servers"));

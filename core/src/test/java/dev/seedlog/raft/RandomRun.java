@@ -41,12 +41,12 @@ final class RandomRun {
         this.random = new SeededRandom(seed).fork("run");
         this.diskSpeed = 2 + random.nextInt(6);
         this.cutsAfterVotes = random.nextInt(3) == 0;
-        this.cluster = new TestCluster(voters, random.nextInt(2), drawnTimeouts(), seed, mutation, this::observe);
+        this.cluster = new TestCluster(voters, random.nextInt(2), generatedTimeouts(), seed, mutation, this::observe);
         this.checker = new SafetyChecker();
     }
 
     /** Short timeouts cause competing candidates, long ones a stable leader. */
-    private RaftTimeouts drawnTimeouts() {
+    private RaftTimeouts generatedTimeouts() {
         long electionMs = List.of(60L, 250L, 1_000L).get(random.nextInt(3));
         long fetchMs = List.of(400L, 2_000L).get(random.nextInt(2));
         return new RaftTimeouts(electionMs * TestCluster.MS, fetchMs * TestCluster.MS, electionMs * TestCluster.MS,

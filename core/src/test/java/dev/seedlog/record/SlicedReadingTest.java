@@ -67,7 +67,7 @@ class SlicedReadingTest {
     }
 
     @Test
-    void aLargeRecordWithAChangedByteIsJudgedAsInOnePiece() {
+    void aLargeRecordWithAChangedByteIsCheckedAsInOnePiece() {
         byte[] valid = TestBatches.batch(Compression.NONE, List.of(new Plain(TestBatches.NOW, new byte[1],
                 new byte[LARGE_BYTES], List.of(new RecordHeader("a", TestBatches.text("b"))))));
         for (int i = 0; i < 12; i++) {

@@ -149,19 +149,19 @@ class DirectoryMovesTest {
 
     /** The checksum does not cover the base offset. The damage raises an even one and lowers an odd one. */
     @Test
-    void aDamagedOffsetInACompactedLogIsNoGap() {
-        for (int damaged = 0; damaged < 8; damaged++) {
-            Replica replica = replica(damaged, 1);
+    void aCorruptOffsetInACompactedLogIsNoGap() {
+        for (int corrupted = 0; corrupted < 8; corrupted++) {
+            Replica replica = replica(corrupted, 1);
             replica.log().updateConfig(LogConfig.DEFAULT.withCleanupPolicy(false, true));
             String file = replica.log().directory() + "/00000000000000000000.log";
             byte[] content = disk.content(file);
-            content[content.length / 8 * damaged + Long.BYTES - 1] ^= 1;
+            content[content.length / 8 * corrupted + Long.BYTES - 1] ^= 1;
             disk.put(file, content);
             DirectoryMoves moves = moves();
             begin(moves, replica);
             turns(moves, 30);
             assertOneFailed(moves);
-            assertTrue(moves.copyOf(replica).logEndOffset() <= damaged);
+            assertTrue(moves.copyOf(replica).logEndOffset() <= corrupted);
         }
     }
 

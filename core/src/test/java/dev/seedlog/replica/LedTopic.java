@@ -24,7 +24,7 @@ public final class LedTopic {
     }
 
     /** The replicas of the broker. */
-    public Replicas replicas() {
+    public ReplicaManager replicas() {
         return fixture.replicas;
     }
 

@@ -45,12 +45,12 @@ public final class LoneBroker {
     }
 
     /** Creates the replicas. */
-    public static Replicas replicas(int brokerId, LogWorld world, Codecs codecs, Clock clock, Timers timers,
+    public static ReplicaManager replicas(int brokerId, LogWorld world, Codecs codecs, Clock clock, Timers timers,
             IntSupplier minInsyncReplicas, long producerBytes) {
         LogDirectories directories = new LogDirectories(List.of(world.directory));
         Replication replication = new Replication(0, "", NO_PROPOSALS, DirectoryReports.NONE,
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> {}));
-        return new Replicas(brokerId, directories, configs(minInsyncReplicas, () -> false),
+        return new ReplicaManager(brokerId, directories, configs(minInsyncReplicas, () -> false),
                 clock,
                 new LeaderAppender(clock, Probes.NONE, codecs,
                         new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),

@@ -58,7 +58,7 @@ final class ReplicasFixture {
     final TimerQueue timers = new TimerQueue(clock);
     final MemoryDisk disk;
     final LogWorld world;
-    final Replicas replicas;
+    final ReplicaManager replicas;
     private final LogDirectories directories;
     int minInsyncReplicas = 1;
     boolean flushedAcks;
@@ -90,7 +90,7 @@ final class ReplicasFixture {
         List<LogStore> all = new ArrayList<>(List.of(offline));
         all.add(0, world.directory);
         this.directories = new LogDirectories(all);
-        this.replicas = new Replicas(BROKER, directories, configs, clock, appender, PartitionOwners.ONLY,
+        this.replicas = new ReplicaManager(BROKER, directories, configs, clock, appender, PartitionOwners.ONLY,
                 new Replication(LAG_MS * 1_000_000, "PLAINTEXT", recordedProposals(), recordedDirectories(),
                         recordedFollowing(), sending),
                 new DirectoryMoves(directories, recordedDirectories(), Config.of(List.of()), clock, timers));
@@ -194,7 +194,8 @@ final class ReplicasFixture {
     /** Loads the logs on the disk, and starts to follow the metadata. */
     void recoverAndStart() {
         boolean[] complete = new boolean[1];
-        LogsRecovery recovery = new LogsRecovery(directories, configs, replicas, timers, () -> complete[0] = true);
+        StartupLogLoader recovery =
+                new StartupLogLoader(directories, configs, replicas, timers, () -> complete[0] = true);
         recovery.start();
         for (int i = 0; i < 1_000 && !complete[0]; i++) {
             world.turn();

@@ -18,70 +18,70 @@ class ProducerFencingTest {
 
     private static final long HOUR_MS = 3_600_000;
 
-    private final TransactionStory story = new TransactionStory();
-    private final ProducerIdAndEpoch first = story.init();
+    private final TransactionScenario scenario = new TransactionScenario();
+    private final ProducerIdAndEpoch first = scenario.init();
 
     @Test
     void aNewProducerFencesTheLast() {
-        ProducerIdAndEpoch second = story.init();
+        ProducerIdAndEpoch second = scenario.init();
         assertEquals(first.next(), second);
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.add(first, TransactionScenario.ORDERS).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.initAgain(first).rejection().error());
     }
 
     /** Seed 20261225306609: the request waited 16 s for producer ids, and its retry was successful meanwhile. */
     @Test
     void anInitThatWaitedForProducerIdsFencesNoProducer() {
-        story.add(first, TransactionStory.ORDERS);
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAfterWaiting().rejection().error());
-        assertEquals(first.next(), story.end(first, true).response());
+        scenario.add(first, TransactionScenario.ORDERS);
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, scenario.initAfterWaiting().rejection().error());
+        assertEquals(first.next(), scenario.end(first, true).response());
     }
 
     @Test
     void anInitThatWaitedForProducerIdsTakesAnUnknownId() {
-        assertEquals(0, TransactionStory.producer(new TransactionStory().initAfterWaiting()).epoch());
+        assertEquals(0, TransactionScenario.producer(new TransactionScenario().initAfterWaiting()).epoch());
     }
 
     /** KAFKA-19367 */
     @Test
     void anOngoingTransactionIsAbortedAndRaisesTheEpochOnce() {
-        story.add(first, TransactionStory.ORDERS);
-        assertConcurrent(story.initAgain(null));
-        assertEquals(first.next(), story.markers.get(0).producer());
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.initAgain(null).rejection().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.endInPlace(first, true).rejection().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, true).rejection().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, false).rejection().error(),
+        scenario.add(first, TransactionScenario.ORDERS);
+        assertConcurrent(scenario.initAgain(null));
+        assertEquals(first.next(), scenario.markers.get(0).producer());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, scenario.initAgain(null).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.endInPlace(first, true).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.end(first, true).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.end(first, false).rejection().error(),
                 "an abort would return a new epoch");
-        story.writeMarkers();
-        assertEquals(first.next().next(), story.init());
+        scenario.writeMarkers();
+        assertEquals(first.next().next(), scenario.init());
     }
 
     @Test
     void aProducerContinuesWithTheNextEpoch() {
-        ProducerIdAndEpoch second = TransactionStory.producer(story.initAgain(first));
+        ProducerIdAndEpoch second = TransactionScenario.producer(scenario.initAgain(first));
         assertEquals(first.next(), second);
-        assertEquals(second, TransactionStory.producer(story.initAgain(first)), "its response was lost");
-        story.add(second, TransactionStory.ORDERS);
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).rejection().error(), "a delayed copy");
-        assertEquals("Ongoing", story.state());
+        assertEquals(second, TransactionScenario.producer(scenario.initAgain(first)), "its response was lost");
+        scenario.add(second, TransactionScenario.ORDERS);
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.initAgain(first).rejection().error(), "a delayed copy");
+        assertEquals("Ongoing", scenario.state());
     }
 
     /** Its id has expired, and it continues with the old producer id. */
     @Test
     void aRepeatedInitOfAnUnknownProducerIsNotFenced() {
-        TransactionStory other = new TransactionStory();
+        TransactionScenario other = new TransactionScenario();
         ProducerIdAndEpoch gone = new ProducerIdAndEpoch(77, (short) 3);
-        ProducerIdAndEpoch renewed = TransactionStory.producer(other.initAgain(gone));
-        assertEquals(renewed, TransactionStory.producer(other.initAgain(gone)), "its response was lost");
+        ProducerIdAndEpoch renewed = TransactionScenario.producer(other.initAgain(gone));
+        assertEquals(renewed, TransactionScenario.producer(other.initAgain(gone)), "its response was lost");
     }
 
     @Test
     void anInitThatAbortsATransactionKeepsTheProducer() {
-        story.add(first, TransactionStory.ORDERS);
-        assertConcurrent(story.initAgain(first));
-        story.writeMarkers();
-        assertEquals(first.next(), TransactionStory.producer(story.initAgain(first)));
+        scenario.add(first, TransactionScenario.ORDERS);
+        assertConcurrent(scenario.initAgain(first));
+        scenario.writeMarkers();
+        assertEquals(first.next(), TransactionScenario.producer(scenario.initAgain(first)));
     }
 
     /** KAFKA-18660, in the first protocol: only takeovers use up epochs. */
@@ -89,80 +89,81 @@ class ProducerFencingTest {
     void theLastEpochIsFollowedByAnotherId() {
         ProducerIdAndEpoch producer = first;
         while (!producer.isExhausted()) {
-            producer = story.init();
+            producer = scenario.init();
         }
-        story.hasIds = false;
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAgain(null).rejection().error());
-        story.hasIds = true;
-        ProducerIdAndEpoch next = TransactionStory.producer(story.initAgain(producer));
+        scenario.hasIds = false;
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, scenario.initAgain(null).rejection().error());
+        scenario.hasIds = true;
+        ProducerIdAndEpoch next = TransactionScenario.producer(scenario.initAgain(producer));
         assertNotEquals(first.id(), next.id());
         assertEquals(0, next.epoch());
-        assertEquals(next, TransactionStory.producer(story.initAgain(producer)), "its response was lost");
+        assertEquals(next, TransactionScenario.producer(scenario.initAgain(producer)), "its response was lost");
     }
 
     @Test
     void aTransactionIsAbortedAfterItsTimeout() {
-        story.add(first, TransactionStory.ORDERS);
-        story.pass(TransactionStory.TIMEOUT_MS - TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("Ongoing", story.state());
-        story.pass(2 * TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("PrepareAbort", story.state());
-        story.writeMarkers();
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.endInPlace(first, true).rejection().error());
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(first, true).rejection().error());
-        assertEquals(first.next(), story.end(first, false).response(), "the repeated abort returns the next epoch");
+        scenario.add(first, TransactionScenario.ORDERS);
+        scenario.pass(TransactionScenario.TIMEOUT_MS - TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("Ongoing", scenario.state());
+        scenario.pass(2 * TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("PrepareAbort", scenario.state());
+        scenario.writeMarkers();
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.endInPlace(first, true).rejection().error());
+        assertEquals(ErrorCode.INVALID_TXN_STATE, scenario.end(first, true).rejection().error());
+        assertEquals(first.next(), scenario.end(first, false).response(), "the repeated abort returns the next epoch");
     }
 
     @Test
     void anotherPartitionDoesNotExtendTheTransactionTimeout() {
-        story.add(first, TransactionStory.ORDERS);
-        story.pass(TransactionStory.TIMEOUT_MS / 2);
-        story.add(first, TransactionStory.REFUNDS);
-        story.pass(TransactionStory.TIMEOUT_MS / 2 + TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("PrepareAbort", story.state());
+        scenario.add(first, TransactionScenario.ORDERS);
+        scenario.pass(TransactionScenario.TIMEOUT_MS / 2);
+        scenario.add(first, TransactionScenario.REFUNDS);
+        scenario.pass(TransactionScenario.TIMEOUT_MS / 2 + TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("PrepareAbort", scenario.state());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-HOUR_MS, 0, HOUR_MS})
     void failoverRestartsTheTransactionTimeoutOnAnyWallClock(long aheadMs) {
-        story.add(first, TransactionStory.ORDERS);
-        story.pass(TransactionStory.TIMEOUT_MS / 2);
-        story.clock.jumpWallMillis(aheadMs);
-        story.failOver();
-        story.pass(TransactionStory.TIMEOUT_MS - TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("Ongoing", story.state());
-        story.pass(2 * TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("PrepareAbort", story.state());
+        scenario.add(first, TransactionScenario.ORDERS);
+        scenario.pass(TransactionScenario.TIMEOUT_MS / 2);
+        scenario.clock.jumpWallMillis(aheadMs);
+        scenario.failOver();
+        scenario.pass(TransactionScenario.TIMEOUT_MS - TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("Ongoing", scenario.state());
+        scenario.pass(2 * TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("PrepareAbort", scenario.state());
     }
 
     @Test
     void aTimeoutHasToBeWithinTheMaximum() {
-        for (int timeoutMs : new int[] {-1, 0, TransactionStory.MAX_TIMEOUT_MS + 1}) {
-            assertEquals(ErrorCode.INVALID_TRANSACTION_TIMEOUT, story
-                    .submit(coordinator -> coordinator.init(TransactionStory.ID, timeoutMs, null)).rejection().error());
+        for (int timeoutMs : new int[] {-1, 0, TransactionScenario.MAX_TIMEOUT_MS + 1}) {
+            assertEquals(ErrorCode.INVALID_TRANSACTION_TIMEOUT, scenario
+                    .submit(coordinator -> coordinator.init(TransactionScenario.ID, timeoutMs, null)).rejection()
+                    .error());
         }
     }
 
     @Test
     void anIdWithoutTransactionsIsRemoved() {
-        story.add(first, TransactionStory.ORDERS);
-        story.endInPlace(first, true);
-        story.pass(TransactionStory.EXPIRATION_MS);
-        assertEquals("PrepareCommit", story.state(), "a decision is never forgotten");
-        story.writeMarkers();
-        story.pass(TransactionStory.EXPIRATION_MS - TransactionStory.EXPIRATION_CHECK_MS);
-        assertEquals("CompleteCommit", story.state());
-        story.pass(2 * TransactionStory.EXPIRATION_CHECK_MS);
-        assertEquals("none", story.state());
+        scenario.add(first, TransactionScenario.ORDERS);
+        scenario.endInPlace(first, true);
+        scenario.pass(TransactionScenario.EXPIRATION_MS);
+        assertEquals("PrepareCommit", scenario.state(), "a decision is never forgotten");
+        scenario.writeMarkers();
+        scenario.pass(TransactionScenario.EXPIRATION_MS - TransactionScenario.EXPIRATION_CHECK_MS);
+        assertEquals("CompleteCommit", scenario.state());
+        scenario.pass(2 * TransactionScenario.EXPIRATION_CHECK_MS);
+        assertEquals("none", scenario.state());
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING,
-                story.add(first, TransactionStory.ORDERS).rejection().error());
-        assertEquals(first.id() + 1, story.init().id());
+                scenario.add(first, TransactionScenario.ORDERS).rejection().error());
+        assertEquals(first.id() + 1, scenario.init().id());
     }
 
     @Test
     void transactionsAreListedByStateProducerAndDuration() {
-        story.add(first, TransactionStory.ORDERS);
-        story.pass(5_000);
+        scenario.add(first, TransactionScenario.ORDERS);
+        scenario.pass(5_000);
         assertEquals(1, listed(ListTransactionsRequest.builder().build()));
         assertEquals(1, listed(ListTransactionsRequest.builder().stateFilters(List.of("Ongoing"))
                 .producerIdFilters(List.of(first.id())).durationFilter(4_000).build()));
@@ -172,7 +173,7 @@ class ProducerFencingTest {
     }
 
     private int listed(ListTransactionsRequest request) {
-        return story.submit(coordinator -> coordinator.list(new TransactionFilter(request))).response().size();
+        return scenario.submit(coordinator -> coordinator.list(new TransactionFilter(request))).response().size();
     }
 
     private static void assertConcurrent(RecordingReply<InitProducerIdResponse> reply) {

@@ -50,7 +50,7 @@ class TransactionRecordCodecTest {
 
     @Test
     void theNewerVersionIsWrittenOnlyWhereItIsNeeded() {
-        Transaction ongoing = EMPTY.withPartitions(List.of(TransactionStory.ORDERS), 2_000);
+        Transaction ongoing = EMPTY.withPartitions(List.of(TransactionScenario.ORDERS), 2_000);
         assertEquals(0, value(EMPTY)[1]);
         assertEquals(0, value(ongoing.prepared(true, 3_000))[1]);
         assertEquals(1, value(ongoing.preparedWithNextEpoch(true, ProducerIdAndEpoch.NO_ID, 3_000))[1]);

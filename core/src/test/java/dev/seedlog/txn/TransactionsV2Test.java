@@ -17,148 +17,149 @@ import org.junit.jupiter.api.Test;
 /** Transactions of clients that get a new epoch with each (KIP-890). */
 class TransactionsV2Test {
 
-    private final TransactionStory story = new TransactionStory();
-    private final ProducerIdAndEpoch first = story.init();
+    private final TransactionScenario scenario = new TransactionScenario();
+    private final ProducerIdAndEpoch first = scenario.init();
 
     @Test
     void eachTransactionHasAnEpochOfItsOwn() {
         assertEquals(new ProducerIdAndEpoch(1_000, (short) 0), first);
-        story.add(first, TransactionStory.ORDERS);
-        ProducerIdAndEpoch second = story.end(first, true).response();
+        scenario.add(first, TransactionScenario.ORDERS);
+        ProducerIdAndEpoch second = scenario.end(first, true).response();
         assertEquals(first.next(), second);
-        assertEquals("PrepareCommit", story.state());
-        assertEquals(second, story.markers.get(0).producer(), "the markers fence the first epoch");
-        story.writeMarkers();
-        assertEquals("CompleteCommit", story.state());
+        assertEquals("PrepareCommit", scenario.state());
+        assertEquals(second, scenario.markers.get(0).producer(), "the markers fence the first epoch");
+        scenario.writeMarkers();
+        assertEquals("CompleteCommit", scenario.state());
 
-        story.add(second, TransactionStory.ORDERS);
-        assertEquals(second.next(), story.end(second, false).response());
-        story.writeMarkers();
-        assertEquals("CompleteAbort", story.state());
+        scenario.add(second, TransactionScenario.ORDERS);
+        assertEquals(second.next(), scenario.end(second, false).response());
+        scenario.writeMarkers();
+        assertEquals("CompleteAbort", scenario.state());
     }
 
     /** KAFKA-17754 */
     @Test
     void aDelayedEndDoesNotEndTheNextTransaction() {
-        story.add(first, TransactionStory.ORDERS);
-        ProducerIdAndEpoch second = story.end(first, true).response();
-        story.writeMarkers();
-        story.add(second, TransactionStory.REFUNDS);
+        scenario.add(first, TransactionScenario.ORDERS);
+        ProducerIdAndEpoch second = scenario.end(first, true).response();
+        scenario.writeMarkers();
+        scenario.add(second, TransactionScenario.REFUNDS);
 
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, true).rejection().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, false).rejection().error());
-        assertEquals("Ongoing", story.state());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.end(first, true).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.end(first, false).rejection().error());
+        assertEquals("Ongoing", scenario.state());
     }
 
     @Test
     void aRepeatedEndIsAcknowledged() {
-        story.add(first, TransactionStory.ORDERS);
-        ProducerIdAndEpoch second = story.end(first, true).response();
-        assertEquals(second, story.end(first, true).response(), "while markers are written");
-        story.writeMarkers();
-        assertEquals(second, story.end(first, true).response(), "afterwards");
-        story.failOver();
-        assertEquals(second, story.end(first, true).response(), "by the next coordinator");
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(first, false).rejection().error(), "it was committed");
-        assertEquals(List.of(), story.markers);
+        scenario.add(first, TransactionScenario.ORDERS);
+        ProducerIdAndEpoch second = scenario.end(first, true).response();
+        assertEquals(second, scenario.end(first, true).response(), "while markers are written");
+        scenario.writeMarkers();
+        assertEquals(second, scenario.end(first, true).response(), "afterwards");
+        scenario.failOver();
+        assertEquals(second, scenario.end(first, true).response(), "by the next coordinator");
+        assertEquals(ErrorCode.INVALID_TXN_STATE, scenario.end(first, false).rejection().error(), "it was committed");
+        assertEquals(List.of(), scenario.markers);
     }
 
     @Test
     void anAbortWithoutPartitionsRaisesTheEpochAtOnce() {
-        ProducerIdAndEpoch second = story.end(first, false).response();
-        assertEquals("CompleteAbort", story.state());
+        ProducerIdAndEpoch second = scenario.end(first, false).response();
+        assertEquals("CompleteAbort", scenario.state());
         assertEquals(first.next(), second);
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error(),
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.add(first, TransactionScenario.ORDERS).rejection().error(),
                 "a partition that a delayed batch wants to add");
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(second, true).rejection().error());
-        assertEquals(List.of(), story.markers);
+        assertEquals(ErrorCode.INVALID_TXN_STATE, scenario.end(second, true).rejection().error());
+        assertEquals(List.of(), scenario.markers);
     }
 
     @Test
     void theNextTransactionWaitsForTheMarkersOfTheLast() {
-        story.add(first, TransactionStory.ORDERS);
-        ProducerIdAndEpoch second = story.end(first, true).response();
-        RecordingReply<ErrorCode> orders = story.add(second, TransactionStory.ORDERS);
-        RecordingReply<ErrorCode> refunds = story.add(second, TransactionStory.REFUNDS);
+        scenario.add(first, TransactionScenario.ORDERS);
+        ProducerIdAndEpoch second = scenario.end(first, true).response();
+        RecordingReply<ErrorCode> orders = scenario.add(second, TransactionScenario.ORDERS);
+        RecordingReply<ErrorCode> refunds = scenario.add(second, TransactionScenario.REFUNDS);
         assertFalse(orders.isDone());
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(second, false).rejection().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error());
-        story.writeMarkers();
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, scenario.end(second, false).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, scenario.add(first, TransactionScenario.ORDERS).rejection().error());
+        scenario.writeMarkers();
         assertEquals(List.of(ErrorCode.NONE, ErrorCode.NONE), List.of(orders.response(), refunds.response()));
-        assertEquals("Ongoing", story.state());
-        story.end(second, true);
-        assertEquals(Set.of(TransactionStory.ORDERS, TransactionStory.REFUNDS), story.markers.get(0).partitions());
+        assertEquals("Ongoing", scenario.state());
+        scenario.end(second, true);
+        assertEquals(Set.of(TransactionScenario.ORDERS, TransactionScenario.REFUNDS),
+                scenario.markers.get(0).partitions());
     }
 
     @Test
     void aPartitionWaitsOnlyShortlyForMarkers() {
-        story.add(first, TransactionStory.ORDERS);
-        ProducerIdAndEpoch second = story.end(first, true).response();
-        RecordingReply<ErrorCode> waiting = story.add(second, TransactionStory.ORDERS);
-        story.pass(30);
+        scenario.add(first, TransactionScenario.ORDERS);
+        ProducerIdAndEpoch second = scenario.end(first, true).response();
+        RecordingReply<ErrorCode> waiting = scenario.add(second, TransactionScenario.ORDERS);
+        scenario.pass(30);
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, waiting.rejection().error());
-        RecordingReply<ErrorCode> abandoned = story.add(second, TransactionStory.ORDERS);
-        story.failOver();
+        RecordingReply<ErrorCode> abandoned = scenario.add(second, TransactionScenario.ORDERS);
+        scenario.failOver();
         assertEquals(ErrorCode.NOT_COORDINATOR, abandoned.rejection().error());
-        story.writeMarkers();
-        assertEquals("CompleteCommit", story.state(), "no partition was added");
+        scenario.writeMarkers();
+        assertEquals("CompleteCommit", scenario.state(), "no partition was added");
     }
 
     /** KAFKA-18660 */
     @Test
     void theLastEpochIsFollowedByAnotherId() {
         ProducerIdAndEpoch last = exhaust();
-        story.add(last, TransactionStory.ORDERS);
-        ProducerIdAndEpoch next = story.end(last, true).response();
+        scenario.add(last, TransactionScenario.ORDERS);
+        ProducerIdAndEpoch next = scenario.end(last, true).response();
         assertEquals(0, next.epoch());
         assertTrue(next.id() != last.id(), "the producer gets a new id");
-        assertEquals(last.next(), story.markers.get(0).producer(), "the markers have the old id");
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(next, false).rejection().error());
-        assertEquals(next, story.end(last, true).response());
-        story.writeMarkers();
-        assertEquals(next, story.end(last, true).response(), "the response was lost");
-        story.failOver();
-        assertEquals(next, story.end(last, true).response(), "by the next coordinator");
-        assertEquals(ErrorCode.NONE, story.add(next, TransactionStory.ORDERS).response());
+        assertEquals(last.next(), scenario.markers.get(0).producer(), "the markers have the old id");
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, scenario.end(next, false).rejection().error());
+        assertEquals(next, scenario.end(last, true).response());
+        scenario.writeMarkers();
+        assertEquals(next, scenario.end(last, true).response(), "the response was lost");
+        scenario.failOver();
+        assertEquals(next, scenario.end(last, true).response(), "by the next coordinator");
+        assertEquals(ErrorCode.NONE, scenario.add(next, TransactionScenario.ORDERS).response());
     }
 
     @Test
     void withoutAnotherIdTheLastEpochIsNotEnded() {
         ProducerIdAndEpoch last = exhaust();
-        story.add(last, TransactionStory.ORDERS);
-        story.hasIds = false;
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.end(last, true).rejection().error());
-        story.pass(TransactionStory.TIMEOUT_MS + TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("Ongoing", story.state());
-        story.hasIds = true;
-        story.pass(TransactionStory.TIMEOUT_CHECK_MS);
-        assertEquals("PrepareAbort", story.state());
-        assertEquals(0, story.end(last, false).response().epoch(), "no client gets the epoch that fences");
+        scenario.add(last, TransactionScenario.ORDERS);
+        scenario.hasIds = false;
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, scenario.end(last, true).rejection().error());
+        scenario.pass(TransactionScenario.TIMEOUT_MS + TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("Ongoing", scenario.state());
+        scenario.hasIds = true;
+        scenario.pass(TransactionScenario.TIMEOUT_CHECK_MS);
+        assertEquals("PrepareAbort", scenario.state());
+        assertEquals(0, scenario.end(last, false).response().epoch(), "no client gets the epoch that fences");
     }
 
     /** Aborts without partitions, until no client may have a higher epoch. */
     private ProducerIdAndEpoch exhaust() {
         ProducerIdAndEpoch producer = first;
         while (!producer.isExhausted()) {
-            producer = story.end(producer, false).response();
+            producer = scenario.end(producer, false).response();
         }
         return producer;
     }
 
     @Test
     void aPartitionIsVerifiedForItsTransactionOnly() {
-        story.add(first, TransactionStory.ORDERS);
-        assertEquals(Set.of(TransactionStory.ORDERS), verify(first).response());
-        ProducerIdAndEpoch second = story.end(first, true).response();
+        scenario.add(first, TransactionScenario.ORDERS);
+        assertEquals(Set.of(TransactionScenario.ORDERS), verify(first).response());
+        ProducerIdAndEpoch second = scenario.end(first, true).response();
         assertEquals(ErrorCode.PRODUCER_FENCED, verify(first).rejection().error());
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, verify(second).rejection().error());
-        story.writeMarkers();
+        scenario.writeMarkers();
         assertEquals(Set.of(), verify(second).response());
     }
 
     private RecordingReply<SortedSet<TopicPartition>> verify(ProducerIdAndEpoch producer) {
-        return story.submit(coordinator -> coordinator.verify(TransactionStory.ID, producer,
-                List.of(TransactionStory.ORDERS, TransactionStory.REFUNDS)));
+        return scenario.submit(coordinator -> coordinator.verify(TransactionScenario.ID, producer,
+                List.of(TransactionScenario.ORDERS, TransactionScenario.REFUNDS)));
     }
 
     /** Apache Kafka stores the producer id as the previous one, too. */

@@ -1,6 +1,6 @@
 package dev.seedlog.real;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.NodeControl;
@@ -53,7 +53,7 @@ final class ShardLoop {
     private final RealShards shards;
 
     private final Inbox questions;
-    private final IdleShare idle = new IdleShare(clock.nanoTime());
+    private final IdleRatio idle = new IdleRatio(clock.nanoTime());
     /** The time of {@link System#nanoTime()} when the current turn began; {@link #ASLEEP} between turns. */
     private final AtomicLong awakeSince = new AtomicLong(ASLEEP);
 
@@ -76,7 +76,7 @@ final class ShardLoop {
         this.shards = shards;
         this.questions = new Inbox(parking);
         // The frames of clients and of followers have the other thirds.
-        var buffers = new NetworkBuffers(options.receiveSlabBytes(), shards.partOf(HeapShare.POOLS) / 3);
+        var buffers = new NetworkBuffers(options.receiveSlabBytes(), shards.partOf(HeapBudget.POOLS) / 3);
         this.sockets = new ShardSockets(selector, new Inbox(parking), timers, options.sockets(),
                 options.sendLimitBytes(), buffers, services.network());
         this.diskTasks = new DiskTasks(services.lanes(), new Inbox(parking));

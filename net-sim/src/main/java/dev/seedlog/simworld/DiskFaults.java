@@ -154,7 +154,7 @@ public final class DiskFaults {
             return position;
         }
         long sectors = (size - length) / SimFile.SECTOR_BYTES;
-        return SimFile.SECTOR_BYTES * Draws.between(random, 0, sectors);
+        return SimFile.SECTOR_BYTES * RandomValues.between(random, 0, sectors);
     }
 
     boolean failsWrite(String path) {
@@ -168,7 +168,7 @@ public final class DiskFaults {
     }
 
     private boolean fails(String path, int permille, Hits.Kind kind) {
-        boolean fails = permille > 0 && mayFail > 0 && where.test(path) && Draws.chance(random, permille);
+        boolean fails = permille > 0 && mayFail > 0 && where.test(path) && RandomValues.chance(random, permille);
         if (fails) {
             failed++;
             mayFail--;

@@ -11,7 +11,7 @@ interface Endpoint {
     /** The earliest arrival time that keeps the order of what this end sends. */
     long inOrder(long time);
 
-    boolean isBetween(SimMachine one, SimMachine other);
+    boolean isBetween(SimHost one, SimHost other);
 
     /** Resets the connection. */
     void reset();
@@ -20,7 +20,7 @@ interface Endpoint {
     void silence();
 
     /** Called when a host has rebooted and lost its state for this connection. */
-    void machineBooted(SimMachine machine);
+    void machineBooted(SimHost machine);
 
     /** The process has stopped cleanly. */
     void processExited();

@@ -13,7 +13,7 @@ public final class Hits {
         /** A program read a clock after its drift had started. */
         DRIFTED,
         /** A program read the wall clock after it had jumped forward. */
-        WALL_FORTH,
+        WALL_FORWARD,
         /** A program read the wall clock after it had jumped back. */
         WALL_BACK,
         /** Something waited at a blocked link. */

@@ -36,7 +36,7 @@ final class Link {
     private record Held(Endpoint sender, long bytes, Runnable arrival) {
     }
 
-    Link(SimContext context, SimMachine from, SimMachine to) {
+    Link(SimContext context, SimHost from, SimHost to) {
         this.context = context;
         this.random = context.stream("link/" + from.host() + "/" + to.host());
         this.loopback = from == to;
@@ -132,10 +132,10 @@ final class Link {
 
     private long latency(long now) {
         if (now >= periodEnd) {
-            slow = !loopback && Draws.chance(random, context.options().network().slowLinkPermille());
-            periodEnd = now + Draws.between(random, SHORTEST_PERIOD_NANOS, LONGEST_PERIOD_NANOS);
+            slow = !loopback && RandomValues.chance(random, context.options().network().slowLinkPermille());
+            periodEnd = now + RandomValues.between(random, SHORTEST_PERIOD_NANOS, LONGEST_PERIOD_NANOS);
         }
-        long latency = Draws.between(random, minLatencyNanos, maxLatencyNanos);
+        long latency = RandomValues.between(random, minLatencyNanos, maxLatencyNanos);
         if (slow) {
             context.hits().hit(Hits.Kind.SLOW_PERIOD);
         }

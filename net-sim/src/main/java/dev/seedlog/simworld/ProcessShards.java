@@ -15,7 +15,7 @@ final class ProcessShards {
     ProcessShards(SimContext context, SimProcess process) {
         this.context = context;
         this.process = process;
-        List<ShardMail> mailboxes = new ArrayList<>();
+        List<SimShardMessaging> mailboxes = new ArrayList<>();
         for (int i = 0; i < process.shardCount(); i++) {
             SimShard shard = new SimShard(context, process, i, mailboxes);
             shards.add(shard);

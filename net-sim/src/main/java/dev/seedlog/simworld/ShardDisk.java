@@ -182,7 +182,7 @@ final class ShardDisk implements Disk {
 
     @Override
     public String bootId() {
-        SimMachine machine = io.process().machine();
+        SimHost machine = io.process().machine();
         return machine.host() + "/" + machine.boots();
     }
 

@@ -39,7 +39,7 @@ final class ShardNetwork implements Network {
     }
 
     private Listener listen(HostPort at, @Nullable TlsConfig tls, Acceptor acceptor) {
-        SimMachine machine = process.machine();
+        SimHost machine = process.machine();
         if (!isOwn(at.host())) {
             throw new NetworkException("cannot listen at " + at + ": not an address of " + machine.host(), null);
         }
@@ -87,8 +87,8 @@ final class ShardNetwork implements Network {
     }
 
     private Connection connect(HostPort to, @Nullable TlsConfig tls, ConnectionHandler handler) {
-        SimMachine here = process.machine();
-        SimMachine target = isOwn(to.host()) ? here : network.machine(to.host());
+        SimHost here = process.machine();
+        SimHost target = isOwn(to.host()) ? here : network.machine(to.host());
         HostPort local = new HostPort(here.host(), network.freePort(here));
         return SimConnection.open(network, io, handler, local, to, target, tls);
     }

@@ -91,7 +91,7 @@ final class ShardObjectStore implements ObjectStore {
             int from = (int) Math.min(position, object.content().length);
             int to = from + Math.min(maxBytes, object.content().length - from);
             byte[] range = Arrays.copyOfRange(object.content(), from, to);
-            exchange.succeed(new ObjectContent(range.length == 0 ? range : damage(range, exchange), object.version()));
+            exchange.succeed(new ObjectContent(range.length == 0 ? range : corrupt(range, exchange), object.version()));
         });
     }
 
@@ -104,7 +104,7 @@ final class ShardObjectStore implements ObjectStore {
         }, done::onFailure));
     }
 
-    private byte[] damage(byte[] range, StoreExchange<ObjectContent> exchange) {
+    private byte[] corrupt(byte[] range, StoreExchange<ObjectContent> exchange) {
         if (exchange.isHitBy(StoreFault.SHORT_READ)) {
             return Arrays.copyOf(range, store.random().nextInt(range.length));
         }

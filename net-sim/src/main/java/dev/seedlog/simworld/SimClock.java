@@ -33,7 +33,7 @@ public final class SimClock {
     SimClock(SimContext context, RandomSource random, @Nullable SimClock before, LongConsumer onChange) {
         this.context = context;
         this.onChange = onChange;
-        this.localBase = Draws.between(random, -MAX_BOOT_OFFSET_NANOS, MAX_BOOT_OFFSET_NANOS);
+        this.localBase = RandomValues.between(random, -MAX_BOOT_OFFSET_NANOS, MAX_BOOT_OFFSET_NANOS);
         this.worldBase = context.nowNanos();
         if (before == null) {
             this.wallOffsetNanos = worldBase - localBase;
@@ -85,7 +85,7 @@ public final class SimClock {
             context.hits().hit(Hits.Kind.DRIFTED);
         }
         if (wallUnseenNanos != 0) {
-            context.hits().hit(wallUnseenNanos > 0 ? Hits.Kind.WALL_FORTH : Hits.Kind.WALL_BACK);
+            context.hits().hit(wallUnseenNanos > 0 ? Hits.Kind.WALL_FORWARD : Hits.Kind.WALL_BACK);
             wallUnseenNanos = 0;
         }
     }

@@ -45,7 +45,7 @@ final class SimConnection implements Connection, Endpoint {
     private final NetworkIo io;
     private final SimProcess process;
     private final ShardTrace trace;
-    private final @Nullable SimMachine remoteMachine;
+    private final @Nullable SimHost remoteMachine;
     private final HostPort local;
     private final HostPort remote;
     private final RandomSource random;
@@ -76,7 +76,7 @@ final class SimConnection implements Connection, Endpoint {
     private int targetOffset;
     private int targetLeft;
 
-    private SimConnection(TcpNetwork network, NetworkIo io, @Nullable SimMachine remoteMachine, HostPort local,
+    private SimConnection(TcpNetwork network, NetworkIo io, @Nullable SimHost remoteMachine, HostPort local,
             HostPort remote,
             State state) {
         this.network = network;
@@ -90,14 +90,14 @@ final class SimConnection implements Connection, Endpoint {
         this.remote = remote;
         this.state = state;
         this.random = process.random().fork("connection/" + id);
-        this.chunked = Draws.chance(random, context.options().network().chunkedPermille());
+        this.chunked = RandomValues.chance(random, context.options().network().chunkedPermille());
         network.opened(this);
         process.opened(this);
     }
 
     /** Opens a connection at the end of the turn. The target is null if the host does not exist. */
     static SimConnection open(TcpNetwork network, NetworkIo io, ConnectionHandler handler, HostPort local,
-            HostPort remote, @Nullable SimMachine remoteMachine, @Nullable TlsConfig tls) {
+            HostPort remote, @Nullable SimHost remoteMachine, @Nullable TlsConfig tls) {
         SimConnection connection = new SimConnection(network, io, remoteMachine, local, remote, State.CONNECTING);
         connection.handler = handler;
         connection.tls = tls;
@@ -224,8 +224,8 @@ final class SimConnection implements Connection, Endpoint {
     }
 
     @Override
-    public boolean isBetween(SimMachine one, SimMachine other) {
-        SimMachine here = process.machine();
+    public boolean isBetween(SimHost one, SimHost other) {
+        SimHost here = process.machine();
         return here == one && remoteMachine == other || here == other && remoteMachine == one;
     }
 
@@ -235,7 +235,7 @@ final class SimConnection implements Connection, Endpoint {
         if (state != State.CONNECTING) {
             return;
         }
-        SimMachine here = process.machine();
+        SimHost here = process.machine();
         if (remoteMachine == null) {
             context.in(FIRST_RETRY_NANOS / 1000, () -> closedByOthers(CloseReason.UNREACHABLE));
         } else if (!remoteMachine.powered() || network.link(here, remoteMachine).hitsBlock()
@@ -340,13 +340,13 @@ final class SimConnection implements Connection, Endpoint {
         }
     }
 
-    private int piece(int room) {
+    private int piece(int headroom) {
         if (!chunked) {
-            return room;
+            return headroom;
         }
         context.hits().hit(Hits.Kind.CHUNKED);
-        int limit = Draws.chance(random, TINY_PERMILLE) ? TINY_PIECE : SMALL_PIECE;
-        return Math.min(room, 1 + random.nextInt(limit));
+        int limit = RandomValues.chance(random, TINY_PERMILLE) ? TINY_PIECE : SMALL_PIECE;
+        return Math.min(headroom, 1 + random.nextInt(limit));
     }
 
     private void notifyWritable() {
@@ -498,7 +498,7 @@ final class SimConnection implements Connection, Endpoint {
     private void die(RandomSource chance) {
         becomeClosed();
         queue.clear();
-        if (peer != null && Draws.chance(chance, LOSE_IN_FLIGHT_PERMILLE)) {
+        if (peer != null && RandomValues.chance(chance, LOSE_IN_FLIGHT_PERMILLE)) {
             peer.incomingLost = true;
         }
     }
@@ -533,7 +533,7 @@ final class SimConnection implements Connection, Endpoint {
     }
 
     @Override
-    public void machineBooted(SimMachine machine) {
+    public void machineBooted(SimHost machine) {
         if (machine == remoteMachine && sentIntoTheVoid && !silenced) {
             sentIntoTheVoid = false;
             network.link(remoteMachine, process.machine())

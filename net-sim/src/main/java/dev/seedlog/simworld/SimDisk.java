@@ -67,7 +67,7 @@ public final class SimDisk {
         this.machineIndex = machineIndex;
         this.random = context.stream("disk/" + host);
         this.faults = new DiskFaults(random.fork("faults"), context.hits(),
-                effect -> context.observer().onEvent(host, new MachineEvent.DiskFault(effect)));
+                effect -> context.observer().onEvent(host, new HostEvent.DiskFault(effect)));
         this.faults.onUnstuck(this::unstick);
         this.capacityBytes = context.options().disk().capacityBytes();
     }
@@ -77,8 +77,8 @@ public final class SimDisk {
     }
 
     /** Bit rot, bad sectors, and lost or misdirected writes. */
-    public MediaDamage media() {
-        return new MediaDamage(this);
+    public MediaCorruption media() {
+        return new MediaCorruption(this);
     }
 
     /** The losses in power failures so far. */
@@ -192,7 +192,7 @@ public final class SimDisk {
     /** Copies everything in the page cache to a new disk without faults. The processes that use it must have ended. */
     public void replace() {
         note(Trace.Kind.DISK_FAULT, -1, 0);
-        context.observer().onEvent(host, new MachineEvent.DiskReplaced());
+        context.observer().onEvent(host, new HostEvent.DiskReplaced());
         faults.forget();
         replace(root);
     }
@@ -213,7 +213,7 @@ public final class SimDisk {
         note(Trace.Kind.DISK_FAULT, -1, content.length);
         report(path, "has " + content.length + " other bytes");
         SimFile file = file(path);
-        file.mend();
+        file.repair();
         usedBytes += content.length - file.size();
         file.truncate(0);
         file.write(0, new UnsafeBuffer(content), 0, content.length);
@@ -231,9 +231,9 @@ public final class SimDisk {
 
     /** A program reads a range of a file. */
     void reading(SimFile file, long position, int length) {
-        Hits.Kind damage = file.damageAt(position, length);
-        if (damage != null) {
-            context.hits().hit(damage);
+        Hits.Kind corruption = file.corruptionAt(position, length);
+        if (corruption != null) {
+            context.hits().hit(corruption);
         }
     }
 
@@ -276,8 +276,8 @@ public final class SimDisk {
     }
 
     /** Whether a file is corrupt. */
-    public boolean isDamaged(String path) {
-        return file(path).isDamaged();
+    public boolean isCorrupt(String path) {
+        return file(path).isCorrupt();
     }
 
     /** The size of a file in the page cache. */
@@ -352,7 +352,7 @@ public final class SimDisk {
     }
 
     void report(String path, String effect) {
-        context.observer().onEvent(host, new MachineEvent.FileChanged(path, effect));
+        context.observer().onEvent(host, new HostEvent.FileChanged(path, effect));
     }
 
     long nextOperation() {
@@ -379,11 +379,11 @@ public final class SimDisk {
     /** The duration of a flush or prefetch. */
     long delay() {
         SimOptions.DiskOptions options = context.options().disk();
-        long delay = Draws.between(random, options.minFlushNanos(), options.maxFlushNanos());
+        long delay = RandomValues.between(random, options.minFlushNanos(), options.maxFlushNanos());
         if (faults.slowFactor() > 1) {
             context.hits().hit(Hits.Kind.SLOW_FLUSH);
         }
-        int slower = faults.slowFactor() * (Draws.chance(random, options.slowFlushPermille()) ? 20 : 1);
+        int slower = faults.slowFactor() * (RandomValues.chance(random, options.slowFlushPermille()) ? 20 : 1);
         return Math.min(delay * slower, LONGEST_DELAY_NANOS);
     }
 

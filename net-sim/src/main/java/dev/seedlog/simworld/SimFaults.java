@@ -38,7 +38,7 @@ public final class SimFaults implements Faults {
     @Override
     public boolean at(String id) {
         Path path = path(id);
-        boolean take = active && Draws.chance(path.random, path.permille);
+        boolean take = active && RandomValues.chance(path.random, path.permille);
         if (take) {
             path.taken++;
         }
@@ -49,8 +49,8 @@ public final class SimFaults implements Faults {
      * Randomly chooses how often a path is forced, in thousandths. The result is nonzero with probability
      * {@code permille}.
      */
-    public static int drawPermille(RandomSource random, int permille) {
-        return Draws.chance(random, permille) ? (int) Draws.between(random, 1, MAX_OFTEN_PERMILLE) : 0;
+    public static int generatePermille(RandomSource random, int permille) {
+        return RandomValues.chance(random, permille) ? (int) RandomValues.between(random, 1, MAX_OFTEN_PERMILLE) : 0;
     }
 
     /** Forces a path with this probability, in thousandths, whatever the seed has decided. */
@@ -74,7 +74,7 @@ public final class SimFaults implements Faults {
         Path path = paths.get(id);
         if (path == null) {
             path = new Path(random.fork(id));
-            path.permille = drawPermille(path.random, existsPermille);
+            path.permille = generatePermille(path.random, existsPermille);
             paths.put(id, path);
         }
         return path;

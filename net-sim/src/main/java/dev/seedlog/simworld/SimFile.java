@@ -39,15 +39,15 @@ final class SimFile extends Inode {
     private @Nullable CutTail cutTail;
     private boolean flushesLie;
     private @Nullable DiskLock lock;
-    private final List<Damage> damages = new ArrayList<>(0);
+    private final List<Corruption> corruptions = new ArrayList<>(0);
 
     /** The positions of the sectors that cannot be read until they are written. */
     private final TreeSet<Long> badSectors = new TreeSet<>();
 
     /** A corrupt byte range, its original content, and the kind of fault that corrupted it. */
-    private record Damage(long position, byte[] sound, byte[] damaged, Hits.Kind kind) {
+    private record Corruption(long position, byte[] sound, byte[] corrupted, Hits.Kind kind) {
         private boolean touches(long from, int length) {
-            return position < from + length && from < position + damaged.length;
+            return position < from + length && from < position + corrupted.length;
         }
     }
 
@@ -305,20 +305,21 @@ final class SimFile extends Inode {
         pages.write(position, bytes, 0, 1);
     }
 
-    /** Flips bits of a byte until the file is {@linkplain #mend repaired}. */
+    /** Flips bits of a byte until the file is {@linkplain #repair repaired}. */
     void rot(long position, int mask) {
         byte[] sound = pages.read(position, 1);
-        damage(new Damage(position, sound, new byte[] {(byte) (sound[0] ^ mask)}, Hits.Kind.BIT_ROT));
+        corruption(new Corruption(position, sound, new byte[] {(byte) (sound[0] ^ mask)}, Hits.Kind.BIT_ROT));
     }
 
-    /** Overwrites bytes with a misdirected write until the file is {@linkplain #mend repaired}. */
-    void damage(long position, byte[] misdirected) {
-        damage(new Damage(position, pages.read(position, misdirected.length), misdirected, Hits.Kind.MISDIRECTED));
+    /** Overwrites bytes with a misdirected write until the file is {@linkplain #repair repaired}. */
+    void corruption(long position, byte[] misdirected) {
+        corruption(
+                new Corruption(position, pages.read(position, misdirected.length), misdirected, Hits.Kind.MISDIRECTED));
     }
 
-    private void damage(Damage damage) {
-        damages.add(damage);
-        pages.write(damage.position, damage.damaged, 0, damage.damaged.length);
+    private void corruption(Corruption corruption) {
+        corruptions.add(corruption);
+        pages.write(corruption.position, corruption.corrupted, 0, corruption.corrupted.length);
     }
 
     /** Makes the sector with this byte unreadable. */
@@ -332,59 +333,60 @@ final class SimFile extends Inode {
     }
 
     /** The fault that has corrupted bytes in this range. */
-    Hits.@Nullable Kind damageAt(long position, int length) {
-        for (Damage damage : damages) {
-            if (damage.touches(position, length)) {
-                return damage.kind;
+    Hits.@Nullable Kind corruptionAt(long position, int length) {
+        for (Corruption corruption : corruptions) {
+            if (corruption.touches(position, length)) {
+                return corruption.kind;
             }
         }
         return null;
     }
 
     /** Repairs corrupt bytes that were not overwritten in the meantime. */
-    void mend() {
-        for (Damage damage : damages) {
-            pages.write(damage.position, damage.sound, 0, leftOf(damage));
-            mendImages(damage);
+    void repair() {
+        for (Corruption corruption : corruptions) {
+            pages.write(corruption.position, corruption.sound, 0, leftOf(corruption));
+            repairImages(corruption);
         }
-        damages.clear();
+        corruptions.clear();
         badSectors.clear();
     }
 
-    boolean isDamaged() {
-        return !badSectors.isEmpty() || damages.stream().anyMatch(damage -> leftOf(damage) > 0);
+    boolean isCorrupt() {
+        return !badSectors.isEmpty() || corruptions.stream().anyMatch(corruption -> leftOf(corruption) > 0);
     }
 
     /** The content without injected corruption. */
     byte[] soundBytes() {
         byte[] bytes = bytes(0, (int) size);
-        for (Damage damage : damages) {
-            System.arraycopy(damage.sound, 0, bytes, (int) Math.min(size, damage.position), leftOf(damage));
+        for (Corruption corruption : corruptions) {
+            System.arraycopy(corruption.sound, 0, bytes, (int) Math.min(size, corruption.position), leftOf(corruption));
         }
         return bytes;
     }
 
     /** The number of corrupt bytes that were not overwritten. */
-    private int leftOf(Damage damage) {
-        int length = (int) Math.max(0, Math.min(damage.damaged.length, size - damage.position));
-        byte[] there = pages.read(damage.position, length);
-        return Arrays.equals(there, 0, length, damage.damaged, 0, length) ? length : 0;
+    private int leftOf(Corruption corruption) {
+        int length = (int) Math.max(0, Math.min(corruption.corrupted.length, size - corruption.position));
+        byte[] there = pages.read(corruption.position, length);
+        return Arrays.equals(there, 0, length, corruption.corrupted, 0, length) ? length : 0;
     }
 
     /** Also repairs the saved sectors, which a power failure would restore. */
-    private void mendImages(Damage damage) {
-        long end = damage.position + damage.sound.length;
-        images.subMap(damage.position / SECTOR_BYTES, true, end / SECTOR_BYTES, true).forEach((sector, bySector) -> {
-            long start = sector * SECTOR_BYTES;
-            int from = (int) (Math.max(start, damage.position) - start);
-            int source = (int) (start + from - damage.position);
-            for (byte[] image : bySector.values()) {
-                int length = (int) Math.max(0, Math.min(image.length, end - start) - from);
-                if (Arrays.equals(image, from, from + length, damage.damaged, source, source + length)) {
-                    System.arraycopy(damage.sound, source, image, from, length);
-                }
-            }
-        });
+    private void repairImages(Corruption corruption) {
+        long end = corruption.position + corruption.sound.length;
+        images.subMap(corruption.position / SECTOR_BYTES, true, end / SECTOR_BYTES, true)
+                .forEach((sector, bySector) -> {
+                    long start = sector * SECTOR_BYTES;
+                    int from = (int) (Math.max(start, corruption.position) - start);
+                    int source = (int) (start + from - corruption.position);
+                    for (byte[] image : bySector.values()) {
+                        int length = (int) Math.max(0, Math.min(image.length, end - start) - from);
+                        if (Arrays.equals(image, from, from + length, corruption.corrupted, source, source + length)) {
+                            System.arraycopy(corruption.sound, source, image, from, length);
+                        }
+                    }
+                });
     }
 
     /**
@@ -433,7 +435,7 @@ final class SimFile extends Inode {
         }
         return switch (random.nextInt(4)) {
             case 0 -> durableSize;
-            case 1 -> Draws.between(random, durableSize, size);
+            case 1 -> RandomValues.between(random, durableSize, size);
             default -> size;
         };
     }

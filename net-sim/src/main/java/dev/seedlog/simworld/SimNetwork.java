@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-import dev.seedlog.simworld.MachineEvent.LinkFault.Effect;
+import dev.seedlog.simworld.HostEvent.LinkFault.Effect;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -103,7 +103,7 @@ public final class SimNetwork {
 
     /** Unblocks all links. */
     public void heal() {
-        context.observer().onEvent(WorldObserver.NETWORK, new MachineEvent.LinksHealed());
+        context.observer().onEvent(WorldObserver.NETWORK, new HostEvent.LinksHealed());
         context.trace().note(Trace.Kind.LINK, 0, 0, -1, 0);
         tcp.links().forEach(Link::heal);
     }
@@ -148,8 +148,8 @@ public final class SimNetwork {
      * @param nanos its duration; 0 if it is not limited
      */
     private void report(Collection<SimNode> nodes, Effect effect, Collection<SimNode> others, long nanos) {
-        MachineEvent fault =
-                new MachineEvent.LinkFault(effect, others.stream().map(SimNode::name).toList(), nanos / NANOS_PER_MS);
+        HostEvent fault =
+                new HostEvent.LinkFault(effect, others.stream().map(SimNode::name).toList(), nanos / NANOS_PER_MS);
         nodes.forEach(node -> context.observer().onEvent(node.name(), fault));
     }
 

@@ -15,7 +15,7 @@ public final class SimNode {
 
     private final SimContext context;
     private final TcpNetwork network;
-    private final SimMachine machine;
+    private final SimHost machine;
     private final String name;
     private final int index;
     private final Probes probes;
@@ -26,7 +26,7 @@ public final class SimNode {
     private boolean isStopRequested;
 
     /** A node that is not started yet. {@code probes} returns the probes of its program. */
-    SimNode(SimContext context, TcpNetwork network, SimMachine machine, String name, int index,
+    SimNode(SimContext context, TcpNetwork network, SimHost machine, String name, int index,
             Function<SimNode, Probes> probes) {
         this.context = context;
         this.network = network;
@@ -34,7 +34,7 @@ public final class SimNode {
         this.name = name;
         this.index = index;
         this.probes = probes.apply(this);
-        machine.observe(new SimMachine.Observer() {
+        machine.observe(new SimHost.Observer() {
             @Override
             public void powerLost() {
                 die(SimProcess.Death.POWER_CUT);
@@ -233,7 +233,7 @@ public final class SimNode {
         return process == null ? 0 : process.turns();
     }
 
-    SimMachine machine() {
+    SimHost machine() {
         return machine;
     }
 

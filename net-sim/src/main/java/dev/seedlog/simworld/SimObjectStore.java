@@ -232,7 +232,7 @@ public final class SimObjectStore {
     }
 
     /** Decides whether a fault hits a request. Returns the faults that have caused the hit, or null. */
-    @Nullable StoreFaults drawFault(StoreFault fault, String host, String url) {
+    @Nullable StoreFaults generateFault(StoreFault fault, String host, String url) {
         for (StoreFaults faults : List.of(faults(host), faultsOfAll)) {
             if (faults.hits(fault, url, random)) {
                 hits[fault.ordinal()]++;

@@ -68,7 +68,7 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
     }
 
     /** A world with random conditions, different for each seed (swarm testing). */
-    public static SimOptions drawn(RandomSource random) {
+    public static SimOptions generated(RandomSource random) {
         long latency = 20 * MICRO * (1 + random.nextInt(50));
         NetworkOptions network = new NetworkOptions(latency, latency * (2 + random.nextInt(6)),
                 pick(random, 0, 20, 100), pick(random, 0, 0, 100, 500), pick(random, 12_500, 125_000, 1_250_000),

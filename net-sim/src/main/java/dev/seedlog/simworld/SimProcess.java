@@ -32,7 +32,7 @@ final class SimProcess {
     }
 
     private final SimContext context;
-    private final SimMachine machine;
+    private final SimHost machine;
     private final long[] totals = new long[NodeTotal.values().length];
     private final String name;
     private final int node;
@@ -53,7 +53,7 @@ final class SimProcess {
     private long turns;
     private int openFiles;
 
-    SimProcess(SimContext context, SimMachine machine, String name, int node, int incarnation, int shardCount) {
+    SimProcess(SimContext context, SimHost machine, String name, int node, int incarnation, int shardCount) {
         this.context = context;
         this.machine = machine;
         this.name = name;
@@ -65,7 +65,7 @@ final class SimProcess {
 
     void started() {
         context.trace().note(Trace.Kind.START, node, shardCount, incarnation, 0);
-        report(new MachineEvent.Started());
+        report(new HostEvent.Started());
     }
 
     void addOpenFiles(int count) {
@@ -100,7 +100,7 @@ final class SimProcess {
         return node;
     }
 
-    SimMachine machine() {
+    SimHost machine() {
         return machine;
     }
 
@@ -138,13 +138,13 @@ final class SimProcess {
 
     void pause() {
         paused = true;
-        report(new MachineEvent.Paused());
+        report(new HostEvent.Paused());
         context.trace().note(Trace.Kind.PAUSE, node, 0, 0, 0);
     }
 
     void resume() {
         paused = false;
-        report(new MachineEvent.Resumed());
+        report(new HostEvent.Resumed());
         context.trace().note(Trace.Kind.RESUME, node, 0, 0, 0);
     }
 
@@ -163,7 +163,7 @@ final class SimProcess {
     }
 
     private void dieWithin(long nanos, Runnable how) {
-        context.in(Draws.between(random, 0, nanos - 1), () -> {
+        context.in(RandomValues.between(random, 0, nanos - 1), () -> {
             if (alive) {
                 how.run();
             }
@@ -206,7 +206,7 @@ final class SimProcess {
     void exit() {
         end();
         context.trace().note(Trace.Kind.EXIT, node, 0, exitStatus, 0);
-        report(fatalReason == null ? new MachineEvent.Stopped() : new MachineEvent.Exited(exitStatus, fatalReason));
+        report(fatalReason == null ? new HostEvent.Stopped() : new HostEvent.Exited(exitStatus, fatalReason));
         takeConnections().forEach(Endpoint::processExited);
     }
 
@@ -215,15 +215,15 @@ final class SimProcess {
         exitStatus = KILLED_STATUS;
         context.trace().note(Trace.Kind.KILL, node, how.ordinal(), 0, 0);
         if (how == Death.KILL) {
-            report(new MachineEvent.Killed());
+            report(new HostEvent.Killed());
             takeConnections().forEach(connection -> connection.processKilled(random));
         } else {
-            report(new MachineEvent.LostPower());
+            report(new HostEvent.LostPower());
             takeConnections().forEach(connection -> connection.powerLost(random));
         }
     }
 
-    private void report(MachineEvent event) {
+    private void report(HostEvent event) {
         context.observer().onEvent(name, event);
     }
 

@@ -30,7 +30,7 @@ final class SimShard implements NodeControl {
     private final InputQueue mailInput = new InputQueue(this::wake);
     private final NetworkIo network;
     private final DiskIo disk;
-    private final ShardMail mail;
+    private final SimShardMessaging mail;
     private final Runnable phases = this::runPhases;
     @LateInit
     private TurnProbes probes;
@@ -48,7 +48,7 @@ final class SimShard implements NodeControl {
     private long timerWakeAt = Long.MAX_VALUE;
 
     /** A shard without a program. {@code mailboxes} are those of all shards of the process, including later ones. */
-    SimShard(SimContext context, SimProcess process, int index, List<ShardMail> mailboxes) {
+    SimShard(SimContext context, SimProcess process, int index, List<SimShardMessaging> mailboxes) {
         this.context = context;
         this.process = process;
         this.index = index;
@@ -58,7 +58,7 @@ final class SimShard implements NodeControl {
         this.timers = new TimerQueue(clock);
         this.network = new NetworkIo(process, trace, clock, networkInput, this::wake);
         this.disk = new DiskIo(process, trace, diskInput);
-        this.mail = new ShardMail(context, process, trace, mailInput, index, mailboxes);
+        this.mail = new SimShardMessaging(context, process, trace, mailInput, index, mailboxes);
     }
 
     void create(NodeProgram source, TcpNetwork tcp, Probes ofNode) {
@@ -77,7 +77,7 @@ final class SimShard implements NodeControl {
         return disk.journal();
     }
 
-    ShardMail mail() {
+    SimShardMessaging mail() {
         return mail;
     }
 
@@ -158,7 +158,8 @@ final class SimShard implements NodeControl {
         guarded(phases);
         context.setRunningTurn(null);
         SimOptions.TurnOptions options = context.options().turns();
-        long duration = Draws.between(random, options.minTurnNanos(), options.maxTurnNanos()) + clock.workedNanos();
+        long duration =
+                RandomValues.between(random, options.minTurnNanos(), options.maxTurnNanos()) + clock.workedNanos();
         process.turnRan(!disk.journal().isEmpty(), duration);
         if (leavesNothing()) {
             inTurn = false;

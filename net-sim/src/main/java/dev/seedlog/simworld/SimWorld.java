@@ -57,7 +57,7 @@ public final class SimWorld {
         return addNode(of.machine(), name);
     }
 
-    private SimNode addNode(SimMachine machine, String name) {
+    private SimNode addNode(SimHost machine, String name) {
         SimNode node = new SimNode(context, tcp, machine, name, nodes.size(), probes::of);
         nodes.add(node);
         return node;

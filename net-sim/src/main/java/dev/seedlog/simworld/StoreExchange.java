@@ -57,23 +57,23 @@ final class StoreExchange<T> {
         io.addOutput(() -> {
             store.requestSent(kind);
             io.trace().note(Trace.Kind.STORE_REQUEST, kind.ordinal(), url.hashCode(), url);
-            context.in(drawRequestNanos(timeoutNanos), () -> arrive(serve));
+            context.in(generateRequestNanos(timeoutNanos), () -> arrive(serve));
         });
     }
 
-    private long drawRequestNanos(long timeoutNanos) {
-        StoreFaults late = kind.isWrite() ? draw(StoreFault.LATE_WRITE) : null;
+    private long generateRequestNanos(long timeoutNanos) {
+        StoreFaults late = kind.isWrite() ? generate(StoreFault.LATE_WRITE) : null;
         if (late != null) {
-            return timeoutNanos + Draws.between(random, 1, late.maxLatenessNanos());
+            return timeoutNanos + RandomValues.between(random, 1, late.maxLatenessNanos());
         }
-        StoreFaults slow = draw(StoreFault.DELAY);
-        long delayNanos = slow == null ? 0 : Draws.between(random, 0, slow.maxDelayNanos());
-        responseDelayNanos = Draws.between(random, 0, delayNanos);
-        return drawLatencyNanos() + delayNanos - responseDelayNanos;
+        StoreFaults slow = generate(StoreFault.DELAY);
+        long delayNanos = slow == null ? 0 : RandomValues.between(random, 0, slow.maxDelayNanos());
+        responseDelayNanos = RandomValues.between(random, 0, delayNanos);
+        return generateLatencyNanos() + delayNanos - responseDelayNanos;
     }
 
-    private long drawLatencyNanos() {
-        return Draws.between(random, MIN_LATENCY_NANOS, MAX_LATENCY_NANOS);
+    private long generateLatencyNanos() {
+        return RandomValues.between(random, MIN_LATENCY_NANOS, MAX_LATENCY_NANOS);
     }
 
     private void arrive(Consumer<StoreExchange<T>> serve) {
@@ -95,11 +95,11 @@ final class StoreExchange<T> {
 
     /** Decides whether a fault hits this request. */
     boolean isHitBy(StoreFault fault) {
-        return draw(fault) != null;
+        return generate(fault) != null;
     }
 
-    private @Nullable StoreFaults draw(StoreFault fault) {
-        return store.drawFault(fault, io.process().machine().host(), url);
+    private @Nullable StoreFaults generate(StoreFault fault) {
+        return store.generateFault(fault, io.process().machine().host(), url);
     }
 
     void succeed(T result) {
@@ -112,7 +112,7 @@ final class StoreExchange<T> {
 
     private void respond(Runnable delivery) {
         if (done != null && !isHitBy(StoreFault.LOST_RESPONSE)) {
-            context.in(drawLatencyNanos() + responseDelayNanos, delivery);
+            context.in(generateLatencyNanos() + responseDelayNanos, delivery);
         }
     }
 

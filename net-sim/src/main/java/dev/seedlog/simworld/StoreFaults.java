@@ -69,7 +69,7 @@ public final class StoreFaults {
     }
 
     boolean hits(StoreFault fault, String url, RandomSource random) {
-        boolean hits = mayHit > 0 && where.test(url) && Draws.chance(random, permilles[fault.ordinal()]);
+        boolean hits = mayHit > 0 && where.test(url) && RandomValues.chance(random, permilles[fault.ordinal()]);
         if (hits) {
             mayHit--;
         }

@@ -16,7 +16,7 @@ final class TcpNetwork {
 
     private final SimContext context;
     private final SimObjectStore objectStore;
-    private final Map<String, SimMachine> machines = new TreeMap<>();
+    private final Map<String, SimHost> machines = new TreeMap<>();
     private final Map<Long, Link> links = new LinkedHashMap<>();
     private final Map<Long, SimListener> listeners = new TreeMap<>();
     private final Set<Endpoint> connections = new LinkedHashSet<>();
@@ -37,25 +37,25 @@ final class TcpNetwork {
     }
 
     /** Adds a host. The name must not already be in use. */
-    SimMachine addMachine(String host) {
-        SimMachine machine = new SimMachine(context, host, machines.size(), this::machineBooted);
+    SimHost addMachine(String host) {
+        SimHost machine = new SimHost(context, host, machines.size(), this::machineBooted);
         machines.put(host, machine);
         return machine;
     }
 
     /** The host with this name. */
-    @Nullable SimMachine machine(String host) {
+    @Nullable SimHost machine(String host) {
         return machines.get(host);
     }
 
     /** After a host reboots, its old connections are reset when the peer sends data. */
-    private void machineBooted(SimMachine machine) {
+    private void machineBooted(SimHost machine) {
         for (Endpoint connection : List.copyOf(connections)) {
             connection.machineBooted(machine);
         }
     }
 
-    Link link(SimMachine from, SimMachine to) {
+    Link link(SimHost from, SimHost to) {
         return links.computeIfAbsent(((long) from.index() << Integer.SIZE) | to.index(),
                 unseen -> new Link(context, from, to));
     }
@@ -66,7 +66,7 @@ final class TcpNetwork {
     }
 
     /** A free port on a host. */
-    int freePort(SimMachine machine) {
+    int freePort(SimHost machine) {
         do {
             ephemeralPort = ephemeralPort == LAST_PORT ? FIRST_EPHEMERAL_PORT : ephemeralPort + 1;
         } while (listeners.containsKey(key(machine, ephemeralPort)));
@@ -87,7 +87,7 @@ final class TcpNetwork {
     }
 
     /** The listener that a connection to a port reaches. */
-    @Nullable SimListener reach(SimMachine machine, int port) {
+    @Nullable SimListener reach(SimHost machine, int port) {
         SimListener listener = listeners.get(key(machine, port));
         if (listener != null && machine.rejecting()) {
             context.hits().hit(Hits.Kind.REFUSED);
@@ -115,7 +115,7 @@ final class TcpNetwork {
     }
 
     /** The open connections between two hosts, oldest first. */
-    List<Endpoint> between(SimMachine one, SimMachine other) {
+    List<Endpoint> between(SimHost one, SimHost other) {
         return connections.stream().filter(connection -> connection.isBetween(one, other)).toList();
     }
 
@@ -123,7 +123,7 @@ final class TcpNetwork {
         return key(listener.process().machine(), listener.boundTo().port());
     }
 
-    private static long key(SimMachine machine, int port) {
+    private static long key(SimHost machine, int port) {
         return ((long) machine.index() << Integer.SIZE) | port;
     }
 }

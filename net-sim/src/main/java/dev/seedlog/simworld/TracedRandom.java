@@ -16,14 +16,14 @@ final class TracedRandom implements RandomSource {
     @Override
     public long nextLong() {
         long value = source.nextLong();
-        trace.note(Trace.Kind.DRAW, 0, 0, 0, value);
+        trace.note(Trace.Kind.RANDOM, 0, 0, 0, value);
         return value;
     }
 
     @Override
     public int nextInt(int bound) {
         int value = source.nextInt(bound);
-        trace.note(Trace.Kind.DRAW, 0, 0, bound, value);
+        trace.note(Trace.Kind.RANDOM, 0, 0, bound, value);
         return value;
     }
 

@@ -2,7 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.event.Event;
 
-/** Observes the events reported by simulated programs, and the {@link MachineEvent}s reported by the simulator. */
+/** Observes the events reported by simulated programs, and the {@link HostEvent}s reported by the simulator. */
 @FunctionalInterface
 public interface WorldObserver {
 

@@ -8,11 +8,11 @@
  *   <li>{@code SimWorld} holds the nodes, and {@code SimNetwork} injects network faults between them.
  *   <li>{@code SimNode} starts and kills processes. {@code SimShard} runs a program's event loop, whose iterations are
  *       called turns.
- *   <li>{@code ShardNetwork}, {@code ShardDisk}, {@code ShardMail} and {@code ShardObjectStore} implement the
+ *   <li>{@code ShardNetwork}, {@code ShardDisk}, {@code SimShardMessaging} and {@code ShardObjectStore} implement the
  *       environment that a program sees.
  *   <li>{@code TcpNetwork} holds the links, ports and connections of all hosts. {@code SimObjectStore} holds the stored
  *       objects.
- *   <li>{@code SimProcess} holds a process's state. {@code SimMachine} holds a host's disk and clock.
+ *   <li>{@code SimProcess} holds a process's state. {@code SimHost} holds a host's disk and clock.
  *   <li>{@code SimContext} provides virtual time, random number streams and the trace.
  * </ol>
  */

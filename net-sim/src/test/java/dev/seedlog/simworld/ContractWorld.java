@@ -24,7 +24,7 @@ final class ContractWorld implements TestWorld {
 
     /** A world with random limits and delays: single bytes, full windows, slow links, tiny mailboxes, long turns. */
     static ContractWorld odd(long seed) {
-        return new ContractWorld(new SimWorld(seed, SimOptions.drawn(new SeededRandom(seed))));
+        return new ContractWorld(new SimWorld(seed, SimOptions.generated(new SeededRandom(seed))));
     }
 
     @Override

@@ -17,7 +17,7 @@ class DeterminismTest {
 
     /** A run of nodes that send many messages, with every kind of fault. */
     private static SimWorld chat(long seed, List<String> lines) {
-        SimWorld world = new SimWorld(seed, SimOptions.drawn(new SeededRandom(seed).fork("options")));
+        SimWorld world = new SimWorld(seed, SimOptions.generated(new SeededRandom(seed).fork("options")));
         if (lines != null) {
             world.trace().setSink(lines::add);
         }
@@ -111,7 +111,7 @@ class DeterminismTest {
     }
 
     @Test
-    void rarePathsAreDrawnOnceForEachSeedAndCounted() {
+    void rarePathsAreGeneratedOnceForEachSeedAndCounted() {
         int exist = 0;
         for (int seed = 0; seed < 200; seed++) {
             SimWorld world = new SimWorld(seed, SimOptions.calm().withBuggify(250));

@@ -127,7 +127,7 @@ class DiskFaultsTest {
     void bitRotCountsWhenReadAndIsRepairedAfterARename() {
         byte[] sound = Stages.filled(100, 1);
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), sound));
-        Runnable mend = node.disk().media().rot(PATH, 50, 0x80);
+        Runnable repair = node.disk().media().rot(PATH, 50, 0x80);
         Hits hits = stage.world.hits();
         assertEquals(0, hits.count(Hits.Kind.BIT_ROT));
         stage.run(node, env -> {
@@ -136,7 +136,7 @@ class DiskFaultsTest {
             env.disk().rename(PATH, "/data/g");
         });
         assertEquals(1, hits.count(Hits.Kind.BIT_ROT));
-        mend.run();
+        repair.run();
         assertArrayEquals(sound, node.disk().content("/data/g"));
     }
 
@@ -151,9 +151,9 @@ class DiskFaultsTest {
         });
         stage.world.runFor(Stages.SECOND);
         for (int cut = 0; cut < 8; cut++) {
-            Runnable mend = node.disk().media().rot(PATH, 50, 0x80);
+            Runnable repair = node.disk().media().rot(PATH, 50, 0x80);
             stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.READ_WRITE), Stages.filled(100, 2)));
-            mend.run();
+            repair.run();
             node.powerCut();
             assertArrayEquals(sound, Arrays.copyOf(node.disk().content(PATH), sound.length));
             stage.start(node, 1);
@@ -161,13 +161,13 @@ class DiskFaultsTest {
     }
 
     @Test
-    void aMisdirectedWriteDamagesBothPositionsUntilRepaired() {
+    void aMisdirectedWriteCorruptsBothPositionsUntilRepaired() {
         byte[] sound = new byte[100];
         for (int i = 0; i < sound.length; i++) {
             sound[i] = (byte) i;
         }
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), sound));
-        Runnable mend = node.disk().media().misdirect(PATH, 60, PATH, 20, 30);
+        Runnable repair = node.disk().media().misdirect(PATH, 60, PATH, 20, 30);
         Hits hits = stage.world.hits();
         assertEquals(0, hits.count(Hits.Kind.MISDIRECTED));
         stage.run(node, env -> {
@@ -177,7 +177,7 @@ class DiskFaultsTest {
             assertArrayEquals(Arrays.copyOfRange(sound, 0, 20), Arrays.copyOf(read, 20));
         });
         assertEquals(1, hits.count(Hits.Kind.MISDIRECTED));
-        mend.run();
+        repair.run();
         assertArrayEquals(sound, node.disk().content(PATH));
     }
 
@@ -187,10 +187,10 @@ class DiskFaultsTest {
             Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1));
             Files.append(env.disk().open("/data/g", OpenMode.CREATE), Stages.filled(100, 2));
         });
-        Runnable mend = node.disk().media().misdirect(PATH, 60, "/data/g", 60, 30);
+        Runnable repair = node.disk().media().misdirect(PATH, 60, "/data/g", 60, 30);
         assertEquals(0, node.disk().content(PATH)[60]);
         assertEquals(1, node.disk().content("/data/g")[60]);
-        mend.run();
+        repair.run();
         assertArrayEquals(Stages.filled(100, 1), node.disk().content(PATH));
         assertArrayEquals(Stages.filled(100, 2), node.disk().content("/data/g"));
     }
@@ -205,13 +205,13 @@ class DiskFaultsTest {
     @Test
     void aRepairKeepsRewrittenBytes() {
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1)));
-        Runnable mend = node.disk().media().rot(PATH, 50, 0x80);
+        Runnable repair = node.disk().media().rot(PATH, 50, 0x80);
         stage.run(node, env -> {
             DiskFile file = env.disk().open(PATH, OpenMode.READ_WRITE);
             file.truncate(40);
             Files.append(file, Stages.filled(60, 2));
         });
-        mend.run();
+        repair.run();
         assertEquals(2, node.disk().content(PATH)[50]);
     }
 

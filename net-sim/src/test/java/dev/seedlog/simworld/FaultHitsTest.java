@@ -122,7 +122,7 @@ class FaultHitsTest {
         stage.run(server, env -> {});
         assertEquals(1, hits(Kind.WALL_BACK));
         assertEquals(1, hits(Kind.DRIFTED));
-        assertEquals(0, hits(Kind.WALL_FORTH));
+        assertEquals(0, hits(Kind.WALL_FORWARD));
     }
 
     @Test

@@ -26,13 +26,13 @@ class PowerCutTest {
     private static final String FILE = "/data/file";
 
     /** Runs a scenario, cuts the power, and counts the outcomes over many seeds. */
-    private static Map<String, Integer> outcomes(Consumer<Stages.Stage> story,
+    private static Map<String, Integer> outcomes(Consumer<Stages.Stage> scenario,
             BiFunction<SimDisk, Integer, String> look) {
         Map<String, Integer> counts = new TreeMap<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             Stages.Stage stage = new Stages.Stage(seed);
             SimNode node = stage.node("a");
-            story.accept(stage);
+            scenario.accept(stage);
             node.powerCut();
             counts.merge(look.apply(node.disk(), seed), 1, Integer::sum);
         }

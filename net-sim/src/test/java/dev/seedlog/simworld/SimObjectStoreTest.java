@@ -29,7 +29,7 @@ class SimObjectStoreTest extends ObjectStoreContract {
     private static final int ALWAYS = 1000;
 
     private final long seed = Long.getLong("seed", 7);
-    private final SimWorld world = new SimWorld(seed, SimOptions.drawn(new SeededRandom(seed)));
+    private final SimWorld world = new SimWorld(seed, SimOptions.generated(new SeededRandom(seed)));
     private final SimObjectStore store = world.objectStore();
 
     @Override
@@ -147,7 +147,7 @@ class SimObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aDamagedReadLeavesTheObjectIntact() {
+    void aCorruptReadLeavesTheObjectIntact() {
         store.write(URL, ONE);
         store.faults().set(StoreFault.FLIPPED_BIT, ALWAYS);
         assertNotEquals(-1, Arrays.mismatch(ONE, client().get("a").value().bytes()));
@@ -166,7 +166,7 @@ class SimObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aTestCanDamageObjects() {
+    void aTestCanCorruptObjects() {
         String version = client().put("a", ONE).value();
         store.flipBit(URL, 7);
         assertEquals(7, Arrays.mismatch(ONE, client().get("a").value().bytes()));

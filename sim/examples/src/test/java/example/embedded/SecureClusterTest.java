@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SecureClusterTest {
 
     @Test
-    void anAdminClientLogsIn() throws Exception {
+    void anAdminClientAuthenticates() throws Exception {
         try (var cluster = SeedlogCluster.real().topics("orders").security(Security.SASL_SSL).start();
                 var admin = Admin.create(cluster.clientConfig())) {
             assertThat(admin.listTopics().names().get()).containsExactly("orders");

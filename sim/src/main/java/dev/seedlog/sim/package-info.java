@@ -2,7 +2,7 @@
  * Deterministic simulation testing of complete clusters. A plan describes the nodes, settings, workload and faults of a
  * run, and {@code run.SeedRun} executes the plan and returns a verdict. The main packages are:
  * <ul>
- * <li>{@code draw} defines plans and generates them from seeds.
+ * <li>{@code generate} defines plans and generates them from seeds.
  * <li>{@code cluster} contains the nodes, and {@code workload} contains the clients.
  * <li>{@code fault} injects faults into nodes and clients.
  * <li>{@code oracle} checks the run, and {@code report} explains failures.

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * A client's TLS settings and SASL credentials, read from properties in the format of Kafka's Java client.
  *
  * @param tls null without TLS
- * @param login null without SASL
+ * @param authentication null without SASL
  */
-public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login) {
+public record ClientSecurity(@Nullable TlsConfig tls, @Nullable SaslClientConfig authentication) {
 
     /** Neither TLS nor SASL. */
     public static final ClientSecurity NONE = new ClientSecurity(null, null);
@@ -30,7 +30,7 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login)
         // Clients and brokers have the same keys for TLS.
         Config tls = Config.of(entries.values().stream().filter(entry -> entry.name().startsWith("ssl.")).toList());
         return new ClientSecurity(protocol.hasTls() ? TlsConfig.of(tls) : null,
-                protocol.hasSasl() ? login(entries) : null);
+                protocol.hasSasl() ? authentication(entries) : null);
     }
 
     private static SecurityProtocol protocol(@Nullable ConfigEntry entry) {
@@ -44,7 +44,7 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login)
         }
     }
 
-    private static NodeLogin login(Map<String, ConfigEntry> entries) {
+    private static SaslClientConfig authentication(Map<String, ConfigEntry> entries) {
         ConfigEntry name = required(entries, MECHANISM, MECHANISMS);
         SaslMechanism mechanism = SaslMechanism.find(name.value().strip())
                 .filter(found -> found != SaslMechanism.OAUTHBEARER)
@@ -65,7 +65,7 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login)
         if (Boolean.parseBoolean(jaas.options().get("tokenauth"))) {
             throw new ConfigException(invalid + "this client does not log in with delegation tokens");
         }
-        return new NodeLogin(mechanism, jaas.username(), jaas.password(), null);
+        return new SaslClientConfig(mechanism, jaas.username(), jaas.password(), null);
     }
 
     private static ConfigEntry required(Map<String, ConfigEntry> entries, String key, String example) {

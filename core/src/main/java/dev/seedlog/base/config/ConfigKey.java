@@ -93,7 +93,7 @@ public final class ConfigKey {
     }
 
     /** Whether the key configures SASL authentication. */
-    public boolean isOfLogins() {
+    public boolean isSaslKey() {
         return name.startsWith("sasl.") || name.equals("connections.max.reauth.ms");
     }
 

@@ -88,7 +88,7 @@ record LoginModules(String source, List<JaasEntry> entries) {
      * The module with this node's own user name and password. As in Kafka, the first such module of any mechanism is
      * used.
      */
-    Optional<JaasEntry> ownLogin() {
+    Optional<JaasEntry> ownAuthentication() {
         return entries.stream().filter(entry -> entry.username() != null && entry.password() != null).findFirst();
     }
 }

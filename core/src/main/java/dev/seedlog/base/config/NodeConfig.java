@@ -62,7 +62,7 @@ public final class NodeConfig {
      * @throws ConfigException with the key, its value and its source
      */
     public static NodeConfig of(Config config) {
-        return withoutLogins(config).withLogins(JaasFile.NONE);
+        return withoutSasl(config).withSasl(JaasFile.NONE);
     }
 
     /**
@@ -70,17 +70,17 @@ public final class NodeConfig {
      *
      * @throws ConfigException with the key, its value and its source
      */
-    public static NodeConfig withoutLogins(Config given) {
-        return withoutLogins(given, Runnable::run);
+    public static NodeConfig withoutSasl(Config given) {
+        return withoutSasl(given, Runnable::run);
     }
 
     /**
-     * Like {@link #withoutLogins(Config)}, for a caller that wants all problems.
+     * Like {@link #withoutSasl(Config)}, for a caller that wants all problems.
      *
      * @param checks runs each check, which may throw a {@link ConfigException}
      * @throws ConfigException if the id, the roles or the listeners cannot be read
      */
-    public static NodeConfig withoutLogins(Config given, Consumer<Runnable> checks) {
+    public static NodeConfig withoutSasl(Config given, Consumer<Runnable> checks) {
         Config config = TieredStorageSettings.withImpliedEnable(given);
         NodeConfig node = new NodeConfig(config, JaasFile.NONE);
         checks.accept(node::checkListeners);
@@ -100,7 +100,7 @@ public final class NodeConfig {
      *
      * @throws ConfigException if clients or this node could not authenticate
      */
-    public NodeConfig withLogins(JaasFile file) {
+    public NodeConfig withSasl(JaasFile file) {
         NodeConfig node = new NodeConfig(config, file);
         node.sasl();
         return node;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeSaslConfig {
 
     private final Map<String, SaslConfig> listeners = new LinkedHashMap<>();
-    private final @Nullable NodeLogin controllerLogin;
-    private final @Nullable NodeLogin brokerLogin;
+    private final @Nullable SaslClientConfig controllerAuthentication;
+    private final @Nullable SaslClientConfig brokerAuthentication;
     /** The listener for other brokers; null without SASL. */
     private final @Nullable SaslConfig ofBrokers;
 
@@ -32,34 +32,35 @@ public final class NodeSaslConfig {
                         SaslConfig.of(listener.controller() ? node.config() : current, file, listener.name()));
             }
         }
-        controllerLogin = node.controllerProtocol().hasSasl() ? loginAtControllers(node, file) : null;
+        controllerAuthentication = node.controllerProtocol().hasSasl() ? controllerCredentials(node, file) : null;
         if (node.interBrokerProtocol().hasSasl()) {
             String listener = node.interBrokerListenerName().orElseThrow();
             ConfigKey key = BrokerConfigKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL;
             ofBrokers = requireNonNull(listeners.get(listener));
-            brokerLogin = NodeLogin.of(current, file, listener, key);
-            if (!ofBrokers.mechanisms().contains(brokerLogin.mechanism())) {
+            brokerAuthentication = SaslClientConfig.of(current, file, listener, key);
+            if (!ofBrokers.mechanisms().contains(brokerAuthentication.mechanism())) {
                 throw current.forListener(listener).invalid(key, "listener " + listener + " does not enable "
-                        + brokerLogin.mechanism().mechanismName() + " in " + BrokerConfigKeys.SASL_ENABLED_MECHANISMS);
+                        + brokerAuthentication.mechanism().mechanismName() + " in "
+                        + BrokerConfigKeys.SASL_ENABLED_MECHANISMS);
             }
         } else {
             ofBrokers = null;
-            brokerLogin = null;
+            brokerAuthentication = null;
         }
     }
 
     /** As in Kafka, controllers cannot authenticate to each other with SCRAM (KAFKA-15513). */
-    private static NodeLogin loginAtControllers(NodeConfig node, JaasFile file) {
+    private static SaslClientConfig controllerCredentials(NodeConfig node, JaasFile file) {
         String listener = node.controllerListenerNames().get(0);
         ConfigKey key = BrokerConfigKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL;
-        NodeLogin login = NodeLogin.of(node.config(), file, listener, key);
-        if (login.mechanism().isScram() && node.has(ProcessRole.CONTROLLER)
+        SaslClientConfig authentication = SaslClientConfig.of(node.config(), file, listener, key);
+        if (authentication.mechanism().isScram() && node.has(ProcessRole.CONTROLLER)
                 && Math.max(node.voters().size(), node.bootstrapControllers().size()) > 1) {
             throw node.config().forListener(listener).invalid(key, "the credentials of SCRAM are in the metadata log,"
                     + " which controllers can only commit after they have logged in to each other; write PLAIN or"
                     + " OAUTHBEARER");
         }
-        return login;
+        return authentication;
     }
 
     /** The SASL configuration of a listener; null if the listener does not use SASL. */
@@ -68,19 +69,19 @@ public final class NodeSaslConfig {
     }
 
     /** This node's credentials for connections to other brokers; null without SASL. */
-    public @Nullable NodeLogin brokerLogin() {
-        return brokerLogin;
+    public @Nullable SaslClientConfig brokerAuthentication() {
+        return brokerAuthentication;
     }
 
     /** This node's credentials for connections to controllers; null without SASL. */
-    public @Nullable NodeLogin controllerLogin() {
-        return controllerLogin;
+    public @Nullable SaslClientConfig controllerAuthentication() {
+        return controllerAuthentication;
     }
 
     /** Whether this broker authenticates to other brokers with PLAIN credentials that its own listener would reject. */
-    public boolean rejectsOwnLogin() {
-        return brokerLogin != null && brokerLogin.mechanism() == SaslMechanism.PLAIN
-                && !requireNonNull(brokerLogin.password())
-                        .equals(requireNonNull(ofBrokers).users().get(brokerLogin.username()));
+    public boolean rejectsOwnAuthentication() {
+        return brokerAuthentication != null && brokerAuthentication.mechanism() == SaslMechanism.PLAIN
+                && !requireNonNull(brokerAuthentication.password())
+                        .equals(requireNonNull(ofBrokers).users().get(brokerAuthentication.username()));
     }
 }

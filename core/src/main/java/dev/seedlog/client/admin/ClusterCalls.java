@@ -2,11 +2,11 @@ package dev.seedlog.client.admin;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.AuthenticationFailuresField;
+import dev.seedlog.wire.extension.AuthenticationRejections;
 import dev.seedlog.wire.extension.Extension;
-import dev.seedlog.wire.extension.LoginRejections;
-import dev.seedlog.wire.extension.RejectedLoginsField;
-import dev.seedlog.wire.extension.SetAsideField;
-import dev.seedlog.wire.extension.ShortOfRoomField;
+import dev.seedlog.wire.extension.LowOnSpaceField;
+import dev.seedlog.wire.extension.QuarantineField;
 import dev.seedlog.wire.extension.SoftwareField;
 import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.extension.StoreStatusField;
@@ -43,11 +43,13 @@ public final class ClusterCalls {
     /**
      * Seedlog-specific broker status that Apache Kafka does not report.
      *
-     * @param setAsideBytes the size of the broker's quarantined data; empty for Apache Kafka
-     * @param rejectedLogins the addresses of other nodes to which the broker cannot authenticate, each with the reason
+     * @param quarantinedBytes the size of the broker's quarantined data; empty for Apache Kafka
+     * @param authenticationFailures the addresses of other nodes to which the broker cannot authenticate, each with the
+     *     reason
      */
-    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins, StoreStatus store,
-            List<String> directoriesShortOfRoom) {
+    public record BrokerDetails(OptionalLong quarantinedBytes, Map<String, String> authenticationFailures,
+            StoreStatus store,
+            List<String> directoriesLowOnSpace) {
     }
 
     /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
@@ -86,8 +88,9 @@ public final class ClusterCalls {
         return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
                 .topics(List.of())
                 .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
-                        ? Extension.fields(new SetAsideField(0), new RejectedLoginsField(""), new StoreStatusField(""),
-                                new ShortOfRoomField())
+                        ? Extension.fields(new QuarantineField(0), new AuthenticationFailuresField(""),
+                                new StoreStatusField(""),
+                                new LowOnSpaceField())
                         : List.of())
                 .build(), (body, version) -> {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
@@ -108,10 +111,10 @@ public final class ClusterCalls {
     }
 
     private static BrokerDetails detailsIn(DescribeLogDirsResponse response) {
-        SetAsideField setAside = SetAsideField.in(response);
-        return new BrokerDetails(setAside == null ? OptionalLong.empty() : OptionalLong.of(setAside.sizeBytes()),
-                LoginRejections.in(response), StoreStatus.in(response),
-                response.results().stream().filter(ShortOfRoomField::isIn)
+        QuarantineField quarantine = QuarantineField.in(response);
+        return new BrokerDetails(quarantine == null ? OptionalLong.empty() : OptionalLong.of(quarantine.sizeBytes()),
+                AuthenticationRejections.in(response), StoreStatus.in(response),
+                response.results().stream().filter(LowOnSpaceField::isIn)
                         .map(DescribeLogDirsResponse.DescribeLogDirsResult::logDir).toList());
     }
 }

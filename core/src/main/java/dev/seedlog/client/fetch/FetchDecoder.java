@@ -21,7 +21,7 @@ final class FetchDecoder {
     private final BatchCursor cursor = new BatchCursor();
     private FetchedEpochs epochs = new FetchedEpochs();
     private AbortedRecords aborted = new AbortedRecords(List.of());
-    private boolean damaged;
+    private boolean corrupted;
 
     FetchDecoder(RecordReader reader, FetchListener listener) {
         this.reader = reader;
@@ -51,14 +51,14 @@ final class FetchDecoder {
         }
         BufferSlice slice = bytes.slice();
         long next = position;
-        damaged = false;
+        corrupted = false;
         cursor.wrap(slice.buffer(), slice.offset(), slice.lengthBytes());
         BatchCursor.Step step = cursor.next();
         boolean whole = step == BatchCursor.Step.BATCH;
         while (step == BatchCursor.Step.BATCH) {
             RecordBatch batch = cursor.batch();
             if (!batch.isCrcValid()) {
-                damaged = true;
+                corrupted = true;
                 listener.onCorrupt(partition, next, "the checksum is wrong: " + batch);
                 return next;
             }
@@ -70,19 +70,19 @@ final class FetchDecoder {
             step = cursor.next();
         }
         if (step == BatchCursor.Step.CORRUPT) {
-            damaged = true;
+            corrupted = true;
             listener.onCorrupt(partition, next, cursor.problem());
         } else if (!whole && slice.lengthBytes() > 0) {
             // The broker would return the same bytes again. Kafka's consumer fails here, too.
-            damaged = true;
+            corrupted = true;
             listener.onCorrupt(partition, next, "not one whole batch in " + slice.lengthBytes() + " bytes");
         }
         return next;
     }
 
     /** Whether the last decoded bytes were corrupt, so that an immediate retry is useless. */
-    boolean damaged() {
-        return damaged;
+    boolean corrupted() {
+        return corrupted;
     }
 
     private long decodeBatch(TopicPartition partition, long position, RecordBatch batch) {

@@ -298,7 +298,7 @@ public final class Fetcher {
                 // Old versions of Fetch are not fenced. A commit must not have an older epoch than its records.
                 cluster.view().updateLeaderEpoch(partition, state.epochs().last());
                 listener.onFetched(partition, channel, asked, next, data.highWatermark());
-                if (decoder.damaged()) {
+                if (decoder.corrupted()) {
                     pauseForRetry(state);
                 }
             } else if (error == ErrorCode.OFFSET_OUT_OF_RANGE && askedAsFollower) {

@@ -69,8 +69,9 @@ public final class RangeConsumer implements ClosingConsumer {
         this.listener = listener;
         this.ends = new TreeMap<>(settings.ends());
         this.topics = settings.starts().keySet().stream().map(TopicPartition::topic).distinct().toList();
-        this.stalls = new StallDetector(env.timers(), settings.stallNanos(), this::unfinished, this::lacksCoordinator,
-                listener::onStalled);
+        this.stalls =
+                new StallDetector(env.timers(), settings.stallNanos(), this::unfinished, this::isMissingCoordinator,
+                        listener::onStalled);
         // In a session, the broker would leave out idle partitions, which would then look stalled.
         FetcherSettings complete = fetching.withoutSessions();
         GroupSettings group = settings.group();
@@ -145,7 +146,7 @@ public final class RangeConsumer implements ClosingConsumer {
     }
 
     /** A member that is joining has a coordinator, and waits for the other members. */
-    private boolean lacksCoordinator() {
+    private boolean isMissingCoordinator() {
         return member != null && member.state() == ClientMemberState.UNJOINED;
     }
 

@@ -39,7 +39,7 @@ import java.util.TreeSet;
 public final class ShareConsumer {
 
     /** A no-op listener that is installed after the consumer stops, because in-flight requests can still complete. */
-    private static final class Deaf implements ShareListener {
+    private static final class NoOpListener implements ShareListener {
 
         @Override
         public void onRecord(AcquiredRecord acquired, RecordReader record) {
@@ -128,7 +128,7 @@ public final class ShareConsumer {
     /** Stops without a request or callback. The records stay locked until their connections close. */
     public void abandon() {
         isStopped = true;
-        listener = new Deaf();
+        listener = new NoOpListener();
         turn.stop();
         backoff.stop();
         membership.abandon();
@@ -171,18 +171,19 @@ public final class ShareConsumer {
     private void advanceSessions(Map<Integer, SortedSet<AssignedPartition>> byLeader) {
         List<Integer> brokerIds = new ArrayList<>(sessions.tailMap(firstBrokerId).keySet());
         brokerIds.addAll(sessions.headMap(firstBrokerId).keySet());
-        long room = maxTotalRecords - sessions.values().stream().mapToLong(ClientShareSession::requestedRecords).sum();
+        long headroom =
+                maxTotalRecords - sessions.values().stream().mapToLong(ClientShareSession::requestedRecords).sum();
         boolean hasSkipped = false;
         for (int brokerId : brokerIds) {
             ClientShareSession session = requireNonNull(sessions.get(brokerId));
-            if (room <= 0 && session.isIdle() && !hasSkipped) {
+            if (headroom <= 0 && session.isIdle() && !hasSkipped) {
                 hasSkipped = true;
                 firstBrokerId = brokerId;
             }
             int requested = session.requestedRecords();
             session.advance(byLeader.getOrDefault(brokerId, new TreeSet<>()),
-                    failedBrokers.contains(brokerId) ? 0 : (int) Math.min(maxRecords, room));
-            room -= session.requestedRecords() - requested;
+                    failedBrokers.contains(brokerId) ? 0 : (int) Math.min(maxRecords, headroom));
+            headroom -= session.requestedRecords() - requested;
         }
     }
 

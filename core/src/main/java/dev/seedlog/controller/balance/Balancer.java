@@ -7,7 +7,7 @@ import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -56,7 +56,7 @@ public final class Balancer implements BalancerRequests {
     /** The time after which sizes are old, and a plan that has got stuck is made again. */
     private final long refreshNanos;
     private final PlanQueue plans;
-    private final MoveProgress progress;
+    private final ReassignmentProgress progress;
     private final RepeatedEvents stalls = new RepeatedEvents(LOG::warn);
     private @Nullable Schedule schedule;
     /** The image that the last step has seen; null if the next step should follow soon in any case. */
@@ -67,7 +67,7 @@ public final class Balancer implements BalancerRequests {
     public Balancer(ControllerState controller) {
         this.controller = controller;
         this.refreshNanos = controller.settings().sessionTimeoutNanos();
-        this.progress = new MoveProgress(STALL_SESSIONS * refreshNanos);
+        this.progress = new ReassignmentProgress(STALL_SESSIONS * refreshNanos);
         this.plans = new PlanQueue(controller, planned -> {
             schedule = planned;
             seen = null;
@@ -131,7 +131,7 @@ public final class Balancer implements BalancerRequests {
     private long nextStepNanos() {
         boolean hasWork = controller.sessions().storage().hasRequestedSizes()
                 || controller.balancerSettings().isAutomatic() || BalancerImage.of(controller.image()).hasWork();
-        return !hasWork ? ReplicatedMachine.NEVER
+        return !hasWork ? ReplicatedStateMachine.NEVER
                 : stepNanos + (seen == controller.image() ? IDLE_STEP_NANOS : STEP_NANOS);
     }
 

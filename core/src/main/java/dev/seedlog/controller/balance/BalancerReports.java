@@ -4,7 +4,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.plan.Goals;
 import dev.seedlog.controller.plan.LogSizes;
 import dev.seedlog.controller.plan.Move;
-import dev.seedlog.controller.plan.MovePlan;
+import dev.seedlog.controller.plan.ReassignmentPlan;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
@@ -28,7 +28,7 @@ final class BalancerReports {
     private BalancerReports() {
     }
 
-    static AlterPartitionReassignmentsResponse plan(ClusterSurvey survey, MovePlan plan, List<String> notes) {
+    static AlterPartitionReassignmentsResponse plan(ClusterSurvey survey, ReassignmentPlan plan, List<String> notes) {
         List<BalancerPlanField.BrokerEntry> brokers = plan.brokers().stream()
                 .map(each -> new BalancerPlanField.BrokerEntry(each.broker().id(), each.broker().rack(),
                         stateOf(survey, each.broker().id()),
@@ -64,22 +64,23 @@ final class BalancerReports {
                 .unknownTaggedFields(Extension.fields(plan)).build();
     }
 
-    static BalancerStatusField status(ClusterSurvey survey, @Nullable Schedule schedule, MoveProgress progress) {
+    static BalancerStatusField status(ClusterSurvey survey, @Nullable Schedule schedule,
+            ReassignmentProgress progress) {
         Stalls stalls = new Stalls(survey, schedule, progress);
         List<Move> waiting = schedule == null ? List.of() : schedule.waiting();
         List<BalancerStatusField.MoveEntry> moves = moves(survey);
-        boolean lacksPlan = schedule == null && survey.needsPlan();
+        boolean isMissingPlan = schedule == null && survey.needsPlan();
         BalancerState state;
         if (moves.size() > stalls.stalledMoves()) {
             state = BalancerState.MOVING;
-        } else if (!stalls.all().isEmpty() && !lacksPlan) {
+        } else if (!stalls.all().isEmpty() && !isMissingPlan) {
             state = BalancerState.STALLED;
         } else {
             state = survey.needsPlan() || !survey.state().decommissioning().isEmpty()
                     || !survey.state().moves().isEmpty() ? BalancerState.PLANNING : BalancerState.IDLE;
         }
         return new BalancerStatusField(state.name(), survey.settings().isAutomatic(),
-                IntList.copyOf(survey.state().inMaintenance()), lacksPlan ? NONE : waiting.size(),
+                IntList.copyOf(survey.state().inMaintenance()), isMissingPlan ? NONE : waiting.size(),
                 waiting.stream().mapToLong(Move::copiedBytes).sum(), stalls.all().size(), goals(survey),
                 stalls.all().stream().limit(MAX_STALLS).toList(), moves);
     }
@@ -103,7 +104,7 @@ final class BalancerReports {
         List<BalancerStatusField.MoveEntry> moves = new ArrayList<>();
         survey.state().moves().forEach((id, move) -> moves.add(new BalancerStatusField.MoveEntry(
                 topicName(survey, id.topicId()), id.partitionId(), move.from(), move.to(), move.reason().label(),
-                MoveProgress.totalBytes(id, move, sizes), MoveProgress.copiedBytes(id, move, sizes))));
+                ReassignmentProgress.totalBytes(id, move, sizes), ReassignmentProgress.copiedBytes(id, move, sizes))));
         return moves;
     }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.controller.call.BalancerSettings;
 import dev.seedlog.controller.call.ControllerState;
-import dev.seedlog.controller.placement.ReplicaRoom;
+import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.plan.Availability;
 import dev.seedlog.controller.plan.BrokerCapacity;
 import dev.seedlog.controller.plan.Goals;
@@ -33,7 +33,7 @@ final class ClusterSurvey {
     private final MetadataImage image;
     private final BalancerImage state;
     private final BalancerSettings settings;
-    private final ReplicaRoom room;
+    private final ReplicaCapacity headroom;
     private final StorageReports storage;
     private final long nowNanos;
     private final Map<Integer, BrokerCondition> conditions = new TreeMap<>();
@@ -50,10 +50,10 @@ final class ClusterSurvey {
         this.image = controller.image();
         this.state = state;
         this.settings = controller.balancerSettings();
-        this.room = controller.replicaRoom();
+        this.headroom = controller.replicaCapacity();
         this.storage = controller.sessions().storage();
         this.nowNanos = nowNanos;
-        room.holders().forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED));
+        headroom.holders().forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED));
         state.decommissioning().forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED));
         state.assignments().values()
                 .forEach(replicas -> replicas.forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED)));
@@ -133,7 +133,7 @@ final class ClusterSurvey {
     }
 
     boolean hasReplicas(int id) {
-        return room.replicasOf(id) > 0;
+        return headroom.replicasOf(id) > 0;
     }
 
     Availability availability(int id) {
@@ -156,7 +156,7 @@ final class ClusterSurvey {
         }
         OptionalLong maxBytes =
                 broker.isActive() ? storage.percentOfDisks(id, settings.maxDiskPercent()) : OptionalLong.empty();
-        return new BrokerCapacity(id, requireNonNullElse(broker.rack(), ""), availability(id), room.limitOf(id),
+        return new BrokerCapacity(id, requireNonNullElse(broker.rack(), ""), availability(id), headroom.limitOf(id),
                 storage.usedBytes(id), Math.min(maxBytes.orElse(Long.MAX_VALUE), BrokerCapacity.UNKNOWN_BYTES));
     }
 

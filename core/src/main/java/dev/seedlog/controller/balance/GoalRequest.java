@@ -9,8 +9,8 @@ import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.controller.call.Voters;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.controller.placement.NewPartitions;
-import dev.seedlog.controller.plan.MovePlan;
 import dev.seedlog.controller.plan.Obstacle;
+import dev.seedlog.controller.plan.ReassignmentPlan;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -99,7 +99,7 @@ final class GoalRequest {
     /** A broker that was unregistered too early still counts, until its replicas have moved. */
     private void requireBroker(ControllerState controller, BalancerImage state) {
         int id = field.brokerId();
-        if (controller.replicaRoom().replicasOf(id) == 0 && !state.isDecommissioning(id)) {
+        if (controller.replicaCapacity().replicasOf(id) == 0 && !state.isDecommissioning(id)) {
             requireRegistered(controller.image(), id);
         }
     }
@@ -194,7 +194,7 @@ final class GoalRequest {
      *
      * @param next the state after the request
      */
-    void requireReached(MovePlan plan, BalancerImage next) {
+    void requireReached(ReassignmentPlan plan, BalancerImage next) {
         List<Obstacle> own = plan.obstacles().stream()
                 .filter(obstacle -> obstacle.cause() != Obstacle.Cause.REASSIGNING && concerns(obstacle, next))
                 .toList();
@@ -224,7 +224,7 @@ final class GoalRequest {
     }
 
     /** The sentences that an operator should read beside the plan. */
-    List<String> notes(ClusterSurvey survey, MovePlan plan) {
+    List<String> notes(ClusterSurvey survey, ReassignmentPlan plan) {
         List<String> notes = new ArrayList<>();
         List<Obstacle> obstacles = Stalls.lasting(plan.obstacles(), survey);
         obstacles.stream().limit(MAX_OBSTACLE_NOTES).forEach(each -> notes.add(

@@ -2,13 +2,13 @@ package dev.seedlog.controller.balance;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.controller.call.ControllerState;
-import dev.seedlog.controller.plan.MovePlan;
 import dev.seedlog.controller.plan.Planner;
+import dev.seedlog.controller.plan.ReassignmentPlan;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RejectedException;
-import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -94,7 +94,7 @@ final class PlanQueue {
     }
 
     long nextDeadlineNanos() {
-        return jobs.isEmpty() ? ReplicatedMachine.NEVER : nextNanos;
+        return jobs.isEmpty() ? ReplicatedStateMachine.NEVER : nextNanos;
     }
 
     /** Advances the first job by one step. */
@@ -108,7 +108,7 @@ final class PlanQueue {
         decision.change(() -> nextNanos = nowNanos + SLICE_PAUSE_NANOS);
         try {
             Computation current = computation != null ? computation : begin(job, nowNanos);
-            MovePlan plan = current.planner().advance(SLICE_WORK);
+            ReassignmentPlan plan = current.planner().advance(SLICE_WORK);
             if (plan == null) {
                 decision.change(() -> computation = current);
                 return;
@@ -138,7 +138,8 @@ final class PlanQueue {
         return new Computation(survey, survey.planner());
     }
 
-    private void finish(Job job, ClusterSurvey survey, MovePlan plan, DecisionBuilder<MetadataRecord> decision) {
+    private void finish(Job job, ClusterSurvey survey, ReassignmentPlan plan,
+            DecisionBuilder<MetadataRecord> decision) {
         GoalRequest request = job.request();
         if (request != null) {
             BalancerImage next = request.applyTo(controller);

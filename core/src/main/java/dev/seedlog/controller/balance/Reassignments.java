@@ -10,8 +10,8 @@ import dev.seedlog.controller.plan.LogSizes;
 import dev.seedlog.controller.plan.Move;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.MoveReason;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -88,7 +88,7 @@ final class Reassignments {
     }
 
     /** Stops tracking finished reassignments, and cancels reassignments that are unwanted or cannot finish. */
-    void review(MoveProgress progress) {
+    void review(ReassignmentProgress progress) {
         state.moves().forEach((id, move) -> {
             touched.add(id);
             TopicImage topic = survey.image().topics().topic(id.topicId());
@@ -117,8 +117,8 @@ final class Reassignments {
      * the target.
      */
     private boolean isObsolete(TopicPartitionId id, ReplicaChange move, PartitionImage partition,
-            MoveProgress progress) {
-        return !survey.wants(id, move) || move.reason() != MoveReason.REQUESTED
+            ReassignmentProgress progress) {
+        return !survey.wants(id, move) || move.reason() != ReassignmentReason.REQUESTED
                 && progress.isStalled(id, survey.nowNanos())
                 && move.added().stream().anyMatch(broker -> !partition.isr().containsInt(broker)
                         && (!survey.image().cluster().isActive(broker) || survey.isFull(broker)
@@ -158,7 +158,7 @@ final class Reassignments {
                 waiting.add(move);
             } else if (isCurrent(move)) {
                 if ((continuing.containsKey(move.id()) || !touched.contains(move.id()))
-                        && move.change().added().stream().allMatch(to -> hasRoom(to, move))) {
+                        && move.change().added().stream().allMatch(to -> hasSpace(to, move))) {
                     start(move);
                 } else {
                     waiting.add(move);
@@ -183,9 +183,10 @@ final class Reassignments {
     }
 
     /** Checks the capacity that is free now. The plan also counted capacity that other reassignments will free. */
-    private boolean hasRoom(int broker, Move move) {
+    private boolean hasSpace(int broker, Move move) {
         BrokerCapacity capacity = survey.capacity(broker);
-        return survey.controller().replicaRoom().replicasOf(broker) + inflow(broker).startedNow < capacity.maxReplicas()
+        return survey.controller().replicaCapacity().replicasOf(broker) + inflow(broker).startedNow < capacity
+                .maxReplicas()
                 && capacity.usedBytes() + inflow(broker).missingBytes + move.sizeBytes() <= capacity.maxBytes();
     }
 
@@ -203,7 +204,8 @@ final class Reassignments {
         ReplicaChange earlier = continuing.remove(move.id());
         state = state.withMove(move.id(), null);
         if (isChangingAfter(partition, record)) {
-            MoveReason reason = earlier == null || earlier.isCancelled() ? move.change().reason() : earlier.reason();
+            ReassignmentReason reason =
+                    earlier == null || earlier.isCancelled() ? move.change().reason() : earlier.reason();
             state = state.withMove(move.id(),
                     earlier == null ? move.change() : new ReplicaChange(reason, earlier.from(), move.to()));
             count(move.id(), move.change(), partition);

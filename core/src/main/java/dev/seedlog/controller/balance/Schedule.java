@@ -1,8 +1,8 @@
 package dev.seedlog.controller.balance;
 
 import dev.seedlog.controller.plan.Move;
-import dev.seedlog.controller.plan.MovePlan;
 import dev.seedlog.controller.plan.Obstacle;
+import dev.seedlog.controller.plan.ReassignmentPlan;
 import java.util.List;
 
 /**
@@ -15,7 +15,7 @@ import java.util.List;
 record Schedule(ClusterSurvey.Basis basis, long plannedNanos, List<Move> waiting, List<Obstacle> obstacles,
         boolean isComplete, boolean hasBegun) {
     /** @param survey the input of the plan */
-    static Schedule of(MovePlan plan, ClusterSurvey survey) {
+    static Schedule of(ReassignmentPlan plan, ClusterSurvey survey) {
         boolean isComplete = survey.state().moves().isEmpty()
                 && plan.moves().stream().allMatch(move -> move.from().equals(move.to()));
         return new Schedule(survey.basis(), survey.nowNanos(), plan.moves(), plan.obstacles(), isComplete, false);

@@ -29,7 +29,7 @@ final class Stalls {
     private final List<BalancerStatusField.StallEntry> all = new ArrayList<>();
     private int stalledMoves;
 
-    Stalls(ClusterSurvey survey, @Nullable Schedule schedule, MoveProgress progress) {
+    Stalls(ClusterSurvey survey, @Nullable Schedule schedule, ReassignmentProgress progress) {
         this.survey = survey;
         this.sizes = survey.sizes();
         Map<TopicPartitionId, ReplicaChange> moves = survey.state().moves();
@@ -78,7 +78,7 @@ final class Stalls {
         return stalledMoves;
     }
 
-    private void ofMove(TopicPartitionId id, ReplicaChange move, MoveProgress progress) {
+    private void ofMove(TopicPartitionId id, ReplicaChange move, ReassignmentProgress progress) {
         TopicImage topic = survey.image().topics().topic(id.topicId());
         PartitionImage partition = topic == null ? null : topic.partition(id.partitionId());
         String reason = partition == null || !partition.assignment().isChanging() ? null

@@ -1,7 +1,7 @@
 package dev.seedlog.controller.call;
 
 import dev.seedlog.controller.budget.MutationQuotas;
-import dev.seedlog.controller.placement.ReplicaRoom;
+import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
@@ -37,7 +37,7 @@ public interface ControllerState {
     MutationQuotas mutations();
 
     /** The brokers' remaining replica capacity in the latest image, for use by one request. */
-    ReplicaRoom replicaRoom();
+    ReplicaCapacity replicaCapacity();
 
     DelegationTokens delegationTokens();
 }

@@ -7,7 +7,7 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.ErrorCode;
@@ -28,7 +28,7 @@ public final class DelegationTokens {
     private final DelegationTokenSettings settings;
     /** By token id, because the metadata does not contain them. */
     private final Map<String, byte[]> hmacs = new TreeMap<>();
-    private long nextCheckNanos = ReplicatedMachine.NEVER;
+    private long nextCheckNanos = ReplicatedStateMachine.NEVER;
 
     public DelegationTokens(DelegationTokenSettings settings) {
         this.settings = settings;
@@ -91,7 +91,7 @@ public final class DelegationTokens {
 
     public void scheduleCheck(DecisionPoint at) {
         // Expired tokens are removed every delegation.token.expiry.check.interval.ms.
-        nextCheckNanos = settings.key() == null ? ReplicatedMachine.NEVER
+        nextCheckNanos = settings.key() == null ? ReplicatedStateMachine.NEVER
                 : at.nowNanos() + Math.min(settings.checkIntervalNanos(), LONGEST_INTERVAL_NANOS);
     }
 

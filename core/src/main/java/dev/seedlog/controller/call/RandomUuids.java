@@ -19,7 +19,7 @@ public final class RandomUuids {
      * A UUID that is not reserved and whose text does not start with a dash, because command lines would parse that as
      * an option.
      */
-    public static Uuid draw(RandomSource random) {
+    public static Uuid generate(RandomSource random) {
         while (true) {
             long high = random.nextLong() & ~VERSION_MASK | VERSION_4;
             long low = random.nextLong() & ~VARIANT_MASK | VARIANT_RFC;

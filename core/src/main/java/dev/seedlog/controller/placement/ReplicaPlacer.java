@@ -21,14 +21,14 @@ import java.util.TreeMap;
  * followers are spread over many brokers. Fenced brokers are chosen last within their rack, and never as leaders.
  */
 public final class ReplicaPlacer {
-    private final ReplicaRoom room;
+    private final ReplicaCapacity headroom;
     private final RandomSource random;
     private final Map<Integer, Integer> replicas = new TreeMap<>();
     private final Map<Integer, Integer> leaders = new TreeMap<>();
 
     /** @param existing the partitions that the topic has already */
-    public ReplicaPlacer(Collection<PartitionImage> existing, ReplicaRoom room, RandomSource random) {
-        this.room = room;
+    public ReplicaPlacer(Collection<PartitionImage> existing, ReplicaCapacity headroom, RandomSource random) {
+        this.headroom = headroom;
         this.random = random;
         existing.forEach(partition -> count(partition.assignment().target()));
     }
@@ -44,14 +44,14 @@ public final class ReplicaPlacer {
         requireEnoughBrokers(all, replicationFactor);
         List<IntList> placed = new ArrayList<>(partitions);
         for (int left = partitions; left > 0; left--) {
-            List<UsableBroker> brokers = new ArrayList<>(room.select(all, replicationFactor));
+            List<UsableBroker> brokers = new ArrayList<>(headroom.select(all, replicationFactor));
             Shuffle.shuffle(brokers, random);
             Comparator<UsableBroker> byLoad = Comparator.comparingInt(broker -> replicas.getOrDefault(broker.id(), 0));
             boolean isRemainder = (long) (left - 1) * replicationFactor < brokers.size();
             IntList next = next(brokers, replicationFactor,
-                    isRemainder ? byLoad.thenComparingLong(broker -> room.replicasOf(broker.id())) : byLoad);
+                    isRemainder ? byLoad.thenComparingLong(broker -> headroom.replicasOf(broker.id())) : byLoad);
             count(next);
-            room.take(next);
+            headroom.take(next);
             placed.add(next);
         }
         return placed;

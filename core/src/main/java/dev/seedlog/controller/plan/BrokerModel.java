@@ -71,16 +71,16 @@ final class BrokerModel {
     }
 
     /** The bytes that it can take; negative if it is above its limit. */
-    long roomBytes() {
+    long headroomBytes() {
         return capacity.maxBytes() - usedBytes;
     }
 
-    boolean hasRoomFor(long bytes) {
-        return replicas < capacity.maxReplicas() && bytes <= roomBytes();
+    boolean hasSpaceFor(long bytes) {
+        return replicas < capacity.maxReplicas() && bytes <= headroomBytes();
     }
 
-    MovePlan.Load load() {
-        return new MovePlan.Load(replicas, leaders, sizeBytes);
+    ReassignmentPlan.Load load() {
+        return new ReassignmentPlan.Load(replicas, leaders, sizeBytes);
     }
 
     /** @param sign 1 for a replica that the broker gets, -1 for one that it loses */

@@ -1,6 +1,6 @@
 package dev.seedlog.controller.plan;
 
-import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.metadata.ReassignmentReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -105,6 +105,6 @@ final class EvenBytes {
 
     private void move(PartitionModel partition, BrokerModel from, BrokerModel to) {
         held.transfer(partition, from, to);
-        partition.move(from, to, MoveReason.BYTES);
+        partition.move(from, to, ReassignmentReason.BYTES);
     }
 }

@@ -1,6 +1,6 @@
 package dev.seedlog.controller.plan;
 
-import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.metadata.ReassignmentReason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -22,7 +22,7 @@ abstract class EvenCounts {
     }
 
     static Pass ofReplicas(ClusterModel cluster) {
-        return new Replicas(cluster).pass();
+        return new ReplicaManager(cluster).pass();
     }
 
     static Pass ofLeaders(ClusterModel cluster) {
@@ -77,8 +77,8 @@ abstract class EvenCounts {
         });
     }
 
-    private static final class Replicas extends EvenCounts {
-        Replicas(ClusterModel cluster) {
+    private static final class ReplicaManager extends EvenCounts {
+        ReplicaManager(ClusterModel cluster) {
             super(cluster);
         }
 
@@ -112,7 +112,7 @@ abstract class EvenCounts {
 
         @Override
         void shift(PartitionModel partition, BrokerModel from, BrokerModel to) {
-            partition.move(from, to, MoveReason.REPLICA_COUNT);
+            partition.move(from, to, ReassignmentReason.REPLICA_COUNT);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.seedlog.controller.plan;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class HardGoals {
                 () -> goals.scope() != Goals.Scope.EVERYTHING ? Pass.NONE
                         : Pass.forEach(cluster.partitions(), this::spreadOverRacks),
                 () -> goals.scope() == Goals.Scope.NOTHING ? Pass.NONE : Pass.nested(cluster.brokers(),
-                        broker -> !broker.isEmptied() && broker.roomBytes() < 0 ? relieve(broker) : Pass.NONE)));
+                        broker -> !broker.isEmptied() && broker.headroomBytes() < 0 ? relieve(broker) : Pass.NONE)));
     }
 
     private void followRequests(PartitionModel partition) {
@@ -68,14 +68,14 @@ final class HardGoals {
             Obstacle.Cause cause = partition.hindrance();
             if (cause == null && !partition.replicas().contains(to)) {
                 cause = !to.isOpen() ? Obstacle.Cause.NO_BROKER
-                        : to.hasRoomFor(partition.sizeBytes()) ? null : Obstacle.Cause.NO_ROOM;
+                        : to.hasSpaceFor(partition.sizeBytes()) ? null : Obstacle.Cause.NO_SPACE;
             }
             if (cause != null) {
-                obstacles.add(new Obstacle(MoveReason.REQUESTED, partition.name(), to.id(), cause));
+                obstacles.add(new Obstacle(ReassignmentReason.REQUESTED, partition.name(), to.id(), cause));
                 return;
             }
         }
-        partition.assign(chosen, MoveReason.REQUESTED);
+        partition.assign(chosen, ReassignmentReason.REQUESTED);
         cluster.changed();
     }
 
@@ -85,7 +85,7 @@ final class HardGoals {
             BrokerModel broker = !partition.isMovable() ? null
                     : grows ? destination(partition, null) : mostDispensable(partition);
             if (broker == null) {
-                obstacles.add(new Obstacle(MoveReason.REPLICATION_FACTOR, partition.name(), NO_BROKER,
+                obstacles.add(new Obstacle(ReassignmentReason.REPLICATION_FACTOR, partition.name(), NO_BROKER,
                         cause(partition, null)));
                 return;
             }
@@ -93,7 +93,7 @@ final class HardGoals {
             if (!next.remove(broker)) {
                 next.add(broker);
             }
-            partition.assign(next, MoveReason.REPLICATION_FACTOR);
+            partition.assign(next, ReassignmentReason.REPLICATION_FACTOR);
             cluster.changed();
         }
     }
@@ -112,9 +112,9 @@ final class HardGoals {
                 || partition.image().assignment().removing().containsInt(from.id())), partition -> {
                     BrokerModel to = canReplace(partition, from) ? destination(partition, from) : null;
                     if (to != null) {
-                        move(partition, from, to, MoveReason.EVACUATION);
+                        move(partition, from, to, ReassignmentReason.EVACUATION);
                     } else {
-                        obstacles.add(new Obstacle(MoveReason.EVACUATION, partition.name(), from.id(),
+                        obstacles.add(new Obstacle(ReassignmentReason.EVACUATION, partition.name(), from.id(),
                                 cause(partition, from)));
                     }
                 });
@@ -132,7 +132,7 @@ final class HardGoals {
 
     private @Nullable BrokerModel destination(PartitionModel partition, @Nullable BrokerModel from) {
         return cluster.bestFor(partition, from,
-                to -> to.hasRoomFor(partition.sizeBytes()) && keepsRacks(partition, from, to));
+                to -> to.hasSpaceFor(partition.sizeBytes()) && keepsRacks(partition, from, to));
     }
 
     private static boolean keepsRacks(PartitionModel partition, @Nullable BrokerModel from, BrokerModel to) {
@@ -149,7 +149,7 @@ final class HardGoals {
             return Obstacle.Cause.NO_BROKER;
         }
         return cluster.bestFor(partition, from, to -> keepsRacks(partition, from, to)) == null
-                ? Obstacle.Cause.LOSES_RACK : Obstacle.Cause.NO_ROOM;
+                ? Obstacle.Cause.LOSES_RACK : Obstacle.Cause.NO_SPACE;
     }
 
     /** Moves a replica to a rack that has at least two replicas fewer than its own. */
@@ -165,9 +165,9 @@ final class HardGoals {
         if (from != null && partition.isMovable() && cluster.hasSeveralRacks()) {
             int crowded = partition.replicasInRackOf(from);
             BrokerModel to = cluster.bestFor(partition, from,
-                    each -> partition.replicasInRackOf(each) <= crowded - 2 && each.hasRoomFor(partition.sizeBytes()));
+                    each -> partition.replicasInRackOf(each) <= crowded - 2 && each.hasSpaceFor(partition.sizeBytes()));
             if (to != null) {
-                move(partition, from, to, MoveReason.RACKS);
+                move(partition, from, to, ReassignmentReason.RACKS);
             }
         }
     }
@@ -179,7 +179,7 @@ final class HardGoals {
         List<PartitionModel> larger = new ArrayList<>();
         return Pass.sequence(List.of(
                 () -> Pass.forEach(held, partition -> {
-                    if (partition.sizeBytes() <= -full.roomBytes()) {
+                    if (partition.sizeBytes() <= -full.headroomBytes()) {
                         moveOff(full, partition);
                     } else {
                         larger.add(partition);
@@ -188,19 +188,19 @@ final class HardGoals {
                     Collections.reverse(larger);
                     return Pass.forEach(larger, partition -> moveOff(full, partition));
                 }, () -> {
-                    if (full.roomBytes() < 0) {
-                        obstacles.add(new Obstacle(MoveReason.DISK, null, full.id(), Obstacle.Cause.NO_ROOM));
+                    if (full.headroomBytes() < 0) {
+                        obstacles.add(new Obstacle(ReassignmentReason.DISK, null, full.id(), Obstacle.Cause.NO_SPACE));
                     }
                     return Pass.NONE;
                 }));
     }
 
     private void moveOff(BrokerModel full, PartitionModel partition) {
-        BrokerModel to = full.roomBytes() >= 0 ? null : cluster.bestFor(partition, full,
+        BrokerModel to = full.headroomBytes() >= 0 ? null : cluster.bestFor(partition, full,
                 each -> partition.canMove(full, each)
-                        && each.hasRoomFor(partition.sizeBytes() + each.capacity().maxBytes() / MARGIN_PART));
+                        && each.hasSpaceFor(partition.sizeBytes() + each.capacity().maxBytes() / MARGIN_PART));
         if (to != null) {
-            move(partition, full, to, MoveReason.DISK);
+            move(partition, full, to, ReassignmentReason.DISK);
         }
     }
 
@@ -210,7 +210,7 @@ final class HardGoals {
                 .sorted(Comparator.comparingLong(PartitionModel::sizeBytes).reversed()).toList();
     }
 
-    private void move(PartitionModel partition, BrokerModel from, BrokerModel to, MoveReason reason) {
+    private void move(PartitionModel partition, BrokerModel from, BrokerModel to, ReassignmentReason reason) {
         partition.move(from, to, reason);
         cluster.changed();
     }

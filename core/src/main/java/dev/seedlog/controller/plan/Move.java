@@ -1,7 +1,7 @@
 package dev.seedlog.controller.plan;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.IntList;
@@ -14,7 +14,7 @@ import dev.seedlog.wire.IntList;
  * @param reason the most urgent goal that has changed the partition
  * @param sizeBytes the size of one replica
  */
-public record Move(TopicPartitionId id, TopicPartition partition, IntList from, IntList to, MoveReason reason,
+public record Move(TopicPartitionId id, TopicPartition partition, IntList from, IntList to, ReassignmentReason reason,
         long sizeBytes) {
     /** The part that is stored in the metadata while the reassignment runs. */
     public ReplicaChange change() {

@@ -1,7 +1,7 @@
 package dev.seedlog.controller.plan;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.metadata.ReassignmentReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param partition null if the obstacle concerns a whole broker
  * @param brokerId the broker that a replica should leave, or with REQUESTED go to; -1 with REPLICATION_FACTOR
  */
-public record Obstacle(MoveReason goal, @Nullable TopicPartition partition, int brokerId, Cause cause) {
+public record Obstacle(ReassignmentReason goal, @Nullable TopicPartition partition, int brokerId, Cause cause) {
     /** Why a replica cannot be reassigned. */
     public enum Cause {
         /** No replica can be copied, because the partition has no leader. */
@@ -22,7 +22,7 @@ public record Obstacle(MoveReason goal, @Nullable TopicPartition partition, int 
         /** The open brokers are in racks that have the partition already. */
         LOSES_RACK,
         /** The suitable brokers are at the limit of their disks or replicas. */
-        NO_ROOM
+        NO_SPACE
     }
 
     /** The partition or the broker, such as {@code orders-3} or {@code broker 2}. */
@@ -36,7 +36,7 @@ public record Obstacle(MoveReason goal, @Nullable TopicPartition partition, int 
         if (partition == null) {
             return "is too full, and no other broker has room for its replicas" + limits;
         }
-        boolean isChosen = goal == MoveReason.REQUESTED;
+        boolean isChosen = goal == ReassignmentReason.REQUESTED;
         return switch (goal) {
             case EVACUATION -> "cannot leave broker " + brokerId;
             case REQUESTED -> "cannot move to broker " + brokerId;
@@ -47,7 +47,7 @@ public record Obstacle(MoveReason goal, @Nullable TopicPartition partition, int 
             case NO_BROKER -> (isChosen ? "that broker is" : "all brokers without a replica of it are")
                     + " down, cordoned, in maintenance or being removed";
             case LOSES_RACK -> "it would lose a rack: the only available brokers are in its other racks";
-            case NO_ROOM -> (isChosen ? "that broker has no room" : "no suitable broker has room") + limits;
+            case NO_SPACE -> (isChosen ? "that broker has no room" : "no suitable broker has room") + limits;
         };
     }
 }

@@ -1,8 +1,8 @@
 package dev.seedlog.controller.plan;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.metadata.MoveReason;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.IntList;
@@ -19,7 +19,7 @@ final class PartitionModel {
     private final PartitionImage image;
     private final long sizeBytes;
     private List<BrokerModel> replicas = List.of();
-    private @Nullable MoveReason reason;
+    private @Nullable ReassignmentReason reason;
 
     /** @param topic a number that the partitions of a topic share */
     PartitionModel(TopicImage topicImage, int topic, int number, PartitionImage image, long sizeBytes) {
@@ -70,7 +70,7 @@ final class PartitionModel {
 
     /** Whether the planner may choose the replicas. */
     boolean isMovable() {
-        return hindrance() == null && reason != MoveReason.REQUESTED;
+        return hindrance() == null && reason != ReassignmentReason.REQUESTED;
     }
 
     int replicasInRackOf(BrokerModel broker) {
@@ -83,7 +83,7 @@ final class PartitionModel {
 
     /** Whether a replica fits on another broker, and the partition is then spread over the racks at least as well. */
     boolean canMove(BrokerModel from, BrokerModel to) {
-        return !replicas.contains(to) && to.hasRoomFor(sizeBytes)
+        return !replicas.contains(to) && to.hasSpaceFor(sizeBytes)
                 && (from.rack() == to.rack() || replicasInRackOf(to) < replicasInRackOf(from));
     }
 
@@ -99,7 +99,7 @@ final class PartitionModel {
     }
 
     /** Moves a replica. It keeps its position, so a preferred leader moves too. */
-    void move(BrokerModel from, BrokerModel to, MoveReason why) {
+    void move(BrokerModel from, BrokerModel to, ReassignmentReason why) {
         List<BrokerModel> next = new ArrayList<>(replicas);
         next.set(next.indexOf(from), to);
         assign(next, why);
@@ -109,10 +109,10 @@ final class PartitionModel {
     void prefer(BrokerModel follower) {
         List<BrokerModel> next = new ArrayList<>(replicas);
         Collections.swap(next, 0, next.indexOf(follower));
-        assign(next, MoveReason.LEADERS);
+        assign(next, ReassignmentReason.LEADERS);
     }
 
-    void assign(List<BrokerModel> next, MoveReason why) {
+    void assign(List<BrokerModel> next, ReassignmentReason why) {
         count(-1);
         replicas.forEach(broker -> broker.use(-sizeBytes));
         replicas = next;
@@ -134,12 +134,12 @@ final class PartitionModel {
         IntList to = IntList.of(replicas.stream().mapToInt(BrokerModel::id).toArray());
         IntList from = image.replicas();
         boolean hasSameBrokers = to.size() == from.size() && from.containsAll(to);
-        if (reason == MoveReason.REQUESTED || !hasSameBrokers) {
+        if (reason == ReassignmentReason.REQUESTED || !hasSameBrokers) {
             return new Move(id(), name(), from, to, reason, sizeBytes);
         }
         // Later changes can undo earlier ones.
         return leader().id() == image.leader() && image.leader() == image.preferredLeader() ? null
                 : new Move(id(), name(), from, leader().id() == image.preferredLeader() ? from : to,
-                        MoveReason.LEADERS, sizeBytes);
+                        ReassignmentReason.LEADERS, sizeBytes);
     }
 }

@@ -43,7 +43,7 @@ public final class Planner {
     private final Goals goals;
     private final HardGoals hardGoals;
     private final Pass passes;
-    private final List<MovePlan.Load> before = new ArrayList<>();
+    private final List<ReassignmentPlan.Load> before = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
 
     /**
@@ -88,7 +88,7 @@ public final class Planner {
      * @param maxWork the visits of brokers and partitions after which no further step begins
      * @return null if the plan needs more work
      */
-    public @Nullable MovePlan advance(long maxWork) {
+    public @Nullable ReassignmentPlan advance(long maxWork) {
         for (long start = cluster.work(); cluster.work() - start < maxWork; cluster.charge(1)) {
             if (!passes.step()) {
                 return plan();
@@ -97,12 +97,13 @@ public final class Planner {
         return null;
     }
 
-    private MovePlan plan() {
-        List<MovePlan.BrokerChange> changes = new ArrayList<>();
+    private ReassignmentPlan plan() {
+        List<ReassignmentPlan.BrokerChange> changes = new ArrayList<>();
         for (BrokerModel broker : cluster.brokers()) {
-            changes.add(new MovePlan.BrokerChange(broker.capacity(), before.get(changes.size()), broker.load()));
+            changes.add(
+                    new ReassignmentPlan.BrokerChange(broker.capacity(), before.get(changes.size()), broker.load()));
         }
         moves.sort(Comparator.comparing(Move::reason));
-        return new MovePlan(List.copyOf(moves), List.copyOf(hardGoals.obstacles()), changes);
+        return new ReassignmentPlan(List.copyOf(moves), List.copyOf(hardGoals.obstacles()), changes);
     }
 }

@@ -60,7 +60,7 @@ public final class CreateAclsHandler {
             Rejection result = problem == null ? checkHost(wanted.host())
                     : new Rejection(ErrorCode.INVALID_REQUEST, problem);
             if (result.error() == ErrorCode.NONE && created.add(wanted) && !exists(wanted)) {
-                records.add(AccessControlEntryRecord.builder().id(RandomUuids.draw(random))
+                records.add(AccessControlEntryRecord.builder().id(RandomUuids.generate(random))
                         .resourceType(wanted.resourceType()).resourceName(wanted.resourceName())
                         .patternType(wanted.resourcePatternType()).principal(wanted.principal()).host(wanted.host())
                         .operation(wanted.operation()).permissionType(wanted.permissionType()).build());

@@ -69,7 +69,7 @@ public final class CreateDelegationTokenHandler {
         long maxTimestamp = DelegationTokens.after(nowMillis,
                 request.maxLifetimeMs() > 0 ? Math.min(request.maxLifetimeMs(), longestMs) : longestMs);
         // Without a renewal, the token expires after delegation.token.expiry.time.ms.
-        DelegationTokenRecord token = DelegationTokenRecord.builder().tokenId(RandomUuids.draw(random).toString())
+        DelegationTokenRecord token = DelegationTokenRecord.builder().tokenId(RandomUuids.generate(random).toString())
                 .owner(ownerType + ":" + owner).requester(USER + ":" + client).renewers(renewers(request))
                 .issueTimestamp(nowMillis).maxTimestamp(maxTimestamp).expirationTimestamp(Math.min(maxTimestamp,
                         DelegationTokens.after(nowMillis, tokens.settings().expiryTimeMs())))

@@ -2,7 +2,7 @@ package dev.seedlog.controller.session;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
-import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metric.MetricName;
@@ -171,7 +171,7 @@ public final class BrokerSessions {
 
     /** The time when the next session expires. */
     public long nextDeadlineNanos(ClusterImage cluster) {
-        long deadline = ReplicatedMachine.NEVER;
+        long deadline = ReplicatedStateMachine.NEVER;
         for (Map.Entry<Integer, BrokerSession> session : sessions.entrySet()) {
             BrokerImage broker = cluster.broker(session.getKey());
             if (isAwaited(broker, session.getValue())) {

@@ -8,8 +8,8 @@ import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.placement.NewPartitions;
+import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.placement.ReplicaPlacer;
-import dev.seedlog.controller.placement.ReplicaRoom;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -44,13 +44,13 @@ public final class CreatePartitionsHandler {
     private final MetadataImage image;
     private final RandomSource random;
     private final MutationQuota quota;
-    private final ReplicaRoom room;
+    private final ReplicaCapacity headroom;
     private final RecordList records = new RecordList();
 
     CreatePartitionsHandler(ControllerState controller, MutationQuota quota) {
         this.image = controller.image();
         this.random = controller.random();
-        this.room = controller.replicaRoom();
+        this.headroom = controller.replicaCapacity();
         this.quota = quota;
     }
 
@@ -120,7 +120,7 @@ public final class CreatePartitionsHandler {
     }
 
     private List<IntList> place(TopicImage topic, int count) {
-        return new ReplicaPlacer(topic.partitions().values(), room, random).place(image,
+        return new ReplicaPlacer(topic.partitions().values(), headroom, random).place(image,
                 count - topic.partitionCount(), replicationFactor(topic));
     }
 
@@ -133,7 +133,7 @@ public final class CreatePartitionsHandler {
         List<IntList> placed = new ArrayList<>();
         for (CreatePartitionsAssignment assignment : asked.assignments()) {
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), replicationFactor(topic));
-            room.take(assignment.brokerIds());
+            headroom.take(assignment.brokerIds());
             placed.add(assignment.brokerIds());
         }
         return placed;

@@ -14,8 +14,8 @@ import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.controller.config.SeedlogFeature;
 import dev.seedlog.controller.placement.NewPartitions;
+import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.placement.ReplicaPlacer;
-import dev.seedlog.controller.placement.ReplicaRoom;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -61,7 +61,7 @@ public final class CreateTopicsHandler {
     private final ConfigSchema schema;
     private final RandomSource random;
     private final MutationQuota quota;
-    private final ReplicaRoom room;
+    private final ReplicaCapacity headroom;
     private final RecordList records = new RecordList();
 
     CreateTopicsHandler(ControllerState controller, MutationQuota quota) {
@@ -69,7 +69,7 @@ public final class CreateTopicsHandler {
         this.settings = controller.settings();
         this.schema = controller.schema();
         this.random = controller.random();
-        this.room = controller.replicaRoom();
+        this.headroom = controller.replicaCapacity();
         this.quota = quota;
     }
 
@@ -164,7 +164,7 @@ public final class CreateTopicsHandler {
         records.reserve(count);
         quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
-        for (IntList replicas : new ReplicaPlacer(List.of(), room, random).place(image, count, factor)) {
+        for (IntList replicas : new ReplicaPlacer(List.of(), headroom, random).place(image, count, factor)) {
             int id = partitions.size();
             partitions.put(id, NewPartitions.create(image, replicas, ErrorCode.INVALID_REPLICATION_FACTOR, id));
         }
@@ -190,7 +190,7 @@ public final class CreateTopicsHandler {
                         "Partition " + id + " has more than one manual assignment.");
             }
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), factor);
-            room.take(assignment.brokerIds());
+            headroom.take(assignment.brokerIds());
             factor = assignment.brokerIds().size();
             partitions.put(id, NewPartitions.create(image, assignment.brokerIds(),
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT, id));
@@ -224,9 +224,9 @@ public final class CreateTopicsHandler {
     }
 
     private Uuid newId() {
-        Uuid id = RandomUuids.draw(random);
+        Uuid id = RandomUuids.generate(random);
         while (image.topics().topic(id) != null) {
-            id = RandomUuids.draw(random);
+            id = RandomUuids.generate(random);
         }
         return id;
     }

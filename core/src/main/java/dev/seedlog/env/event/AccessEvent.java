@@ -15,7 +15,7 @@ public sealed interface AccessEvent extends Event {
     }
 
     /** A client failed to authenticate. */
-    record LoginFailed(String host, String listener, String reason) implements AccessEvent {
+    record AuthenticationFailed(String host, String listener, String reason) implements AccessEvent {
         @Override
         public Subject subject() {
             return Subject.CREDENTIALS;

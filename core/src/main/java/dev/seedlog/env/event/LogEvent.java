@@ -56,7 +56,7 @@ public sealed interface LogEvent extends PartitionEvent {
     }
 
     /** A truncation quarantined records that were written before the last restart and may be committed. */
-    record SetAsideUncertain(TopicPartition partition, long firstOffset, long lastOffset, String directory)
+    record QuarantinedUncertain(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {
         @Override
         public void log(Logger to) {
@@ -67,7 +67,7 @@ public sealed interface LogEvent extends PartitionEvent {
     }
 
     /** A truncation quarantined committed records that the leader does not have. */
-    record SetAsideCommitted(TopicPartition partition, long firstOffset, long lastOffset, String directory)
+    record QuarantinedCommitted(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {
         @Override
         public void log(Logger to) {
@@ -78,7 +78,7 @@ public sealed interface LogEvent extends PartitionEvent {
     }
 
     /** A truncation quarantined committed records so that the replica can fetch them again. */
-    record SetAsideForRepair(TopicPartition partition, long firstOffset, long lastOffset, String directory)
+    record QuarantinedForRepair(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {
         @Override
         public void log(Logger to) {
@@ -88,7 +88,7 @@ public sealed interface LogEvent extends PartitionEvent {
     }
 
     /** An entire log was quarantined: it was renamed and is no longer served. */
-    record SetAsideLog(TopicPartition partition, Uuid topicId, LogExtent log, String path, String reason,
+    record QuarantinedLog(TopicPartition partition, Uuid topicId, LogExtent log, String path, String reason,
             long sizeBytes) implements LogEvent {
         @Override
         public void log(Logger to) {

@@ -24,7 +24,7 @@ public sealed interface NodeEvent extends LoggedEvent {
     }
 
     /** The free space of a log directory has fallen below its reserve. */
-    record RanShortOfRoom(String path, long freeBytes, long resumeBytes) implements NodeEvent {
+    record RanLowOnSpace(String path, long freeBytes, long resumeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
             to.warn("Log directory {}: {} bytes are free, fewer than seedlog.disk.reserve.bytes; its replicas take no"
@@ -33,7 +33,7 @@ public sealed interface NodeEvent extends LoggedEvent {
     }
 
     /** A log directory is no longer low on disk space. */
-    record RegainedRoom(String path, long freeBytes) implements NodeEvent {
+    record RegainedSpace(String path, long freeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
             to.info("Log directory {}: {} bytes are free; its replicas take records again", path, freeBytes);

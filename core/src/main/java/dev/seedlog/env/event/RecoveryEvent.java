@@ -27,7 +27,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
     }
 
     /** Recovery truncated a log at an invalid batch and quarantined the tail, because valid batches followed. */
-    record SetAsideTail(TopicPartition partition, String directory, long endOffset, String reason, long sizeBytes,
+    record QuarantinedTail(TopicPartition partition, String directory, long endOffset, String reason, long sizeBytes,
             String suffix) implements RecoveryEvent {
         @Override
         public void log(Logger to) {
@@ -67,7 +67,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
     }
 
     /** Recovery quarantined a segment that appears to precede the start of its log. */
-    record SetAsideSegment(TopicPartition partition, String directory, String segment, String suffix)
+    record QuarantinedSegment(TopicPartition partition, String directory, String segment, String suffix)
             implements RecoveryEvent {
         @Override
         public void log(Logger to) {

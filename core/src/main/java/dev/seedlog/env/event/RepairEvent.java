@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 public sealed interface RepairEvent extends PartitionEvent {
 
     /** A segment contains corrupt batches. */
-    record FoundDamage(TopicPartition partition, String range, String path) implements RepairEvent {
+    record FoundCorruption(TopicPartition partition, String range, String path) implements RepairEvent {
         @Override
         public void log(Logger to) {
             to.error("Partition {}: cannot read {} in {}; they are fetched again if another replica has them",
@@ -17,7 +17,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     }
 
     /** An operator discarded corrupt records. The command prints its own message, so this event has no log line. */
-    record GaveUpRange(Subject subject, String range) implements Event {
+    record DiscardedRange(Subject subject, String range) implements Event {
     }
 
     /** No replica has an intact copy of a corrupt offset range, so readers skip the range. */
@@ -29,7 +29,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     }
 
     /** A segment's index or producer snapshot is corrupt. */
-    record FoundDamagedIndex(TopicPartition partition, String segment) implements RepairEvent {
+    record FoundCorruptIndex(TopicPartition partition, String segment) implements RepairEvent {
         @Override
         public void log(Logger to) {
             to.warn("Partition {}: an index or the producer snapshot of {} is damaged", partition, segment);
@@ -61,11 +61,11 @@ public sealed interface RepairEvent extends PartitionEvent {
     }
 
     /** Corrupt batches were replaced with the leader's copies. */
-    record RepairedRange(TopicPartition partition, String range, String setAsideIn) implements RepairEvent {
+    record RepairedRange(TopicPartition partition, String range, String quarantinedIn) implements RepairEvent {
         @Override
         public void log(Logger to) {
             to.warn("Partition {}: repaired {} with the leader's batches; the damaged bytes are set aside in {}",
-                    partition, range, setAsideIn);
+                    partition, range, quarantinedIn);
         }
     }
 

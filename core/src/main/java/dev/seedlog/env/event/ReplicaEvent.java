@@ -77,7 +77,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     }
 
     /** A partition is offline because the metadata relies on a log that was quarantined before the last restart. */
-    record AwaitsSetAsideLog(TopicPartition partition, String path, String formerPath) implements ReplicaEvent {
+    record AwaitsQuarantinedLog(TopicPartition partition, String path, String formerPath) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
             to.error("Partition {}: offline, because its log was set aside under other metadata, and no other replica"

@@ -85,7 +85,7 @@ public sealed interface TierEvent extends PartitionEvent {
     }
 
     /** Uploaded segments were quarantined because records are missing between those segments and the log. */
-    record SetAsideObjects(TopicPartition partition, long belowOffset, String url) implements TierEvent {
+    record QuarantinedObjects(TopicPartition partition, long belowOffset, String url) implements TierEvent {
         @Override
         public void log(Logger to) {
             to.warn("Partition {}: the objects below offset {} in {} do not connect to its log. They are not served,"

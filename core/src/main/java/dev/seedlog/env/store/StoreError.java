@@ -20,7 +20,7 @@ public record StoreError(Kind kind, String url, String reason) {
         /** No response has arrived, or the object store has failed. A write may take effect nevertheless. */
         UNAVAILABLE,
         /** The content is corrupt. Reported by readers that verify the content, never by the object store. */
-        DAMAGED
+        CORRUPT
     }
 
     @Override

@@ -9,7 +9,7 @@ import dev.seedlog.group.Groups;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
-import dev.seedlog.machine.MachineTimers;
+import dev.seedlog.machine.StateMachineTimers;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
@@ -27,7 +27,7 @@ import java.util.List;
 public final class ClassicGroups implements Groups, ClassicApis {
 
     private final RandomSource random;
-    private final MachineTimers<GroupRecord> timers;
+    private final StateMachineTimers<GroupRecord> timers;
     private final GroupStore groups;
     private final Rebalance rebalance;
     private final JoinGroup joinGroup;

@@ -42,7 +42,7 @@ final class JoinGroup {
         command.validate(config);
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         ClassicGroup group = draft(command, decision);
-        if (!hasRoom(group, command)) {
+        if (!hasSpace(group, command)) {
             return decision.atomic(rejectFullGroup(group, command, decision));
         }
         if (!group.accepts(command.protocolType(), command.protocols())) {
@@ -185,7 +185,7 @@ final class JoinGroup {
         group.update(member.with(command.settings()).withWaitingJoin(decision.at().request()));
     }
 
-    private boolean hasRoom(ClassicGroup group, JoinCommand command) {
+    private boolean hasSpace(ClassicGroup group, JoinCommand command) {
         Member member = group.member(command.memberId());
         return switch (group.state()) {
             case EMPTY, DEAD -> true;

@@ -13,7 +13,7 @@ import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.RebalanceReasons;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.MachineTimers;
+import dev.seedlog.machine.StateMachineTimers;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.SyncGroupResponse;
@@ -45,10 +45,10 @@ final class Rebalance {
 
     private final GroupConfig config;
     private final GroupStore groups;
-    private final MachineTimers<GroupRecord> timers;
+    private final StateMachineTimers<GroupRecord> timers;
     private final Probes probes;
 
-    Rebalance(GroupConfig config, GroupStore groups, MachineTimers<GroupRecord> timers, Probes probes) {
+    Rebalance(GroupConfig config, GroupStore groups, StateMachineTimers<GroupRecord> timers, Probes probes) {
         this.probes = probes;
         this.config = config;
         this.groups = groups;

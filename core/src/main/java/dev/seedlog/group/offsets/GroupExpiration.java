@@ -13,8 +13,8 @@ import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.StateMachineTimers;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.ErrorCode;
@@ -43,11 +43,11 @@ public final class GroupExpiration {
     private final GroupStore groups;
     private final OffsetStore offsets;
     private final PendingOffsets pending;
-    private final MachineTimers<GroupRecord> timers;
+    private final StateMachineTimers<GroupRecord> timers;
     private final GroupCoordinatorMetrics metrics;
 
     public GroupExpiration(GroupConfig config, GroupStore groups, OffsetStore offsets, PendingOffsets pending,
-            MachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
+            StateMachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
         this.pending = pending;
         this.config = config;
         this.groups = groups;

@@ -7,7 +7,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.producer.ProducerEntry;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
@@ -68,7 +68,7 @@ final class BatchFilter {
     private final MutableRecordBatch mutable = new MutableRecordBatch();
     private @Nullable BatchBuilder builder;
     @LateInit
-    private ProducerStates producers;
+    private ProducerStateManager producers;
     private Probes probes = Probes.NONE;
     private long mappedEndOffset;
     private long rangeEndOffset;

@@ -201,7 +201,7 @@ public final class LogCleaner {
     private boolean isCleanable(PartitionLog log) {
         return log.config().compacts() && !log.isClosed() && log.isAppendable() && !log.forCompaction().isCompacting()
                 && !uncleanable.containsKey(log) && log.isOnline()
-                && !hasSegmentsBelowStart(log.forCompaction()) && log.damage().isEmpty();
+                && !hasSegmentsBelowStart(log.forCompaction()) && log.corruption().isEmpty();
     }
 
     /** Whether retention still has to delete segments. It cannot do that during a compaction. */

@@ -243,7 +243,7 @@ final class LogCompaction implements OngoingCompaction {
 
     private void releaseChunk() {
         chunk = null;
-        if (filter.memory().isBorrowing()) {
+        if (filter.memory().isReserving()) {
             mapper.releaseBatch();
             filter.releaseBatch();
         }

@@ -1,6 +1,6 @@
 package dev.seedlog.log.config;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Shards;
@@ -24,7 +24,7 @@ public record CleanerConfig(boolean enabled, long backoffMs, long keyMapBytes, d
     public static CleanerConfig of(Config config, Shards shards) {
         long keyMapBytes = config.getLong(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / shards.count();
         if (!config.isSet(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE)) {
-            keyMapBytes = Math.min(keyMapBytes, shards.partOf(HeapShare.CLEANER_KEYS));
+            keyMapBytes = Math.min(keyMapBytes, shards.partOf(HeapBudget.CLEANER_KEYS));
         }
         return new CleanerConfig(config.getBoolean(BrokerConfigKeys.LOG_CLEANER_ENABLE),
                 config.getLong(BrokerConfigKeys.LOG_CLEANER_BACKOFF_MS),

@@ -77,14 +77,15 @@ public final class LogDeleter {
     }
 
     /** Quarantines a log by renaming its directory. The log is never written to again. */
-    void setAside(PartitionLog log, StrayReason reason) {
+    void quarantine(PartitionLog log, QuarantineReason reason) {
         close(log);
-        String renamed = setAside(log.partition(), log.directory(), reason);
-        context.probes().report(LOGGER, new LogEvent.SetAsideLog(log.partition(), log.topicId(), log.extent(), renamed,
-                reason.toString(), log.sizeBytes()));
+        String renamed = quarantine(log.partition(), log.directory(), reason);
+        context.probes().report(LOGGER,
+                new LogEvent.QuarantinedLog(log.partition(), log.topicId(), log.extent(), renamed,
+                        reason.toString(), log.sizeBytes()));
     }
 
-    private String setAside(TopicPartition partition, String directory, StrayReason reason) {
+    private String quarantine(TopicPartition partition, String directory, QuarantineReason reason) {
         String renamed = context.health().directory() + "/"
                 + LogFileNames.strayDirectory(partition, reason.inName(), uniqueId());
         rename(directory, renamed, "renaming ");

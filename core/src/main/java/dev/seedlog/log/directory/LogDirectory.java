@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Manages one entry of {@code log.dirs}: its lock, {@code meta.properties}, checkpoints and clean shutdown marker.
  * These files cover logs on several shards (event loops), so a single shard owns the directory and writes them. The
- * other shards report their offsets to the owner through a {@link DirectoryShare}.
+ * other shards report their offsets to the owner through a {@link LogDirectoryProxy}.
  *
  * <p>The clean shutdown marker must never cover unflushed data. Opening deletes it before anything is appended, and
  * closing writes it only after all logs and checkpoints are durable. A disk failure takes the directory offline.
@@ -427,7 +427,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         periodicCheckpoints.stop();
         brokerEpoch = epoch;
         onClosed = closed;
-        CleanClosing.begin(offsets.logs().values(), this::onLogsClosed);
+        LogCloser.begin(offsets.logs().values(), this::onLogsClosed);
     }
 
     private void onLogsClosed() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads, creates and deletes a shard's logs in one log directory. The implementation is {@link LogDirectory} on the
- * shard that owns the directory, and {@link DirectoryShare} on all other shards.
+ * shard that owns the directory, and {@link LogDirectoryProxy} on all other shards.
  */
 public interface LogStore extends CleanerCheckpoints {
 
@@ -102,8 +102,8 @@ public interface LogStore extends CleanerCheckpoints {
      *
      * @throws LogDirectoryOffline if that fails
      */
-    default void setAside(PartitionLog log, StrayReason reason) {
-        deleter().setAside(log, reason);
+    default void quarantine(PartitionLog log, QuarantineReason reason) {
+        deleter().quarantine(log, reason);
     }
 
     /** The id of a directory that has been opened. */

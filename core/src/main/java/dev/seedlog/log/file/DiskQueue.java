@@ -94,9 +94,9 @@ public final class DiskQueue {
     }
 
     /** Runs the callback when the queue has capacity again. Call only while the queue is full. */
-    public void await(Runnable onRoom) {
+    public void await(Runnable onSpace) {
         waiting.add(() -> {
-            onRoom.run();
+            onSpace.run();
             return true;
         });
     }

@@ -205,8 +205,8 @@ public final class LogFileNames {
         appendHex(suffix, unique.mostSignificantBits());
         appendHex(suffix, unique.leastSignificantBits());
         suffix.append(ending);
-        int room = Math.min(partition.topic().length(), MAX_NAME_LENGTH - suffix.length());
-        return partition.topic().substring(0, room) + suffix;
+        int headroom = Math.min(partition.topic().length(), MAX_NAME_LENGTH - suffix.length());
+        return partition.topic().substring(0, headroom) + suffix;
     }
 
     private static void appendHex(StringBuilder to, long bits) {

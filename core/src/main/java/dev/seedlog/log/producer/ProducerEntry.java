@@ -30,7 +30,7 @@ public final class ProducerEntry {
     long transactionFirstOffset = NO_TRANSACTION;
     /** The offset of the latest marker that bumped the epoch; -1 if unknown. Snapshots do not store it. */
     long epochBumpOffset = -1;
-    /** The first time that {@link ProducerStates#expire} saw this entry; {@link #ACTIVE} before that. */
+    /** The first time that {@link ProducerStateManager#expire} saw this entry; {@link #ACTIVE} before that. */
     long idleSinceNanos = ACTIVE;
 
     /** The fields of each batch, oldest first. Grown on demand, because many producers send only one batch. */

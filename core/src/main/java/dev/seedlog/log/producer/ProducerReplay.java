@@ -26,7 +26,7 @@ public final class ProducerReplay {
 
     private final LogContext context;
     private final SegmentList segments;
-    private final ProducerStates producers;
+    private final ProducerStateManager producers;
     private final SnapshotFiles snapshots;
     private final long endOffset;
     private final List<ProducerSnapshot> missing = new ArrayList<>(0);
@@ -59,7 +59,8 @@ public final class ProducerReplay {
      * @param compactedBelow compaction may have removed records below it
      * @param endOffset the end of the replay
      */
-    public ProducerReplay(LogContext context, SegmentList segments, ProducerStates producers, SnapshotFiles snapshots,
+    public ProducerReplay(LogContext context, SegmentList segments, ProducerStateManager producers,
+            SnapshotFiles snapshots,
             long snapshotLimit, long compactedBelow, long endOffset) {
         this.context = context;
         this.segments = segments;
@@ -182,7 +183,7 @@ public final class ProducerReplay {
 
     private void passTo(Segment segment, long offset) {
         if (offset > nextOffset) {
-            segment.damage().onReplayed(nextOffset, offset, producers.firstOpenOffset());
+            segment.corruption().onReplayed(nextOffset, offset, producers.firstOpenOffset());
         }
     }
 

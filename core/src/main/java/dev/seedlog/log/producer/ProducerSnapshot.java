@@ -50,10 +50,10 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
     /**
      * Replaces a log's producer state with this snapshot.
      *
-     * @return false if compaction has made the snapshot unusable; see {@link ProducerStates#load}
+     * @return false if compaction has made the snapshot unusable; see {@link ProducerStateManager#load}
      * @throws CorruptFileException if the bytes are not a valid snapshot
      */
-    public boolean loadInto(ProducerStates producers, long compactedBelow) {
+    public boolean loadInto(ProducerStateManager producers, long compactedBelow) {
         return producers.load(decode("producer snapshot at offset " + offset, bytes), offset, compactedBelow);
     }
 

@@ -3,7 +3,7 @@ package dev.seedlog.log.recovery;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.Inventory;
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.segment.Segment;
@@ -20,23 +20,23 @@ final class LogListing {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogListing.class);
 
-    private final LogDraft log;
+    private final RecoveringLog log;
     private final RecoveryHints hints;
     private final MissingRecords missing;
     private final MissingSegments missingSegments;
-    private final DamageRecovery damage;
+    private final CorruptRangeLoader corruption;
     private final RecoveryChanges changes;
     private final List<Long> baseOffsets = new ArrayList<>(1);
     private long untrustedFrom;
     private boolean trustsAll;
 
-    LogListing(LogDraft log, RecoveryHints hints, MissingRecords missing, MissingSegments missingSegments,
-            DamageRecovery damage, RecoveryChanges changes) {
+    LogListing(RecoveringLog log, RecoveryHints hints, MissingRecords missing, MissingSegments missingSegments,
+            CorruptRangeLoader corruption, RecoveryChanges changes) {
         this.log = log;
         this.hints = hints;
         this.missing = missing;
         this.missingSegments = missingSegments;
-        this.damage = damage;
+        this.corruption = corruption;
         this.changes = changes;
     }
 
@@ -68,7 +68,7 @@ final class LogListing {
             changes.onDirectoryChanged();
         }
         boolean clean = hints.wasClosed(log.snapshots) & loadEpochs();
-        long rebuildFrom = damage.readMarkers(entries, baseOffsets);
+        long rebuildFrom = corruption.readMarkers(entries, baseOffsets);
         noteMissingBeginning();
         log.logStartOffset = hints.logStartOffset();
         // The epochs may have been rebuilt without the batches that an operator has restored since.
@@ -110,7 +110,7 @@ final class LogListing {
                 checksum -> inventory == null || isCurrent && checksum == inventory.epochsChecksum())) {
             return false;
         }
-        log.epochsChecksum = LeaderEpochs.checksum(log.epochs.entries());
+        log.epochsChecksum = LeaderEpochCache.checksum(log.epochs.entries());
         log.epochsCheckedBelow = isCurrent ? hints.recoveryPoint() : 0;
         return true;
     }
@@ -141,7 +141,7 @@ final class LogListing {
         Inventory inventory = log.inventory;
         long listedStart = wasDeleted || inventory == null || inventory.segments().isEmpty() ? firstBaseOffset
                 : Math.max(inventory.startOffset(), hints.logStartOffset());
-        return Math.min(listedStart, damage.firstMarkedHole());
+        return Math.min(listedStart, corruption.firstMarkedHole());
     }
 
     /**

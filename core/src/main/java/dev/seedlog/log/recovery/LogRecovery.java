@@ -5,7 +5,7 @@ import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RecoveredState;
@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
  * from the recovery point onward. It truncates the log at the first invalid batch, decreasing leader epoch or lost
  * segment, and flushes the truncation before anything is appended. Invalid data below the recovery point cannot be a
  * torn write, because those records were flushed. In that case a partition replica is loaded with a corrupt range
- * ({@link DamageRecovery}), while the metadata log or a future log fails to load.
+ * ({@link CorruptRangeLoader}), while the metadata log or a future log fails to load.
  *
  * <p>Recovery never deletes a valid batch unless it is below the log start offset. Valid batches beyond the truncation
- * point are quarantined ({@link DamagedTail}). If records are missing that should have survived a crash, the broker
+ * point are quarantined ({@link CorruptTail}). If records are missing that should have survived a crash, the broker
  * reports data loss when it registers ({@link Loss}, {@link MissingSegments}).
  *
  * <p>This class is the state machine that sequences the steps and waits for their flushes; {@link LogListing} and
@@ -69,11 +69,11 @@ public final class LogRecovery {
     }
 
     private final LogLocation location;
-    private final LogDraft log;
+    private final RecoveringLog log;
     private final RecoveryHints hints;
     private final MissingRecords missing;
     private final MissingSegments missingSegments;
-    private final DamageRecovery damage;
+    private final CorruptRangeLoader corruption;
     private final RecoveryChanges changes;
     private final LogListing listing;
     private final SegmentRecovery segments;
@@ -99,14 +99,14 @@ public final class LogRecovery {
     public LogRecovery(LogLocation location, LogConfig config, RecoveryHints hints, TurnWrites turnWrites,
             PartitionLog.Listener listener, Runnable onFlushed) {
         this.location = location;
-        this.log = new LogDraft(location, config);
+        this.log = new RecoveringLog(location, config);
         this.hints = hints;
         this.missing = new MissingRecords(hints);
         this.missingSegments = new MissingSegments(log, hints, missing);
-        this.damage = new DamageRecovery(log, hints);
+        this.corruption = new CorruptRangeLoader(log, hints);
         this.changes = new RecoveryChanges(log);
-        this.listing = new LogListing(log, hints, missing, missingSegments, damage, changes);
-        this.segments = new SegmentRecovery(log, hints, listing, missing, missingSegments, damage, changes);
+        this.listing = new LogListing(log, hints, missing, missingSegments, corruption, changes);
+        this.segments = new SegmentRecovery(log, hints, listing, missing, missingSegments, corruption, changes);
         this.turnWrites = turnWrites;
         this.listener = listener;
         this.onFlushed = onFlushed;
@@ -173,7 +173,7 @@ public final class LogRecovery {
 
     private void check() {
         switch (segments.check()) {
-            case DAMAGED_TAIL -> state = State.SALVAGING;
+            case CORRUPT_TAIL -> state = State.SALVAGING;
             case DONE -> endChecking();
             case MORE -> {
             }
@@ -181,11 +181,11 @@ public final class LogRecovery {
     }
 
     private void salvage() {
-        DamagedTail tail = segments.tail();
+        CorruptTail tail = segments.tail();
         if (!tail.advance()) {
             return;
         }
-        missing.found(tail.setAsideBytes() > 0 ? Loss.Finding.MISSING : Loss.Finding.END, segments.tailOffset());
+        missing.found(tail.quarantinedBytes() > 0 ? Loss.Finding.MISSING : Loss.Finding.END, segments.tailOffset());
         if (waitsForDisk(tail.takeCopies())) {
             return;
         }
@@ -247,7 +247,7 @@ public final class LogRecovery {
             log.snapshots.deleteAbove(log.logEndOffset);
         }
         log.snapshots.deleteStrays(log.segments);
-        damage.addMarkedHoles();
+        corruption.addMarkedHoles();
         replay = beginReplay(segments.checked());
         state = State.REPLAYING;
     }
@@ -265,13 +265,13 @@ public final class LogRecovery {
     }
 
     private void replay() {
-        if (!damage.advance(replay)) {
+        if (!corruption.advance(replay)) {
             return;
         }
         segments.onProducersReplayed();
         missingSegments.addHoleAtStart();
-        if (damage.hasMarkers()) {
-            log.epochsChecksum = LeaderEpochs.checksum(log.epochs.entries());
+        if (corruption.hasMarkers()) {
+            log.epochsChecksum = LeaderEpochCache.checksum(log.epochs.entries());
         }
         loaded = location.open(result(), log.config, turnWrites, listener);
         state = State.FLUSHING;
@@ -287,13 +287,13 @@ public final class LogRecovery {
             flushing++;
             log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onFlushed);
         }
-        if (damage.hasMarkers()) {
+        if (corruption.hasMarkers()) {
             // Restored batches may have corrected the epochs. Persist them now, because the batches are not rescanned
             // once the markers are removed.
             flushing++;
             log.epochs.store(log.context, log.directory, this::onFlushed);
         }
-        if ((changes.isTruncationMarked() || damage.hasMarkers()) && log.inventory != null) {
+        if ((changes.isTruncationMarked() || corruption.hasMarkers()) && log.inventory != null) {
             // Update the inventory, so that it does not describe truncated segments or outdated leader epochs.
             flushing++;
             loaded.updateInventory(this::onFlushed);
@@ -344,7 +344,7 @@ public final class LogRecovery {
                 if (changes.isTruncationMarked()) {
                     TruncationMarker.remove(log.context.disk(), log.directory);
                 }
-                damage.removeOutdatedMarkers();
+                corruption.removeOutdatedMarkers();
                 if (loaded.recoveryPoint() == LogOffsets.NOT_KNOWN) {
                     loaded.requestFlush();
                 }

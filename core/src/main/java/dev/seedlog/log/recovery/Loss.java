@@ -1,6 +1,6 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.DamagedRanges;
+import dev.seedlog.log.CorruptRanges;
 
 /**
  * Classifies records that recovery finds missing, to decide whether data loss must be reported. A replica that fails to
@@ -87,7 +87,7 @@ enum Loss {
         return this == EXPLAINED || this == UNEXPLAINED;
     }
 
-    /** Whether the replica must be reported as {@linkplain DamagedRanges#isEndMissing incomplete}. */
+    /** Whether the replica must be reported as {@linkplain CorruptRanges#isEndMissing incomplete}. */
     boolean isReportedForReplica() {
         return this == SUSPECTED || this == UNEXPLAINED;
     }

@@ -43,13 +43,13 @@ final class MissingRecords {
     }
 
     /** Marks the log as incomplete if the findings require it. Returns whether a new marker file must be flushed. */
-    boolean mark(LogDraft log) {
-        if (losses.stream().noneMatch(Loss::isReportedForReplica) || log.damage.isEndMissing()) {
+    boolean mark(RecoveringLog log) {
+        if (losses.stream().noneMatch(Loss::isReportedForReplica) || log.corruption.isEndMissing()) {
             return false;
         }
-        log.damage.addMissingEnd();
+        log.corruption.addMissingEnd();
         log.context.health().check();
-        return log.damage.isEndMissing();
+        return log.corruption.isEndMissing();
     }
 
     /** Whether the broker must report data loss when it registers. Returns true at most once. */

@@ -24,14 +24,14 @@ final class MissingSegments {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(MissingSegments.class);
 
-    private final LogDraft log;
+    private final RecoveringLog log;
     private final MissingRecords missing;
     private final TreeSet<Long> expected = new TreeSet<>();
     private final List<Segment> unconfirmed = new ArrayList<>(0);
     private final RecoveryHints hints;
     private long expectedStart = Long.MAX_VALUE;
 
-    MissingSegments(LogDraft log, RecoveryHints hints, MissingRecords missing) {
+    MissingSegments(RecoveringLog log, RecoveryHints hints, MissingRecords missing) {
         this.hints = hints;
         this.log = log;
         this.missing = missing;
@@ -69,7 +69,7 @@ final class MissingSegments {
         long firstOffset = log.segments.first().baseOffset();
         if (expectedStart < firstOffset) {
             log.segments.addFirst(Segment.missing(log.context, log.directory, expectedStart, log.config));
-            log.damage.addMissing(expectedStart, firstOffset, PROBLEM);
+            log.corruption.addMissing(expectedStart, firstOffset, PROBLEM);
         }
     }
 
@@ -114,7 +114,7 @@ final class MissingSegments {
         if (nextBase <= log.logStartOffset) {
             return;
         }
-        if (!segment.damage().ranges().isEmpty()) {
+        if (!segment.corruption().ranges().isEmpty()) {
             // A file cut off in the middle of a batch is detected as corruption, but it has also lost records.
             if (summary != null && segment.sizeBytes() < summary.sizeBytes()) {
                 missing.found(Loss.Finding.VANISHED);
@@ -137,6 +137,6 @@ final class MissingSegments {
         }
         log.context.probes().hit("log.recovery.hole");
         missing.found(Loss.Finding.VANISHED);
-        log.damage.addMissing(startOffset, endOffset, problem);
+        log.corruption.addMissing(startOffset, endOffset, problem);
     }
 }

@@ -12,12 +12,12 @@ import java.util.List;
  */
 final class RecoveryChanges {
 
-    private final LogDraft log;
+    private final RecoveringLog log;
     private final List<DiskFile> files = new ArrayList<>(0);
     private boolean directoryChanged;
     private boolean truncationMarked;
 
-    RecoveryChanges(LogDraft log) {
+    RecoveryChanges(RecoveringLog log) {
         this.log = log;
     }
 

@@ -82,7 +82,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     }
 
     /** The base offset of the first segment that recovery must check after a crash. */
-    long firstUntrusted(List<Long> baseOffsets, LogDraft log) {
+    long firstUntrusted(List<Long> baseOffsets, RecoveringLog log) {
         int number = 0;
         if (!log.epochs.entries().isEmpty() && maySkipFlushed(log.config)) {
             // The indexes of a segment that was rolled exactly at the recovery point may not be flushed.
@@ -103,7 +103,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * log counts as compacted: a future log may not have caught up with the source log's checkpoint, and a power
      * failure may have removed the end of the compacted range.
      */
-    long maybeCompactedBelow(LogDraft log) {
+    long maybeCompactedBelow(RecoveringLog log) {
         if (compactedBelow == NOT_KNOWN) {
             return log.config.compacts() ? log.highWatermark : 0;
         }

@@ -13,7 +13,7 @@ final class SegmentCheck {
 
     private static final long SLICE_BYTES = 4 * 1_024 * 1_024;
 
-    private final LogDraft log;
+    private final RecoveringLog log;
     private final Segment segment;
     private long expectedOffset;
     private final boolean epochsUncertain;
@@ -28,7 +28,7 @@ final class SegmentCheck {
      * @param gapsBelow the offset below which compaction may have left gaps between segments
      * @param followsLost whether the gap before the segment is a lost segment
      */
-    SegmentCheck(LogDraft log, Segment segment, long expectedOffset, boolean epochsUncertain, long gapsBelow,
+    SegmentCheck(RecoveringLog log, Segment segment, long expectedOffset, boolean epochsUncertain, long gapsBelow,
             boolean followsLost) {
         this.log = log;
         this.segment = segment;
@@ -53,7 +53,7 @@ final class SegmentCheck {
         while (problem == null && position < sliceEnd) {
             BatchScan.Step step = scan.next();
             position = scan.position();
-            expectedOffset = Math.max(expectedOffset, segment.damage().endOffsetBefore(position));
+            expectedOffset = Math.max(expectedOffset, segment.corruption().endOffsetBefore(position));
             if (step == BatchScan.Step.END) {
                 return true;
             }

@@ -27,36 +27,36 @@ final class SegmentRecovery {
         /** The checks continue. */
         MORE,
         /** The valid data ends before the end of the files, so the tail must be truncated. */
-        DAMAGED_TAIL,
+        CORRUPT_TAIL,
         /** The log end is known. */
         DONE
     }
 
-    private final LogDraft log;
+    private final RecoveringLog log;
     private final RecoveryHints hints;
     private final LogListing listing;
     private final MissingRecords missing;
     private final MissingSegments missingSegments;
-    private final DamageRecovery damage;
+    private final CorruptRangeLoader corruption;
     private final RecoveryChanges changes;
     private final List<Segment> distrusted = new ArrayList<>(1);
     /** Untrusted segments below the recovery point, whose indexes are rebuilt under temporary names. */
-    private final List<Segment> indexedAside = new ArrayList<>(0);
+    private final List<Segment> temporarilyIndexed = new ArrayList<>(0);
     /** Segments below the log start that were taken out of the log. */
     private final List<Segment> belowStart = new ArrayList<>(0);
     private int checking;
     private long checkedEndOffset;
     private @Nullable SegmentCheck check;
-    private @Nullable DamagedTail tail;
+    private @Nullable CorruptTail tail;
 
-    SegmentRecovery(LogDraft log, RecoveryHints hints, LogListing listing, MissingRecords missing,
-            MissingSegments missingSegments, DamageRecovery damage, RecoveryChanges changes) {
+    SegmentRecovery(RecoveringLog log, RecoveryHints hints, LogListing listing, MissingRecords missing,
+            MissingSegments missingSegments, CorruptRangeLoader corruption, RecoveryChanges changes) {
         this.log = log;
         this.hints = hints;
         this.listing = listing;
         this.missing = missing;
         this.missingSegments = missingSegments;
-        this.damage = damage;
+        this.corruption = corruption;
         this.changes = changes;
     }
 
@@ -74,8 +74,8 @@ final class SegmentRecovery {
                 distrusted.add(segment);
                 if (number + 1 < baseOffsets.size() && baseOffsets.get(number + 1) <= hints.recoveryPoint()) {
                     log.context.probes().hit("log.indexes.rebuilt");
-                    segment.use(segment.newIndexesAside(log.config));
-                    indexedAside.add(segment);
+                    segment.use(segment.newTemporaryIndexes(log.config));
+                    temporarilyIndexed.add(segment);
                 }
             }
             if (!isTrusted || log.inventory != null && !segment.indexes().isChecked()) {
@@ -106,7 +106,7 @@ final class SegmentRecovery {
 
     /** Performs the next step of scanning the untrusted segments. */
     Step check() {
-        if (damage.advance()) {
+        if (corruption.advance()) {
             return Step.MORE;
         }
         if (check == null) {
@@ -122,17 +122,17 @@ final class SegmentRecovery {
             return Step.MORE;
         }
         Segment segment = distrusted.get(checking);
-        if (damage.verifyAfter(check, segment)) {
+        if (corruption.verifyAfter(check, segment)) {
             check = null;
             return Step.MORE;
         }
         if (check.problem() != null) {
             beginTruncation(segment);
-            return Step.DAMAGED_TAIL;
+            return Step.CORRUPT_TAIL;
         }
         checkedEndOffset = check.endOffset();
         if (segment == log.segments.active()) {
-            if (!hints.clean() && segment.damage().skip(segment.sizeBytes() - 1) == segment.sizeBytes()) {
+            if (!hints.clean() && segment.corruption().skip(segment.sizeBytes() - 1) == segment.sizeBytes()) {
                 checkUnreadableEnd(segment);
             }
             endChecksAt(checkedEndOffset);
@@ -141,7 +141,7 @@ final class SegmentRecovery {
         check = null;
         checking++;
         segment.seal();
-        if (indexedAside.contains(segment)) {
+        if (temporarilyIndexed.contains(segment)) {
             changes.addIndexes(segment);
         }
         return Step.MORE;
@@ -150,7 +150,7 @@ final class SegmentRecovery {
     /** Whether the preceding segments had been deleted and only reappeared because of a power failure. */
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
-                && !damage.isMarkedAsHole(checkedEndOffset)
+                && !corruption.isMarkedAsHole(checkedEndOffset)
                 && hints.isDeletedBeforeHoleAt(segment.baseOffset(), log.snapshots, changes.isTruncationMarked());
     }
 
@@ -172,7 +172,7 @@ final class SegmentRecovery {
         while (log.segments.first() != segment) {
             Segment deleted = log.segments.removeFirst();
             distrusted.remove(deleted);
-            if (indexedAside.remove(deleted)) {
+            if (temporarilyIndexed.remove(deleted)) {
                 changes.removeIndexes(deleted);
             }
             belowStart.add(deleted);
@@ -219,8 +219,8 @@ final class SegmentRecovery {
         }
         checkUnreadableEnd(segment);
         int number = log.segments.floor(segment.baseOffset());
-        tail = requireCheck().isMisplaced() ? new DamagedTail(log, number, null, 0)
-                : new DamagedTail(log, number + 1, segment, requireCheck().position());
+        tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0)
+                : new CorruptTail(log, number + 1, segment, requireCheck().position());
     }
 
     /** Handles bad sectors in the tail. A crash cannot cause them, so they may hide acknowledged records. */
@@ -234,8 +234,8 @@ final class SegmentRecovery {
         }
     }
 
-    /** The part after the log's end, once {@link #check} has returned {@link Step#DAMAGED_TAIL}. */
-    DamagedTail tail() {
+    /** The part after the log's end, once {@link #check} has returned {@link Step#CORRUPT_TAIL}. */
+    CorruptTail tail() {
         return requireTail();
     }
 
@@ -288,8 +288,8 @@ final class SegmentRecovery {
         if (startIsDoubtful && !missing.isTruncationPending() && segment.sizeBytes() > 0) {
             String ending = log.context.newStrayEnding(log.directory, "below-start");
             log.context.probes().report(LOGGER,
-                    new RecoveryEvent.SetAsideSegment(log.partition, log.directory, segment.toString(), ending));
-            segment.setAside(ending);
+                    new RecoveryEvent.QuarantinedSegment(log.partition, log.directory, segment.toString(), ending));
+            segment.quarantine(ending);
         } else {
             segment.delete();
         }
@@ -328,8 +328,8 @@ final class SegmentRecovery {
 
     /** Renames the rebuilt indexes over the old indexes. */
     void replaceIndexes() {
-        indexedAside.forEach(segment -> segment.indexes().replaceOld());
-        indexedAside.clear();
+        temporarilyIndexed.forEach(segment -> segment.indexes().replaceOld());
+        temporarilyIndexed.clear();
     }
 
     /** Closes all files, because the recovery has failed. */
@@ -347,7 +347,7 @@ final class SegmentRecovery {
     }
 
     /** The invalid tail. Call only after it has been found. */
-    private DamagedTail requireTail() {
+    private CorruptTail requireTail() {
         return requireNonNull(tail);
     }
 }

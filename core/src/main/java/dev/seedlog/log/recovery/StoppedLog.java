@@ -11,7 +11,7 @@ import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.LogView;
 import dev.seedlog.log.SegmentVerification;
 import dev.seedlog.log.config.LogConfig;
-import dev.seedlog.log.file.DamageMarker;
+import dev.seedlog.log.file.CorruptionMarker;
 import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogFileNames;
@@ -33,7 +33,7 @@ final class StoppedLog implements LogView {
 
     final LogContext context;
     final LogContents contents;
-    final List<DamageMarker> markers;
+    final List<CorruptionMarker> markers;
     /** Null if the inventory is lost, in which case recovery accepts any offset gap. */
     final @Nullable Inventory inventory;
     private final String directory;
@@ -47,7 +47,7 @@ final class StoppedLog implements LogView {
         this.directory = location.directory();
         this.contents = LogContents.empty(location);
         this.names = env.disk().list(directory).stream().map(DirectoryEntry::name).sorted().toList();
-        this.markers = names.stream().map(DamageMarker::of).filter(Objects::nonNull).toList();
+        this.markers = names.stream().map(CorruptionMarker::of).filter(Objects::nonNull).toList();
         this.inventory = Inventory.read(env.disk(), directory);
     }
 
@@ -57,8 +57,8 @@ final class StoppedLog implements LogView {
     }
 
     /** Opens the segments, loads the leader epochs, and verifies the segments that the broker has marked. */
-    void findDamage() {
-        contents.damage().track(this);
+    void findCorruption() {
+        contents.corruption().track(this);
         contents.epochs().load(context, directory, Long.MAX_VALUE,
                 checksum -> inventory == null || checksum == inventory.epochsChecksum());
         for (String name : names) {
@@ -72,7 +72,7 @@ final class StoppedLog implements LogView {
 
     private boolean isMarked(Segment segment) {
         return markers.stream()
-                .anyMatch(marker -> marker.marksDamagedBytes() && marker.offset() == segment.baseOffset());
+                .anyMatch(marker -> marker.marksCorruptBytes() && marker.offset() == segment.baseOffset());
     }
 
     private void verify(Segment segment) {

@@ -1,7 +1,7 @@
 /**
  * Loads a log from its partition directory after a clean shutdown or a crash. Start reading at
- * {@link dev.seedlog.log.recovery.LogRecovery}. {@link dev.seedlog.log.recovery.GiveUp} discards corrupt batches from a
- * log while the broker is stopped.
+ * {@link dev.seedlog.log.recovery.LogRecovery}. {@link dev.seedlog.log.recovery.CorruptBatchDiscarder} discards corrupt
+ * batches from a log while the broker is stopped.
  */
 @NullMarked
 package dev.seedlog.log.recovery;

@@ -42,7 +42,7 @@ public final class BatchScan {
     private final Faults faults;
     @LateInit
     private DiskFile file;
-    private @Nullable SegmentDamage skipped;
+    private @Nullable SegmentCorruption skipped;
     private long end;
     private int readAheadBytes;
     private long windowAt;
@@ -70,8 +70,8 @@ public final class BatchScan {
     }
 
     /** Makes this scan skip the segment's known corrupt ranges. */
-    public BatchScan skipping(SegmentDamage damage) {
-        skipped = damage.ranges().isEmpty() ? null : damage;
+    public BatchScan skipping(SegmentCorruption corruption) {
+        skipped = corruption.ranges().isEmpty() ? null : corruption;
         return this;
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.log.segment;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.env.Shards;
 
 /**
@@ -16,6 +16,6 @@ public record DirectoryLimits(FileLimits files, long segmentHeapBytes, long rese
     /** Limits for a process with a single shard and log directory, default memory, and no disk space reserve. */
     public static DirectoryLimits ofOpenFiles(int maxOpenFiles) {
         return new DirectoryLimits(new FileLimits(Integer.MAX_VALUE, maxOpenFiles),
-                HeapShare.SEGMENTS.of(Shards.DEFAULT_MEMORY_BYTES), 0, 1);
+                HeapBudget.SEGMENTS.of(Shards.DEFAULT_MEMORY_BYTES), 0, 1);
     }
 }

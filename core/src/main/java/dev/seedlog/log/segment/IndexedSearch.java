@@ -58,7 +58,7 @@ final class IndexedSearch {
 
     /** Whether an entry's position has a batch that ends at or before an offset. The first batch has no entry. */
     private boolean hasBatchUpTo(int position, long offset) {
-        if (segment.damage().skip(position) != position) {
+        if (segment.corruption().skip(position) != position) {
             return false;
         }
         boolean isRight = position > 0 && segment.scan(position, BatchScan.LOOKUP_BYTES).next() == BatchScan.Step.BATCH
@@ -94,7 +94,7 @@ final class IndexedSearch {
     /** Moves to the batch of a time index entry; false if the batch has another timestamp. */
     private boolean locateWithTimestamp(long offset, long timestampMs) {
         boolean isRight = locate(offset, 0) && scan.batch().maxTimestamp() == timestampMs;
-        hasMetWrongEntry |= !isRight && segment.damage().ranges().isEmpty();
+        hasMetWrongEntry |= !isRight && segment.corruption().ranges().isEmpty();
         return isRight;
     }
 

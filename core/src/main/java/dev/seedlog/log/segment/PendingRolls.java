@@ -18,7 +18,7 @@ public final class PendingRolls {
     }
 
     /** Whether there is capacity for an optional roll. */
-    public boolean hasRoom() {
+    public boolean hasSpace() {
         return rolls < maxRolls;
     }
 

@@ -27,7 +27,7 @@ public final class Segment {
     private final long baseOffset;
     private final LogFile file;
     private final IndexedSearch search;
-    private final SegmentDamage damage = new SegmentDamage();
+    private final SegmentCorruption corruption = new SegmentCorruption();
     private final long rollJitterMs;
     private SegmentIndexes indexes;
     /** The log file's temporary suffix during compaction; otherwise empty. */
@@ -155,10 +155,10 @@ public final class Segment {
      * trust a half-written index after a power failure. Call {@link SegmentIndexes#replaceOld()} once the new indexes
      * are durable.
      */
-    public SegmentIndexes newIndexesAside(LogConfig config) {
-        SegmentIndexes aside = new SegmentIndexes(context, directory, baseOffset, LogFileNames.TEMPORARY, config);
-        aside.delete();
-        return aside;
+    public SegmentIndexes newTemporaryIndexes(LogConfig config) {
+        SegmentIndexes quarantined = new SegmentIndexes(context, directory, baseOffset, LogFileNames.TEMPORARY, config);
+        quarantined.delete();
+        return quarantined;
     }
 
     /** Closes the current indexes and switches to the rebuilt indexes. */
@@ -171,7 +171,7 @@ public final class Segment {
     public void resetIndexes() {
         indexes.reset();
         transactionsLost = true;
-        offsetsChecksum = damage.ranges().isEmpty() ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
+        offsetsChecksum = corruption.ranges().isEmpty() ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
     }
 
     /**
@@ -242,7 +242,7 @@ public final class Segment {
 
     /** Whether the shard has enough file descriptors and heap for a new segment, given the log's segment count. */
     public boolean mayRoll(int segmentsOfLog) {
-        return context.rolls().hasRoom() && context.segments().admitsRoll(sizeBytes, segmentsOfLog);
+        return context.rolls().hasSpace() && context.segments().admitsRoll(sizeBytes, segmentsOfLog);
     }
 
     private long waitedMs(long timestampMs) {
@@ -292,12 +292,12 @@ public final class Segment {
 
     /** Starts the shared scan at a position, skipping known corrupt ranges. */
     public BatchScan scan(long position, int readAheadBytes) {
-        return context.scan().start(file, position, sizeBytes, readAheadBytes).skipping(damage);
+        return context.scan().start(file, position, sizeBytes, readAheadBytes).skipping(corruption);
     }
 
     /** The segment's known corrupt or missing ranges. */
-    public SegmentDamage damage() {
-        return damage;
+    public SegmentCorruption corruption() {
+        return corruption;
     }
 
     /** The position at which a search for {@code offset} starts, if the index is right. It reads no batch. */
@@ -329,7 +329,7 @@ public final class Segment {
         if (offset <= baseOffset) {
             return 0;
         }
-        return damage.positionOfFirstFrom(offset, locate(offset, 0) ? (int) context.scan().position() : sizeBytes);
+        return corruption.positionOfFirstFrom(offset, locate(offset, 0) ? (int) context.scan().position() : sizeBytes);
     }
 
     /** Removes the batches at or above {@code endOffset}, which must be on a batch boundary. */
@@ -341,7 +341,7 @@ public final class Segment {
     public void truncateAtPosition(int position, long endOffset) {
         indexes.truncateTo(endOffset);
         file.truncate(position);
-        damage.truncateTo(position, endOffset);
+        corruption.truncateTo(position, endOffset);
         if (position < sizeBytes || contradicted != null) {
             sizeBytes = position;
             forgetOffsets();
@@ -393,7 +393,7 @@ public final class Segment {
     }
 
     /** Quarantines the log file by adding a suffix that recovery ignores, and deletes the indexes. */
-    public void setAside(String ending) {
+    public void quarantine(String ending) {
         context.disk().rename(path(), path() + ending);
         delete();
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.replica.fetch;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Shards;
 
@@ -21,8 +21,8 @@ public final class CopiesInTransit {
         this.shards = shards;
     }
 
-    public boolean hasRoom() {
-        return shards.addTo(NodeTotal.COPIES, 0) < HeapShare.CLIENTS.of(shards.memoryBytes());
+    public boolean hasSpace() {
+        return shards.addTo(NodeTotal.COPIES, 0) < HeapBudget.CLIENTS.of(shards.memoryBytes());
     }
 
     void add(ShardFetchResult result) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The session lives on the shard that serves the client's connection, and holds the fetch positions of all
  * partitions. Each shard watches the partitions that it owns in a {@link SessionPart}. Messages to the other shards are
- * incremental too: a {@link RemotePart} sends only what has changed.
+ * incremental too: a {@link CrossShardSession} sends only what has changed.
  */
 public final class FetchSession {
 
@@ -30,7 +30,7 @@ public final class FetchSession {
     private final long createdNanos;
     private final SessionPart part = new SessionPart();
     /** The proxies for this session's state on other shards, by shard number. */
-    private final SortedMap<Integer, RemotePart> remotes = new TreeMap<>();
+    private final SortedMap<Integer, CrossShardSession> remotes = new TreeMap<>();
     private int remotePartitions;
     private int id = NOT_KEPT;
     private long memoryBytes;
@@ -149,7 +149,7 @@ public final class FetchSession {
             return;
         }
         memoryBytes -= bytesOf(target);
-        RemotePart remote = forgotten.remote();
+        CrossShardSession remote = forgotten.remote();
         if (remote != null) {
             remotePartitions--;
             remote.forget(target);
@@ -158,7 +158,7 @@ public final class FetchSession {
 
     /** Closes the session. No shard watches its partitions any longer. */
     void end() {
-        remotes.values().forEach(RemotePart::end);
+        remotes.values().forEach(CrossShardSession::end);
         remotes.clear();
         part.end();
         id = NOT_KEPT;
@@ -175,9 +175,9 @@ public final class FetchSession {
     }
 
     /** Hands each active partition that another shard owns to that shard's proxy, and returns all proxies. */
-    Collection<RemotePart> distribute(OtherShards shards) {
+    Collection<CrossShardSession> distribute(OtherShards shards) {
         for (SessionPartition partition : part.active()) {
-            RemotePart remote = remoteOf(partition, shards);
+            CrossShardSession remote = remoteOf(partition, shards);
             if (remote != null) {
                 remote.change(partition.position());
                 part.deactivate(partition);
@@ -190,10 +190,10 @@ public final class FetchSession {
      * Finds the proxy for the owning shard; null for this shard. An unknown topic id is handled here until it appears
      * in the metadata. After that, the owner never changes.
      */
-    private @Nullable RemotePart remoteOf(SessionPartition partition, OtherShards shards) {
+    private @Nullable CrossShardSession remoteOf(SessionPartition partition, OtherShards shards) {
         int owner = partition.isElsewhere() ? OtherShards.HERE : shards.ownerOf(partition.target());
         if (owner != OtherShards.HERE) {
-            partition.leaveTo(remotes.computeIfAbsent(owner, shard -> new RemotePart(this, shards, shard)));
+            partition.leaveTo(remotes.computeIfAbsent(owner, shard -> new CrossShardSession(this, shards, shard)));
             remotePartitions++;
         }
         return partition.remote();

@@ -212,7 +212,7 @@ public final class FetchedPartition {
 
     private boolean hasNewOffsets() {
         return error == ErrorCode.NONE && diverging == null && !throttled
-                && requested.lacksOffsets(highWatermark, logStartOffset);
+                && requested.hasStaleOffsets(highWatermark, logStartOffset);
     }
 
     /** Whether the records were not truncated since they were read. */

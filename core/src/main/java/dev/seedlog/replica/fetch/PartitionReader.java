@@ -17,11 +17,11 @@ import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
-import dev.seedlog.replica.follower.PartitionFollower;
+import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.metrics.TopicMeter;
-import dev.seedlog.replica.served.FollowerShortage;
+import dev.seedlog.replica.served.LowDiskSpaceSignal;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
@@ -146,7 +146,7 @@ public final class PartitionReader {
                 target.partition());
         Replica replica = result.replica();
         ErrorCode error = result.error();
-        PartitionFollower follower = replica == null || !reader.mayReadFollowers() ? null : replica.follower();
+        FollowerReadView follower = replica == null || !reader.mayReadFollowers() ? null : replica.follower();
         if (error != ErrorCode.NONE && follower == null) {
             return new FetchedPartition(partition, error);
         }
@@ -270,7 +270,7 @@ public final class PartitionReader {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
                 PartitionLeader leader = (PartitionLeader) partition.requireServed();
                 try {
-                    leader.room().onFetch(reader.brokerId(), FollowerShortage.directoryIn(wanted));
+                    leader.headroom().onFetch(reader.brokerId(), LowDiskSpaceSignal.directoryIn(wanted));
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
                 } catch (RuntimeException | StackOverflowError e) {
@@ -350,7 +350,7 @@ public final class PartitionReader {
             }
             read = copies ? copyOf(read, request) : read;
             partition.found(read, reader.committedOnly() ? abortedTransactions(served.log(), offset, read) : null);
-            if (read.sizeBytes() > 0 && served instanceof PartitionFollower) {
+            if (read.sizeBytes() > 0 && served instanceof FollowerReadView) {
                 selector.servedByFollower();
             }
         } catch (DiskException e) {
@@ -358,11 +358,11 @@ public final class PartitionReader {
         } catch (LogDirectoryOffline | CorruptFileException e) {
             ErrorCode error = lookup.errorOf(e);
             if (e instanceof CorruptFileException && reader.isFollower()) {
-                ((PartitionLeader) served).onFollowerMetDamage(reader.brokerId());
+                ((PartitionLeader) served).onFollowerHitCorruption(reader.brokerId());
             }
             // Another ISR member will serve the records, so the client gets an error that it retries.
             boolean isLast = partition.isOnlyRemote()
-                    || served instanceof PartitionLeader leader && !leader.hasUndamagedFollower();
+                    || served instanceof PartitionLeader leader && !leader.hasIntactFollower();
             partition.fail(isLast ? error : ErrorCode.KAFKA_STORAGE_ERROR);
             if (e instanceof CorruptFileException) {
                 metrics.mark(served.log().partition().topic(), TopicMeter.FAILED_FETCH_REQUESTS, 1);
@@ -401,7 +401,7 @@ public final class PartitionReader {
             boolean minOneBatch) {
         PartitionLeader leader = (PartitionLeader) partition.requireServed();
         long offset = partition.requested().wanted().fetchOffset();
-        if (leader.isThrottled(reader.brokerId()) || leader.room().isPaused(reader.brokerId())) {
+        if (leader.isThrottled(reader.brokerId()) || leader.headroom().isPaused(reader.brokerId())) {
             partition.throttle();
             return leader.readNothing(offset);
         }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The {@link FetchSession} selects the partitions to read: the partitions in the request, and any partitions from
  *       earlier requests that may have changed.
  *   <li>Each shard reads the partitions that it owns. This shard uses {@link PartitionReader}, and reaches each other
- *       shard through a {@link RemoteFetch}. A leader records a follower's offsets before reading.
+ *       shard through a {@link CrossShardFetch}. A leader records a follower's offsets before reading.
  *   <li>Once all shards have read, the fetch completes if there are min_bytes of records, or if a partition has an
  *       error or another urgent result. Otherwise the fetch waits, and a shard reads again when one of its partitions
  *       changes.
@@ -47,7 +47,7 @@ public final class PendingFetch implements Waiter {
     private final FetchLimits limits;
     private final FetchOrder order;
     private final Receiver receiver;
-    private final List<RemoteFetch> others = new ArrayList<>();
+    private final List<CrossShardFetch> others = new ArrayList<>();
     /** The timeout; null until the fetch starts to wait. */
     private @Nullable Timer wait;
     /** Schedules reads when partitions change. Created together with {@code wait}. */
@@ -95,7 +95,7 @@ public final class PendingFetch implements Waiter {
     public boolean begin() {
         session.setReader(reader, partitions.acls());
         if (shards.count() > 1) {
-            for (RemotePart remote : session.distribute(shards)) {
+            for (CrossShardSession remote : session.distribute(shards)) {
                 others.add(remote.fetch(reader, limits, this::onRemoteResult));
             }
         }
@@ -115,7 +115,7 @@ public final class PendingFetch implements Waiter {
     }
 
     private boolean hasAllResults() {
-        for (RemoteFetch other : others) {
+        for (CrossShardFetch other : others) {
             if (!other.hasResult()) {
                 return false;
             }
@@ -206,7 +206,7 @@ public final class PendingFetch implements Waiter {
     private boolean isEnough(ShardFetchResult own) {
         boolean urgent = own.isUrgent();
         long sizeBytes = own.sizeBytes();
-        for (RemoteFetch other : others) {
+        for (CrossShardFetch other : others) {
             urgent |= other.newest().isUrgent();
             sizeBytes += other.newest().sizeBytes();
         }
@@ -215,7 +215,7 @@ public final class PendingFetch implements Waiter {
 
     private int coldWaitMs(ShardFetchResult own) {
         int waitMs = own.coldWaitMs();
-        for (RemoteFetch other : others) {
+        for (CrossShardFetch other : others) {
             waitMs = Math.max(waitMs, other.newest().coldWaitMs());
         }
         return waitMs;
@@ -241,7 +241,7 @@ public final class PendingFetch implements Waiter {
 
     private long otherShardsNanos() {
         long nanos = 0;
-        for (RemoteFetch other : others) {
+        for (CrossShardFetch other : others) {
             nanos += other.workNanos();
         }
         return nanos;
@@ -285,7 +285,7 @@ public final class PendingFetch implements Waiter {
     /** Merges the results of all shards, omitting partitions that have since left the session. */
     private List<FetchedPartition> inOrder(ShardFetchResult own) {
         List<FetchedPartition> found = new ArrayList<>(own.partitions());
-        for (RemoteFetch other : others) {
+        for (CrossShardFetch other : others) {
             for (FetchedPartition partition : other.finish().partitions()) {
                 SessionPartition requested = session.part().find(partition.target());
                 if (requested == null) {

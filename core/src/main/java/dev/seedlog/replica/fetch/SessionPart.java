@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * idle partition until it changes or the client lists it again. The cost of a fetch therefore depends on the number of
  * changes, not on the number of partitions.
  *
- * <p>Invariant: each partition is active, watched for changes, or {@linkplain RemotePart delegated to another shard}.
+ * <p>Invariant: each partition is active, watched for changes, or {@linkplain CrossShardSession delegated to another
+ * shard}.
  */
 public final class SessionPart implements FollowerLiveness {
 

@@ -2,7 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.replica.served.FollowerShortage;
+import dev.seedlog.replica.served.LowDiskSpaceSignal;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
@@ -22,7 +22,7 @@ public final class SessionPartition {
     /** The position in the read order. */
     private long place;
     /** Null unless another shard owns the partition. */
-    private @Nullable RemotePart remote;
+    private @Nullable CrossShardSession remote;
     /** The grant of the last read. */
     private @Nullable Grant grant;
     /** Null while the partition is not watched. */
@@ -58,7 +58,7 @@ public final class SessionPartition {
     final void want(FetchRequest.FetchPartition newWanted) {
         // A session is charged a fixed size for each partition, and a client can make unknown fields large.
         wanted = newWanted.unknownTaggedFields().isEmpty() ? newWanted
-                : newWanted.toBuilder().unknownTaggedFields(FollowerShortage.retain(newWanted)).build();
+                : newWanted.toBuilder().unknownTaggedFields(LowDiskSpaceSignal.retain(newWanted)).build();
         if (sendsOffsets()) {
             recordResponse(newWanted.highWatermark(), newWanted.logStartOffset());
         }
@@ -80,11 +80,11 @@ public final class SessionPartition {
         return remote != null;
     }
 
-    @Nullable RemotePart remote() {
+    @Nullable CrossShardSession remote() {
         return remote;
     }
 
-    void leaveTo(RemotePart owner) {
+    void leaveTo(CrossShardSession owner) {
         remote = owner;
     }
 
@@ -113,7 +113,7 @@ public final class SessionPartition {
     }
 
     /** Whether the client is a follower with an old high watermark or log start offset (KIP-1166). */
-    boolean lacksOffsets(long highWatermark, long logStartOffset) {
+    boolean hasStaleOffsets(long highWatermark, long logStartOffset) {
         return sendsOffsets() && (highWatermark > sentHighWatermark || logStartOffset > sentLogStartOffset);
     }
 

@@ -67,7 +67,7 @@ public final class ShardFetch implements Waiter {
 
     /** An unexpected exception fails all partitions, which completes the fetch. */
     private ShardFetchResult read(boolean isFirst) {
-        PartitionReads reads = new PartitionReads(part.active(), order, reader, limits.maxBytes(), copies::hasRoom);
+        PartitionReads reads = new PartitionReads(part.active(), order, reader, limits.maxBytes(), copies::hasSpace);
         try {
             return isFirst ? partitions.readFirst(reads) : partitions.readAgain(reads);
         } catch (RuntimeException | StackOverflowError e) {

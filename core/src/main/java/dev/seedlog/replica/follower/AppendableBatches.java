@@ -56,7 +56,7 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
             if (batch.partitionLeaderEpoch() > leaderEpoch || !isFirst && batch.partitionLeaderEpoch() != epoch) {
                 break;
             }
-            if (isDamaged(batch, isFirst ? 0 : end)) {
+            if (isCorrupt(batch, isFirst ? 0 : end)) {
                 return rejected("the batch at " + batch.baseOffset() + " is damaged");
             }
             if (batch.baseOffset() > Math.max(end, leaderGapsBelow)) {
@@ -79,7 +79,7 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
                 : cursor.problem());
     }
 
-    private static boolean isDamaged(RecordBatch batch, long minBaseOffset) {
+    private static boolean isCorrupt(RecordBatch batch, long minBaseOffset) {
         return !batch.isCrcValid() || batch.baseOffset() < minBaseOffset || batch.lastOffsetDelta() < 0
                 || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < NO_EPOCH;
     }

@@ -281,8 +281,8 @@ public final class FollowedPartition {
     }
 
     /** Whether this log is empty and is missing the producer state for earlier records in the object store. */
-    boolean lacksProducers() {
-        return leaderStartOffset < log.logEndOffset() && log.tiers().lacksProducers();
+    boolean isMissingProducerState() {
+        return leaderStartOffset < log.logEndOffset() && log.tiers().isMissingProducerState();
     }
 
     /** Whether this log contains the record just before {@code offset}, with the given leader epoch. */

@@ -11,18 +11,18 @@ import java.util.Set;
  */
 public final class FollowerReads {
 
-    private final Set<PartitionFollower> awaited = new LinkedHashSet<>();
+    private final Set<FollowerReadView> awaited = new LinkedHashSet<>();
 
     /** Adds a partition, because a consumer waits for it. */
-    public void awaited(PartitionFollower partition) {
+    public void awaited(FollowerReadView partition) {
         awaited.add(partition);
     }
 
     /** Wakes the fetches whose partition has changed. */
     public void endTurn() {
         if (!awaited.isEmpty()) {
-            List<PartitionFollower> looked = new ArrayList<>(awaited);
-            for (PartitionFollower partition : looked) {
+            List<FollowerReadView> looked = new ArrayList<>(awaited);
+            for (FollowerReadView partition : looked) {
                 if (!partition.wakeIfMoved()) {
                     awaited.remove(partition);
                 }

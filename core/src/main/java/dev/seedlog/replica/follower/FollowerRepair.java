@@ -55,7 +55,7 @@ final class FollowerRepair {
      *     batches
      */
     boolean defer() {
-        if (!isActive() || !log.config().compacts() || !log.damage().hasOnlyDamagedBatches()) {
+        if (!isActive() || !log.config().compacts() || !log.corruption().hasOnlyCorruptBatches()) {
             return false;
         }
         state = State.DEFERRED;

@@ -1,7 +1,7 @@
 package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.replica.served.FollowerShortage;
+import dev.seedlog.replica.served.LowDiskSpaceSignal;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchRequest.FetchPartition;
 import dev.seedlog.wire.message.FetchRequest.FetchTopic;
@@ -58,7 +58,7 @@ final class FollowerRequests {
                 .currentLeaderEpoch(partition.leaderEpoch()).fetchOffset(partition.fetchOffset())
                 .lastFetchedEpoch(partition.lastEpoch()).logStartOffset(partition.log().logStartOffset())
                 .partitionMaxBytes(settings.partitionMaxBytes()).highWatermark(partition.log().highWatermark())
-                .unknownTaggedFields(FollowerShortage.of(partition.log()))
+                .unknownTaggedFields(LowDiskSpaceSignal.of(partition.log()))
                 .build();
     }
 

@@ -175,7 +175,7 @@ final class OffsetLocator {
             } catch (LogDirectoryOffline e) {
                 listener.onUnusable(partition, e);
             } catch (CorruptFileException e) {
-                partition.log().damage().suspect(e);
+                partition.log().corruption().suspect(e);
                 listener.onNotLocated(partition, ErrorCode.KAFKA_STORAGE_ERROR);
             }
         }

@@ -1,8 +1,8 @@
 package dev.seedlog.replica.follower;
 
-import dev.seedlog.log.LeaderEpochs;
-import dev.seedlog.log.segment.DamagedRange;
-import dev.seedlog.record.DamagedBatches;
+import dev.seedlog.log.LeaderEpochCache;
+import dev.seedlog.log.segment.CorruptRange;
+import dev.seedlog.record.CorruptBatches;
 import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +25,9 @@ final class OriginalBatches {
         UNAVAILABLE
     }
 
-    private final DamagedRange range;
-    private final LeaderEpochs epochs;
-    private final @Nullable DamagedBatches evidence;
+    private final CorruptRange range;
+    private final LeaderEpochCache epochs;
+    private final @Nullable CorruptBatches evidence;
     private byte[] bytes = new byte[0];
     private int collectedBytes;
     private long nextOffset;
@@ -37,7 +37,7 @@ final class OriginalBatches {
      *
      * @param evidence the corrupt bytes if the range is in the compacted part; otherwise null
      */
-    OriginalBatches(DamagedRange range, LeaderEpochs epochs, @Nullable DamagedBatches evidence) {
+    OriginalBatches(CorruptRange range, LeaderEpochCache epochs, @Nullable CorruptBatches evidence) {
         this.range = range;
         this.epochs = epochs;
         this.evidence = evidence;

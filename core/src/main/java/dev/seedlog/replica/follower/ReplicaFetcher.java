@@ -56,7 +56,7 @@ final class ReplicaFetcher {
     private final LeaderConnection connection;
     private final OffsetLocator locator;
     private final FollowerSession session;
-    private final Redials redials;
+    private final ReconnectPolicy redials;
     private final FollowerThrottle throttle;
     private final BrokerTopicMetrics metrics;
     private final Meter requests;
@@ -94,7 +94,7 @@ final class ReplicaFetcher {
         this.connection = new LeaderConnection(env, buffers, settings, leaderId);
         this.locator = new OffsetLocator(connection, messages, new Located());
         this.session = new FollowerSession(messages);
-        this.redials = new Redials(env);
+        this.redials = new ReconnectPolicy(env);
         this.throttle = new FollowerThrottle(throttle, env.timers());
         this.backoffTimer = env.timers().create("follower backoff", this::endBackoffs);
         // After the timer fires, endTurn() sends the fetch.
@@ -195,7 +195,7 @@ final class ReplicaFetcher {
         connection.closeIfStalled();
     }
 
-    void onRoomChanged() {
+    void onSpaceChanged() {
         session.repeatAll();
     }
 
@@ -283,7 +283,7 @@ final class ReplicaFetcher {
             unusable(partition, e);
         } catch (CorruptFileException e) {
             // The epoch's end offset cannot be located until the corrupt range has been identified.
-            partition.log().damage().suspect(e);
+            partition.log().corruption().suspect(e);
             LOG.warn("{}: {}", partition, e.getMessage());
             backOff(partition, String.valueOf(e.getMessage()));
         }
@@ -300,7 +300,7 @@ final class ReplicaFetcher {
             touched.add(partition);
         } else if (error != ErrorCode.NONE) {
             fail(partition, error);
-        } else if (!FollowerRoom.tryTake(partition, data)) {
+        } else if (!FollowerDiskSpace.tryTake(partition, data)) {
             backOff(partition, "its log directory has no room");
         } else if (data.divergingEpoch().endOffset() >= 0) {
             env.probes().hit("replica.diverged");
@@ -316,7 +316,7 @@ final class ReplicaFetcher {
 
     private void append(FollowedPartition partition, FetchResponse.PartitionData data) {
         partition.setLeaderOffsets(data.highWatermark(), data.logStartOffset());
-        if (partition.lacksProducers()) {
+        if (partition.isMissingProducerState()) {
             locator.locateProducers(partition);
             return;
         }

@@ -85,7 +85,7 @@ public interface ReplicaFetcherManager {
     }
 
     /** Called when a log directory runs low on disk space or recovers. The next fetches inform the leaders. */
-    default void onRoomChanged() {
+    default void onSpaceChanged() {
     }
 
     /** Stops following a partition. */

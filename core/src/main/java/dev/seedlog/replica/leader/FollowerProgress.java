@@ -1,6 +1,6 @@
 package dev.seedlog.replica.leader;
 
-import dev.seedlog.log.DamagedRanges;
+import dev.seedlog.log.CorruptRanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,9 @@ final class FollowerProgress {
     private long lastFetchNanos;
     private boolean everCaughtUp;
     private long caughtUpNanos;
-    private boolean metDamage;
-    private long metDamageNanos;
-    private @Nullable String shortDirectory;
+    private boolean hitCorruption;
+    private long hitCorruptionNanos;
+    private @Nullable String lowSpaceDirectory;
     /** The follower's session while the partition is idle in it; otherwise null. */
     private @Nullable FollowerLiveness idleSession;
 
@@ -85,7 +85,7 @@ final class FollowerProgress {
             // The follower repairs its log, or has lost records. The high watermark must not wait for it.
             everCaughtUp = false;
         }
-        metDamage &= epoch == brokerEpoch;
+        hitCorruption &= epoch == brokerEpoch;
         sentBytes = 0;
         hasFetched = true;
         brokerEpoch = epoch;
@@ -96,14 +96,14 @@ final class FollowerProgress {
     }
 
     /** Records that the follower's last fetch hit a corrupt range in the leader's log. */
-    void onMetDamage(long nowNanos) {
-        metDamage = true;
-        metDamageNanos = nowNanos;
+    void onHitCorruption(long nowNanos) {
+        hitCorruption = true;
+        hitCorruptionNanos = nowNanos;
     }
 
     /** Whether the follower has hit a corrupt range in the leader's log within the given time and broker epoch. */
-    boolean hasMetDamage(long nowNanos, long withinNanos) {
-        return metDamage && nowNanos - metDamageNanos <= withinNanos;
+    boolean hasHitCorruption(long nowNanos, long withinNanos) {
+        return hitCorruption && nowNanos - hitCorruptionNanos <= withinNanos;
     }
 
     /** Records the size of the batches that were read for the last fetch. */
@@ -115,9 +115,9 @@ final class FollowerProgress {
      * Flags the last response's batches as possibly corrupt if the follower fetches them again, because it may have
      * rejected them.
      */
-    void checkProgress(long fetchOffset, DamagedRanges damage) {
+    void checkProgress(long fetchOffset, CorruptRanges corruption) {
         if (fetchOffset == endOffset && sentBytes > 0) {
-            damage.suspect(fetchOffset, sentBytes);
+            corruption.suspect(fetchOffset, sentBytes);
         }
     }
 
@@ -153,15 +153,15 @@ final class FollowerProgress {
     }
 
     /** The follower's log directory if it was low on disk space at the last fetch; otherwise null. */
-    @Nullable String shortDirectory() {
-        return shortDirectory;
+    @Nullable String lowSpaceDirectory() {
+        return lowSpaceDirectory;
     }
 
-    void setShortDirectory(@Nullable String directory) {
-        shortDirectory = directory;
+    void setLowSpaceDirectory(@Nullable String directory) {
+        lowSpaceDirectory = directory;
     }
 
-    boolean isShortOfRoom() {
-        return shortDirectory != null;
+    boolean isLowOnSpace() {
+        return lowSpaceDirectory != null;
     }
 }

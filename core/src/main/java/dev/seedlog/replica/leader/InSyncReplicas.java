@@ -208,7 +208,7 @@ final class InSyncReplicas {
     boolean counts(FollowerProgress follower, long logEnd) {
         return isInMaximal(follower.brokerId())
                 || follower.isCaughtUp(logEnd, context.nowNanos(), context.lagNanos()) && mayJoin(follower)
-                        && !follower.isShortOfRoom();
+                        && !follower.isLowOnSpace();
     }
 
     /** The followers in the committed ISR that have {@code offset}, or whose log ends there. */

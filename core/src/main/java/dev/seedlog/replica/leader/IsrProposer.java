@@ -84,7 +84,7 @@ final class IsrProposer {
 
     /** A corrupt leader is about to resign, and must not confirm the removal of the replicas that can repair it. */
     private boolean wouldRemoveRepairSource() {
-        return !log.damage().isEmpty() && leader.hasUndamagedFollower()
+        return !log.corruption().isEmpty() && leader.hasIntactFollower()
                 && replicas().isReassignmentReady(leader.minInsyncReplicas());
     }
 

@@ -108,7 +108,7 @@ public final class LeaderAppender {
             return AppendOutcome.rejected(requireNonNull(leader.ended()), null);
         }
         AppendOutcome outcome;
-        if (acks == Acks.ALL && !leader.hasMinInsyncReplicas() && leader.room().shortage(acks) == null) {
+        if (acks == Acks.ALL && !leader.hasMinInsyncReplicas() && leader.headroom().shortage(acks) == null) {
             outcome = notEnoughInSync(leader);
         } else if (preparation.advance()) {
             outcome = preparation.rejection() != null ? preparation.rejection()
@@ -131,15 +131,15 @@ public final class LeaderAppender {
         if (rejection != null) {
             return AppendOutcome.rejected(rejection, null);
         }
-        if (leader.log().producers().mayBeUndetectedRetry(batch, leader.log().damage().unreplayedEndOffset())) {
+        if (leader.log().producers().mayBeUndetectedRetry(batch, leader.log().corruption().unreplayedEndOffset())) {
             firstBatches.onRejected(leader, batch);
             return AppendOutcome.rejected(ErrorCode.KAFKA_STORAGE_ERROR,
                     "Cannot check the batch for duplicates until the partition's corrupt log is repaired");
         }
-        AppendOutcome withoutRoom = leader.room().admit(stored.lengthBytes(), acks);
-        if (withoutRoom != null) {
+        AppendOutcome withoutSpace = leader.headroom().admit(stored.lengthBytes(), acks);
+        if (withoutSpace != null) {
             firstBatches.onRejected(leader, batch);
-            return withoutRoom;
+            return withoutSpace;
         }
         if (!firstBatches.admit(leader, batch)) {
             return AppendOutcome.rejected(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, null);

@@ -55,7 +55,7 @@ public final class PartitionLeader extends ServedPartition {
      * How long a follower counts as corrupt after its fetch hit a corrupt range in this log. A follower that is still
      * corrupt retries more often than this.
      */
-    private static final long KNOWN_DAMAGED_NANOS = Nanos.ofSeconds(30);
+    private static final long KNOWN_CORRUPT_NANOS = Nanos.ofSeconds(30);
 
     private final PartitionLog log;
     private final LeaderContext context;
@@ -67,7 +67,7 @@ public final class PartitionLeader extends ServedPartition {
     private final WaitList waiters = new WaitList();
     private final LeaderAppender appender;
     private final IsrProposer proposer;
-    private final PartitionRoom room;
+    private final LowDiskSpacePolicy headroom;
     /** The latest topic configuration. */
     private TopicSettings settings;
     /** The error for requests after the leadership has ended; null until then. */
@@ -82,7 +82,7 @@ public final class PartitionLeader extends ServedPartition {
         this.verifications = new TransactionVerifications(log.producers());
         this.appender = context.appender();
         this.proposer = new IsrProposer(this, log, context);
-        this.room = new PartitionRoom(this, log, context);
+        this.headroom = new LowDiskSpacePolicy(this, log, context);
         begin(image);
         if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
             log.requestFlush();
@@ -120,8 +120,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /** Handles replicas that are low on disk space. */
-    public PartitionRoom room() {
-        return room;
+    public LowDiskSpacePolicy headroom() {
+        return headroom;
     }
 
     IsrProposer proposer() {
@@ -245,23 +245,23 @@ public final class PartitionLeader extends ServedPartition {
      * Records that a follower requested records that are corrupt in this log. The follower is either missing those
      * records or repairing its own copy.
      */
-    public void onFollowerMetDamage(int brokerId) {
+    public void onFollowerHitCorruption(int brokerId) {
         FollowerProgress follower = replicas.follower(brokerId);
         if (follower != null && log.config().compacts()) {
-            follower.onMetDamage(context.nowNanos());
+            follower.onHitCorruption(context.nowNanos());
         }
     }
 
     /** Whether a follower may be corrupt even though it is in the ISR, because it has deferred its repair. */
-    public boolean isKnownDamaged(int brokerId) {
+    public boolean isKnownCorrupt(int brokerId) {
         FollowerProgress follower = replicas.follower(brokerId);
-        return follower != null && follower.hasMetDamage(context.nowNanos(), KNOWN_DAMAGED_NANOS);
+        return follower != null && follower.hasHitCorruption(context.nowNanos(), KNOWN_CORRUPT_NANOS);
     }
 
     /** Whether another ISR member may be intact, and so can serve the records that this log cannot read. */
-    public boolean hasUndamagedFollower() {
+    public boolean hasIntactFollower() {
         for (FollowerProgress follower : replicas.followers()) {
-            if (replicas.isCommitted(follower.brokerId()) && !isKnownDamaged(follower.brokerId())) {
+            if (replicas.isCommitted(follower.brokerId()) && !isKnownCorrupt(follower.brokerId())) {
                 return true;
             }
         }
@@ -336,12 +336,12 @@ public final class PartitionLeader extends ServedPartition {
         if (follower == null || isEpochEnded() || offset < log.logStartOffset() || offset > log.logEndOffset()) {
             return;
         }
-        follower.checkProgress(offset, log.damage());
+        follower.checkProgress(offset, log.corruption());
         long before = follower.endOffset();
         long startBefore = follower.startOffset();
         follower.fetched(brokerEpoch, offset, logStartOffset, log.logEndOffset(), context.nowNanos());
         if (replicas.mayExpand(follower) && offset >= highWatermark() && offset >= epochStartOffset
-                && !room.isPaused(brokerId)) {
+                && !headroom.isPaused(brokerId)) {
             proposer.proposeChange(replicas.expandBy(follower));
         }
         if (before != offset && advanceHighWatermark() || startBefore != logStartOffset) {

@@ -5,7 +5,7 @@ import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
@@ -30,7 +30,7 @@ public final class ProducerBudget {
     private final long maxProducers;
     private final Clock clock;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
-    private Supplier<List<ProducerStates>> logs = List::of;
+    private Supplier<List<ProducerStateManager>> logs = List::of;
     private long nextCountNanos = Long.MIN_VALUE;
     /** The number of producers at the last count, plus the producers admitted since. */
     private long producers;
@@ -44,7 +44,7 @@ public final class ProducerBudget {
     }
 
     /** Sets the source of the producer states of all logs of the shard. */
-    public void countIn(Supplier<List<ProducerStates>> all) {
+    public void countIn(Supplier<List<ProducerStateManager>> all) {
         logs = all;
     }
 
@@ -65,16 +65,16 @@ public final class ProducerBudget {
 
     private void countIfStale() {
         if (clock.nanoTime() >= nextCountNanos) {
-            List<ProducerStates> all = logs.get();
-            producers = all.stream().mapToLong(ProducerStates::sizeWithQueued).sum();
+            List<ProducerStateManager> all = logs.get();
+            producers = all.stream().mapToLong(ProducerStateManager::sizeWithQueued).sum();
             logCount = Math.max(1, all.size());
             nextCountNanos = clock.nanoTime() + COUNT_INTERVAL_NANOS;
         }
     }
 
     /** An estimate of the heap that the producer ids of these logs take. */
-    public static long sizeBytes(List<ProducerStates> logs) {
-        return PRODUCER_BYTES * logs.stream().mapToLong(ProducerStates::size).sum();
+    public static long sizeBytes(List<ProducerStateManager> logs) {
+        return PRODUCER_BYTES * logs.stream().mapToLong(ProducerStateManager::size).sum();
     }
 
     void report(MetricReport report) {

@@ -2,7 +2,7 @@ package dev.seedlog.replica.leader;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.producer.ProducerStateManager;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +16,11 @@ final class TransactionVerifications {
 
     private static final int MAX_VERIFICATIONS = 256;
 
-    private final ProducerStates producers;
+    private final ProducerStateManager producers;
     /** The oldest first. Null until the first transaction: most partitions have none. */
     private @Nullable Map<Long, TransactionVerification> byProducer;
 
-    TransactionVerifications(ProducerStates producers) {
+    TransactionVerifications(ProducerStateManager producers) {
         this.producers = producers;
     }
 
@@ -41,7 +41,7 @@ final class TransactionVerifications {
             if (known != null) {
                 known.onTransactionEnded(producerEpoch);
             }
-            makeRoom(byProducer);
+            makeSpace(byProducer);
             known = new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch, this::remove);
             byProducer.put(producerId, known);
         }
@@ -53,7 +53,7 @@ final class TransactionVerifications {
      * Evicts the oldest entries. Entries that are waiting for the coordinator stay, so that a burst of producers makes
      * progress.
      */
-    private static void makeRoom(Map<Long, TransactionVerification> verifications) {
+    private static void makeSpace(Map<Long, TransactionVerification> verifications) {
         while (verifications.size() >= MAX_VERIFICATIONS) {
             TransactionVerification oldest = verifications.values().iterator().next();
             if (oldest.isAsked()) {

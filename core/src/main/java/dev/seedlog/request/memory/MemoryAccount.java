@@ -26,7 +26,7 @@ public final class MemoryAccount {
     private final MemoryBudget budget;
     private final Owner owner;
     private long bytes;
-    private @Nullable AccountLoan loan;
+    private @Nullable AccountReservation reservation;
     private int waiters;
     private boolean ofNode;
     private boolean closed;
@@ -46,34 +46,34 @@ public final class MemoryAccount {
         if (!closed && moreBytes != 0) {
             long before = budgetBytes();
             bytes += moreBytes;
-            if (budget.needsLoan(moreBytes)) {
-                loan().add(moreBytes);
-            } else if (loan != null && bytes < loan.bytes()) {
-                loan.lowerTo(budget.needsLoan(bytes) ? bytes : 0);
+            if (budget.needsReservation(moreBytes)) {
+                reservation().add(moreBytes);
+            } else if (reservation != null && bytes < reservation.bytes()) {
+                reservation.lowerTo(budget.needsReservation(bytes) ? bytes : 0);
             }
             budget.add(ofNode, budgetBytes() - before);
         }
     }
 
     /** Covers the given number of bytes, which were charged in small increments, with a node-wide reservation. */
-    public void borrow(long chargedBytes) {
-        if (!closed && budget.needsLoan(chargedBytes)) {
+    public void reserve(long chargedBytes) {
+        if (!closed && budget.needsReservation(chargedBytes)) {
             long before = budgetBytes();
-            loan().add(Math.min(chargedBytes, bytes) - loan().bytes());
+            reservation().add(Math.min(chargedBytes, bytes) - reservation().bytes());
             budget.add(ofNode, budgetBytes() - before);
         }
     }
 
     /** The bytes that count against the shard's budget. The rest are reserved from the node's heap. */
     long budgetBytes() {
-        return loan == null ? bytes : bytes - loan.bytes();
+        return reservation == null ? bytes : bytes - reservation.bytes();
     }
 
-    private AccountLoan loan() {
-        if (loan == null) {
-            loan = budget.newLoan(this);
+    private AccountReservation reservation() {
+        if (reservation == null) {
+            reservation = budget.newReservation(this);
         }
-        return loan;
+        return reservation;
     }
 
     /** Whether so many bytes can be allocated, after a wait if necessary. */
@@ -81,14 +81,14 @@ public final class MemoryAccount {
         return budget.canHold(bufferBytes);
     }
 
-    /** Like {@link #hasRoom}, for a single buffer, which is reserved from the node's heap if it is large. */
+    /** Like {@link #hasSpace}, for a single buffer, which is reserved from the node's heap if it is large. */
     public boolean mayAllocate(long bufferBytes) {
-        return budget.needsLoan(bufferBytes) ? loan().hasRoom(bufferBytes) : hasRoom(bufferBytes);
+        return budget.needsReservation(bufferBytes) ? reservation().hasSpace(bufferBytes) : hasSpace(bufferBytes);
     }
 
     /** Whether so many bytes may be allocated. With 0 bytes: whether the budget is not short for this account. */
-    public boolean hasRoom(long moreBytes) {
-        return budget.hasRoom(ofNode, moreBytes);
+    public boolean hasSpace(long moreBytes) {
+        return budget.hasSpace(ofNode, moreBytes);
     }
 
     /** Whether the budget is above its limit, so that work which needs memory must wait for evictions. */
@@ -102,8 +102,8 @@ public final class MemoryAccount {
      *
      * @param moreBytes 0 to wait until the budget is no longer exhausted
      */
-    public void await(long moreBytes, Runnable onRoom) {
-        budget.await(this, moreBytes, onRoom);
+    public void await(long moreBytes, Runnable onSpace) {
+        budget.await(this, moreBytes, onSpace);
     }
 
     /** The most that one decoded request or one response may take. */

@@ -3,7 +3,7 @@ package dev.seedlog.request.memory;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Connections from other cluster nodes can use a reserve above the limit, so that clients cannot block replication
  * or the metadata quorum.
  *
- * <p>A single allocation larger than a quarter of the budget is reserved from the node's heap as a {@link HeapLoan},
- * and does not count against this budget.
+ * <p>A single allocation larger than a quarter of the budget is reserved from the node's heap as a {@link
+ * HeapReservation}, and does not count against this budget.
  */
 public final class MemoryBudget {
 
@@ -44,7 +44,7 @@ public final class MemoryBudget {
     private static final int REQUEST_PART = 4;
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
     private static final int REPORTED_PART = 16;
-    private static final long MIN_LOAN_BYTES = 1024 * 1024;
+    private static final long MIN_RESERVATION_BYTES = 1024 * 1024;
 
     private final long maxBytes;
     private final long reserveBytes;
@@ -65,7 +65,7 @@ public final class MemoryBudget {
     private long reportedBytes;
 
     /** An account that is waiting for the given number of bytes to become available. */
-    private record Waiter(MemoryAccount account, long bytes, Runnable onRoom) {
+    private record Waiter(MemoryAccount account, long bytes, Runnable onSpace) {
     }
 
     public MemoryBudget(long limitBytes, Timers timers, Probes probes) {
@@ -79,20 +79,23 @@ public final class MemoryBudget {
     }
 
     /** Lets accounts reserve memory for large allocations from the node's heap. */
-    public void borrowFrom(NodeHeap nodeHeap) {
+    public void reserveFrom(NodeHeap nodeHeap) {
         heap = nodeHeap;
     }
 
     boolean canHold(long bytes) {
-        return bytes <= (needsLoan(bytes) ? requireNonNull(heap).newLoan().maxBytes() : grantableBytes(maxBytes));
+        return bytes <= (needsReservation(bytes) ? requireNonNull(heap).newReservation().maxBytes()
+                : grantableBytes(maxBytes));
     }
 
-    boolean needsLoan(long bytes) {
-        return bytes > MIN_LOAN_BYTES && heap != null && bytes > Math.min(maxBytes / REQUEST_PART, limitBytes / 2);
+    boolean needsReservation(long bytes) {
+        return bytes > MIN_RESERVATION_BYTES && heap != null
+                && bytes > Math.min(maxBytes / REQUEST_PART, limitBytes / 2);
     }
 
-    AccountLoan newLoan(MemoryAccount account) {
-        return new AccountLoan(requireNonNull(heap).newLoan(), account, timers, () -> evict(List.of(account)));
+    AccountReservation newReservation(MemoryAccount account) {
+        return new AccountReservation(requireNonNull(heap).newReservation(), account, timers,
+                () -> evict(List.of(account)));
     }
 
     /**
@@ -162,7 +165,7 @@ public final class MemoryBudget {
         }
     }
 
-    boolean hasRoom(boolean forNode, long bytes) {
+    boolean hasSpace(boolean forNode, long bytes) {
         return forNode && areNodesProtected() ? usedBytes + bytes <= limitBytes + reserveBytes
                 : usedBytes() + bytes <= shortBytes;
     }
@@ -190,10 +193,10 @@ public final class MemoryBudget {
         }
     }
 
-    void await(MemoryAccount account, long bytes, Runnable onRoom) {
+    void await(MemoryAccount account, long bytes, Runnable onSpace) {
         probes.hit("memory.waited");
         account.waits(1);
-        waiters.add(new Waiter(account, bytes, onRoom));
+        waiters.add(new Waiter(account, bytes, onSpace));
         if (!retry.armed()) {
             retry.startIn(0);
         }
@@ -245,7 +248,7 @@ public final class MemoryBudget {
             if (waiter.bytes == 0 ? !isExhausted()
                     : waiter.account.mayAllocate(waiter.bytes) || fitsIntoSpare.test(waiter)) {
                 waiter.account.waits(-1);
-                waiter.onRoom.run();
+                waiter.onSpace.run();
             } else {
                 waiters.add(waiter);
             }

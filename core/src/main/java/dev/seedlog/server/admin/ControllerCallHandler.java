@@ -7,7 +7,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.pipeline.ApiRow;
 import dev.seedlog.server.pipeline.ApiTable;
-import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.server.service.CommandReplies;
 import dev.seedlog.wire.WireMessage;
 
 /**
@@ -35,6 +35,6 @@ final class ControllerCallHandler<Q extends WireMessage, A extends WireMessage> 
     @Override
     public void handle(RequestContext context, Q request) {
         controller.submit(new ClientCall<>(call, context), context.version(), request, call.timeoutMs(request),
-                MachineReplies.of(context, rejection -> call.rejected(request, context.version(), rejection)));
+                CommandReplies.of(context, rejection -> call.rejected(request, context.version(), rejection)));
     }
 }

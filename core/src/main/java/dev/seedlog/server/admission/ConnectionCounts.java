@@ -94,9 +94,9 @@ public final class ConnectionCounts implements ConnectionAdmission {
 
     /** Counts a rejected connection that stays open for a while. Returns false if it must be closed immediately. */
     boolean keepRejected() {
-        boolean hasRoom = rejectedButOpen < maxDescriptors / RESERVED_PART;
-        rejectedButOpen += hasRoom ? 1 : 0;
-        return hasRoom;
+        boolean hasSpace = rejectedButOpen < maxDescriptors / RESERVED_PART;
+        rejectedButOpen += hasSpace ? 1 : 0;
+        return hasSpace;
     }
 
     /** A connection of {@link #keepRejected} is closed. */

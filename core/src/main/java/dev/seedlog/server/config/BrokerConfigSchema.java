@@ -51,7 +51,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
                 tiering.validateTopic(configs, resource.name(), after);
             } else if (resource.type() == ConfigResource.BROKER) {
                 DynamicBrokerKeys.validate(after, before, !resource.name().isEmpty());
-                requireSameControllerLogins(after, before);
+                requireSameControllerAuthentications(after, before);
                 effective.validateDefaults(after, before);
                 tiering.validateDefaults(configs, resource, after);
             } else if (resource.type() == ConfigResource.GROUP) {
@@ -71,8 +71,8 @@ public final class BrokerConfigSchema implements ConfigSchema {
         warnOfNoEffect(resource, after, before);
     }
 
-    private void requireSameControllerLogins(TreePMap<String, String> after, TreePMap<String, String> before) {
-        after.forEach((name, value) -> DynamicBrokerKeys.ofLogins(name).ifPresent(override -> {
+    private void requireSameControllerAuthentications(TreePMap<String, String> after, TreePMap<String, String> before) {
+        after.forEach((name, value) -> DynamicBrokerKeys.ofAuthentications(name).ifPresent(override -> {
             if (!value.equals(before.get(name))
                     && node.controllerListenerNames().stream().anyMatch(override.listener()::equalsIgnoreCase)) {
                 throw new ConfigException("Cannot update " + name + " dynamically: nodes log in at controllers before"

@@ -75,8 +75,8 @@ public final class DynamicBrokerKeys {
      * Parses a name if it is a per-listener authentication setting. A change to such a setting must never be accepted
      * and then ignored, because a revoked password would remain valid.
      */
-    public static Optional<ListenerKey> ofLogins(String name) {
-        return ListenerKey.parse(name).filter(override -> override.key().isOfLogins() && override.key().implemented());
+    public static Optional<ListenerKey> ofAuthentications(String name) {
+        return ListenerKey.parse(name).filter(override -> override.key().isSaslKey() && override.key().implemented());
     }
 
     /** Whether a broker accepts and follows a change of this name, which can have the prefix of a listener. */
@@ -96,7 +96,7 @@ public final class DynamicBrokerKeys {
      */
     static boolean isDynamic(String name) {
         return keyOf(name).filter(key -> key.updateMode() != ConfigUpdateMode.READ_ONLY
-                || name.startsWith(ListenerKey.PREFIX) && key.isOfLogins() && !name.endsWith(".url")).isPresent();
+                || name.startsWith(ListenerKey.PREFIX) && key.isSaslKey() && !name.endsWith(".url")).isPresent();
     }
 
     /** Whether a change would be accepted without having the effect that its key has at the start. */

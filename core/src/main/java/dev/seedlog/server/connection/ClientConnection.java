@@ -40,7 +40,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private final ConnectionManager host;
     private final Connection connection;
     private final ListenerMetrics metrics;
-    private final @Nullable ConnectionLogin login;
+    private final @Nullable SaslServerAuthenticator authentication;
     private final MemoryAccount account;
     private final ConnectionMemory memory;
     private final FrameAssembler frames;
@@ -71,7 +71,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         this.connection = connection;
         this.metrics = host.counts().of(listenerName);
         SaslListener sasl = host.sasl().find(listenerName);
-        this.login = sasl == null ? null : new ConnectionLogin(this, host, sasl);
+        this.authentication = sasl == null ? null : new SaslServerAuthenticator(this, host, sasl);
         this.client = new ClientInfo(sasl == null ? Principal.ANONYMOUS : null, connection.remote(), listenerName);
         this.account = host.budget().open(new Owner());
         this.memory = new ConnectionMemory(account, host.frameBuffers(), () -> {
@@ -91,13 +91,13 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     @Override
-    public @Nullable ConnectionLogin login() {
-        return login;
+    public @Nullable SaslServerAuthenticator authentication() {
+        return authentication;
     }
 
     @Override
-    public boolean isLoggedIn() {
-        return login == null || login.isValid(host.nanoTime());
+    public boolean isAuthenticated() {
+        return authentication == null || authentication.isValid(host.nanoTime());
     }
 
     @Override
@@ -106,8 +106,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     @Override
-    public void borrow(long bytes) {
-        account.borrow(bytes);
+    public void reserve(long bytes) {
+        account.reserve(bytes);
     }
 
     @Override
@@ -126,7 +126,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     /** Called when SASL authentication succeeds. {@code tokenId} is null unless the client used a delegation token. */
-    void loggedIn(Principal principal, @Nullable String tokenId) {
+    void authenticated(Principal principal, @Nullable String tokenId) {
         client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
         frames.limit(host.maxFrameBytes());
         host.introduced(this);
@@ -197,10 +197,11 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
         long nameChars = maxClientIdLength + software().name().length() + software().version().length();
         memory.update(connection.memoryBytes(), CONNECTION_BYTES + Character.BYTES * nameChars + frames.waitingBytes()
-                + (login == null ? 0 : login.memoryBytes()) + (postponed == null ? 0 : postponed.lengthBytes()));
+                + (authentication == null ? 0 : authentication.memoryBytes())
+                + (postponed == null ? 0 : postponed.lengthBytes()));
         input.update(frames.missingBytes(), host.nanoTime());
         output.update(connection.queuedBytes(), host.nanoTime());
-        if (input.isActive() || output.isActive() || readsHeld || isLoggingIn()) {
+        if (input.isActive() || output.isActive() || readsHeld || isAuthenticating()) {
             host.watchDeadlines();
         }
     }
@@ -221,8 +222,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return inFlight.isEmpty() ? memory.requestBytes() - memory.frameBytes() : 0;
     }
 
-    private boolean isLoggingIn() {
-        return login != null && !login.hasSucceeded();
+    private boolean isAuthenticating() {
+        return authentication != null && !authentication.hasSucceeded();
     }
 
     /** Closes the connection if authenticating, receiving a request or sending responses has timed out. */
@@ -235,7 +236,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (!admitted || host.holding()) {
             servedSinceNanos = nowNanos;
         }
-        if (isLoggingIn() && nowNanos - servedSinceNanos >= Nanos.ofMillis(timeouts.loginMs())) {
+        if (isAuthenticating() && nowNanos - servedSinceNanos >= Nanos.ofMillis(timeouts.authenticationMs())) {
             timeOut("it has not logged in within seedlog.login.timeout.ms");
         } else if (!readsHeld && input.hasTimedOut(nowNanos, timeouts.receiveMs())) {
             timeOut("its request has stalled for seedlog.request.receive.timeout.ms");
@@ -254,14 +255,14 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     /** Derives the principal of a client without SASL from its certificate, which is known with the first bytes. */
     private void identify() {
         identified = true;
-        if (login == null) {
+        if (authentication == null) {
             Principal principal = host.certificates().of(client.listenerName(), connection.peerName());
             if (principal == null) {
                 reject("no rule of ssl.principal.mapping.rules matches '" + connection.peerName() + "'");
             } else {
                 client = new ClientInfo(principal, client.address(), client.listenerName());
                 if (host.certificates().hasTls(client.listenerName())) {
-                    metrics.logins().succeeded();
+                    metrics.authentications().succeeded();
                 }
             }
         }
@@ -277,7 +278,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     public void onClosed(CloseReason why) {
         if (!closed) {
             if (why == CloseReason.TLS_FAILED) {
-                metrics.logins().failed(false);
+                metrics.authentications().failed(false);
             }
             ended();
         }
@@ -419,7 +420,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         host.requests().received(lengthBytes);
         boolean continueReading = host.pipeline().serve(this, buffer, offset, lengthBytes);
         host.requests().handled();
-        if (!continueReading && login != null && login.hasExpired(host.nanoTime())) {
+        if (!continueReading && authentication != null && authentication.hasExpired(host.nanoTime())) {
             metrics.expired();
         }
         host.budget().enforce();
@@ -431,8 +432,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     void pauseOrResume() {
         // A connection with queued.max.requests requests in flight is not read.
         boolean hold = sendRejected || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
-                || !admitted || muted != null || login != null && login.hasFailed()
-                || !inFlight.isEmpty() && !account.hasRoom(0);
+                || !admitted || muted != null || authentication != null && authentication.hasFailed()
+                || !inFlight.isEmpty() && !account.hasSpace(0);
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
             host.watchDeadlines();
@@ -447,8 +448,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (muted != null) {
             muted.stop();
         }
-        if (login != null) {
-            login.close();
+        if (authentication != null) {
+            authentication.close();
         }
         frames.close();
         account.close();
@@ -491,14 +492,14 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         public boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {
             metrics.connections().traffic().received();
             input.update(0, host.nanoTime());
-            if (login != null && login.hasFailed()) {
+            if (authentication != null && authentication.hasFailed()) {
                 return true;
             }
-            if (login != null && login.expectsBareMessage()) {
-                login.onBareMessage(new BufferSlice(buffer, offset, lengthBytes));
+            if (authentication != null && authentication.expectsBareMessage()) {
+                authentication.onBareMessage(new BufferSlice(buffer, offset, lengthBytes));
                 return !closed;
             }
-            if (!hasSentRequest && login == null) {
+            if (!hasSentRequest && authentication == null) {
                 hasSentRequest = true;
                 host.introduced(ClientConnection.this);
             }

@@ -50,7 +50,7 @@ public final class ConnectionManager {
      * The number of unauthenticated inter-broker connections that are never evicted, so that clients cannot prevent
      * brokers from authenticating.
      */
-    private static final int RESERVED_BROKER_LOGINS = 8;
+    private static final int RESERVED_BROKER_AUTHENTICATIONS = 8;
     private static final long DEADLINE_CHECK_NANOS = Nanos.ofSeconds(1);
 
     private final ShardEnv env;
@@ -62,14 +62,14 @@ public final class ConnectionManager {
     private final Timer deadlineCheck;
     private final List<Listener> listeners = new ArrayList<>();
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
-    private final Strangers strangers = new Strangers();
+    private final UnidentifiedConnections strangers = new UnidentifiedConnections();
     /** The strangers on the listener of brokers for which no other connection was closed yet. */
     private final Set<ClientConnection> aboveLimit = new LinkedHashSet<>();
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
     private final CertificatePrincipals certificates;
     private final ResponseSender sender;
-    private final FrameLoans loans;
+    private final RetainedFrames retainedFrames;
     private final RequestMetrics requests;
     private final ConnectionMetrics counts;
     private final MemoryPoolMetrics memory;
@@ -110,9 +110,9 @@ public final class ConnectionManager {
         this.budget = budget;
         this.frameBuffers = new FrameBuffers(Long.MAX_VALUE, env.timers());
         if (env.shards() != null) {
-            frameBuffers.withinShareOf(env.shards());
+            frameBuffers.withinBudgetOf(env.shards());
         }
-        this.loans = new FrameLoans(frameBuffers);
+        this.retainedFrames = new RetainedFrames(frameBuffers);
         this.idleCheck = env.timers().create("idle connections", this::closeIdle);
         this.deadlineCheck = env.timers().create("stalled connections", this::closeStalled);
     }
@@ -182,8 +182,8 @@ public final class ConnectionManager {
     }
 
     /** The received frames that other shards use. */
-    public FrameLoans loans() {
-        return loans;
+    public RetainedFrames retainedFrames() {
+        return retainedFrames;
     }
 
     /** Closes the listeners, and the connections after their responses were sent. */
@@ -199,7 +199,7 @@ public final class ConnectionManager {
 
     /** Releases received frames at the end of the event loop iteration. */
     public void endTurn() {
-        loans.endTurn();
+        retainedFrames.endTurn();
         frameBuffers.endTurn();
         memory.endTurn(budget.hasWaiters());
         if (budget.hasWaiters()) {
@@ -300,10 +300,12 @@ public final class ConnectionManager {
         rejected.add(nanoTime(), event, "");
     }
 
-    void report(AccessEvent.LoginFailed login) {
-        if (rejected.add(nanoTime(), "Login of a client from " + login.host() + " on listener " + login.listener()
-                + " failed: " + login.reason(), "")) {
-            env.probes().happened(login);
+    void report(AccessEvent.AuthenticationFailed authentication) {
+        if (rejected.add(nanoTime(),
+                "Login of a client from " + authentication.host() + " on listener " + authentication.listener()
+                        + " failed: " + authentication.reason(),
+                "")) {
+            env.probes().happened(authentication);
         }
     }
 
@@ -401,7 +403,7 @@ public final class ConnectionManager {
     }
 
     private int reserveOf(String listenerName) {
-        return limits.listeners().isProtected(listenerName) ? RESERVED_BROKER_LOGINS : 0;
+        return limits.listeners().isProtected(listenerName) ? RESERVED_BROKER_AUTHENTICATIONS : 0;
     }
 
     private boolean displace(@Nullable ClientConnection stranger) {
@@ -460,7 +462,7 @@ public final class ConnectionManager {
         }
         budget.enforce();
         env.probes().memoryChecked(budget.usedBytes() - budget.limitBytes(),
-                loans.isEmpty() ? connections.stream().mapToLong(ClientConnection::leakedBytes).sum() : 0);
+                retainedFrames.isEmpty() ? connections.stream().mapToLong(ClientConnection::leakedBytes).sum() : 0);
     }
 
     private void closeIdle() {

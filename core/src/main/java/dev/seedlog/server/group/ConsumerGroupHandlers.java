@@ -4,7 +4,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.consumer.ConsumerGroups;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
@@ -15,7 +15,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grants;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.AuthorizedOperations;
-import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.server.service.CommandReplies;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -37,11 +37,11 @@ import java.util.function.Predicate;
  */
 final class ConsumerGroupHandlers {
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final DynamicGroupConfig settings;
     private final Grants grants;
 
-    ConsumerGroupHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, DynamicGroupConfig settings,
+    ConsumerGroupHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, DynamicGroupConfig settings,
             Grants grants) {
         this.coordinators = coordinators;
         this.settings = settings;
@@ -68,7 +68,7 @@ final class ConsumerGroupHandlers {
             context.respond(ConsumerGroupHeartbeatResponse.ofError(ErrorCode.UNSUPPORTED_VERSION));
             return;
         }
-        Reply<ConsumerGroupHeartbeatResponse> reply = MachineReplies.of(context,
+        Reply<ConsumerGroupHeartbeatResponse> reply = CommandReplies.of(context,
                 rejection -> ConsumerGroupHeartbeatResponse.builder().errorCode(rejection.error().code())
                         .errorMessage(rejection.message()).build());
         // A scan of the topics can keep this predicate, so it must not refer to the request.

@@ -6,7 +6,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.group.modern.Assignment;
 import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.machine.Rejection;
@@ -53,12 +53,12 @@ final class DescribeShareGroupOffsetsHandler {
     /** The memory of a partition on its way: its call, its results and its part of the response. */
     private static final int PARTITION_BYTES = 512;
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateClient states;
     private final LeaderOffsets leaders;
     private final BrokerShard shard;
 
-    DescribeShareGroupOffsetsHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators,
+    DescribeShareGroupOffsetsHandler(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators,
             ShareStateClient states, BrokerShard shard) {
         this.coordinators = coordinators;
         this.states = states;

@@ -6,7 +6,7 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.Replica;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.server.service.LeaderOffsets;
 import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ public final class EndOffsets {
     /** The end is not known yet. */
     static final long UNKNOWN = -1;
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final LeaderOffsets leaders;
     private final Timer asking;
     private final Map<TopicPartition, Long> known = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ public final class EndOffsets {
     private boolean isAsking;
 
     /** Knows the partitions of this shard only. */
-    public EndOffsets(Replicas replicas, MetadataView metadata, BrokerRequests brokers, Timers timers) {
+    public EndOffsets(ReplicaManager replicas, MetadataView metadata, BrokerRequests brokers, Timers timers) {
         this.replicas = replicas;
         this.leaders = new LeaderOffsets(metadata, brokers);
         this.asking = timers.create("end offsets for lag", this::ask);

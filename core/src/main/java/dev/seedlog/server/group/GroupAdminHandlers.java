@@ -4,7 +4,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.NameFilter;
 import dev.seedlog.group.classic.ClassicGroups;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -40,10 +40,10 @@ public final class GroupAdminHandlers {
 
     private static final short FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND = 6;
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateChanges shareStates;
 
-    GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, ShareStateChanges shareStates) {
+    GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges shareStates) {
         this.shareStates = shareStates;
         this.coordinators = coordinators;
     }
@@ -76,8 +76,8 @@ public final class GroupAdminHandlers {
 
     /** Responds to the request that describes groups of one modern type. */
     static <G extends WireMessage> void describeEach(RequestContext context,
-            CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, List<String> groupIds,
-            BiFunction<GroupMachine, String, Command<GroupRecord, G>> describe,
+            CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, List<String> groupIds,
+            BiFunction<GroupStateMachine, String, Command<GroupRecord, G>> describe,
             BiFunction<String, Rejection, G> onRejection, Function<List<G>, WireMessage> response) {
         ResultCollector<G> results = new ResultCollector<>(context, groups -> context.respond(response.apply(groups)));
         for (String groupId : groupIds) {

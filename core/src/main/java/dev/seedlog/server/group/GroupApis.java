@@ -2,7 +2,7 @@ package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -35,7 +35,7 @@ final class GroupApis {
     private GroupApis() {
     }
 
-    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
+    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupStateMachine> groups,
             ShareStateChanges shareStates) {
         registerMembership(apis, new GroupMembershipHandlers(groups, shard.partitions().grants()));
         registerOffsets(apis, shard, groups);
@@ -80,7 +80,7 @@ final class GroupApis {
     }
 
     private static void registerOffsets(ApiTable apis, BrokerShard shard,
-            CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
+            CoordinatorRuntime<GroupRecord, GroupStateMachine> groups) {
         apis.serve(Api.OFFSET_COMMIT, OffsetCommitRequest::read)
                 .ownedByCoordinatorOf(OffsetCommitRequest::groupId)
                 .needs(AclOperation.READ, ResourceType.GROUP, OffsetCommitRequest::groupId)

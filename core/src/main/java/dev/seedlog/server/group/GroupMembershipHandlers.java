@@ -7,7 +7,7 @@ import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.classic.ClassicApis;
 import dev.seedlog.group.classic.JoinCommand;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -15,7 +15,7 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grants;
-import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.server.service.CommandReplies;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.HeartbeatRequest;
@@ -49,10 +49,10 @@ public final class GroupMembershipHandlers {
     private static final short FIRST_SYNC_VERSION_WITH_PROTOCOL = 5;
     private static final short FIRST_LEAVE_VERSION_OF_MANY = 3;
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final Grants grants;
 
-    public GroupMembershipHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, Grants grants) {
+    public GroupMembershipHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, Grants grants) {
         this.coordinators = coordinators;
         this.grants = grants;
     }
@@ -85,7 +85,7 @@ public final class GroupMembershipHandlers {
 
     void sync(RequestContext context, SyncGroupRequest request) {
         // Java consumers fail if a coordinator is loading, but they can join again.
-        Reply<SyncGroupResponse> reply = MachineReplies.of(context, rejection -> SyncGroupResponse.builder().errorCode(
+        Reply<SyncGroupResponse> reply = CommandReplies.of(context, rejection -> SyncGroupResponse.builder().errorCode(
                 (rejection.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS
                         : rejection.error()).code())
                 .build());

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.consumer.ConsumerGroups;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.metric.MetricColumns;
@@ -38,7 +38,7 @@ public final class GroupMetrics {
     private static final MetricColumns PARTITIONS = new MetricColumns(DOMAIN, TYPE, List.of("lag", "current_offset"),
             List.of("consumergroup", "topic", "partition"));
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> groups;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> groups;
     private final EndOffsets ends;
     private final boolean eachPartition;
 
@@ -48,7 +48,8 @@ public final class GroupMetrics {
      * @param ends finds the end of partitions, also of those that other brokers lead
      * @param eachPartition {@code seedlog.metrics.partitions}
      */
-    public GroupMetrics(CoordinatorRuntime<GroupRecord, GroupMachine> groups, EndOffsets ends, boolean eachPartition) {
+    public GroupMetrics(CoordinatorRuntime<GroupRecord, GroupStateMachine> groups, EndOffsets ends,
+            boolean eachPartition) {
         this.groups = groups;
         this.ends = ends;
         this.eachPartition = eachPartition;

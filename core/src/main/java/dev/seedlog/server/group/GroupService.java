@@ -1,6 +1,6 @@
 package dev.seedlog.server.group;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -13,8 +13,8 @@ import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupEnv;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.TopicTracker;
-import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.group.machine.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.InternalTopics;
@@ -46,7 +46,7 @@ public final class GroupService implements BrokerService {
     private final Config config;
     private final GroupCoordinatorMetrics coordinatorMetrics;
     private final UserBudget budget;
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final GroupMetrics groupMetrics;
     private final GroupEnv groupEnv;
 
@@ -60,12 +60,12 @@ public final class GroupService implements BrokerService {
         coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime, GroupMetrics.modernTypes());
         // The partitions of the topic divide seedlog.group.state.max.bytes.
         budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
-                HeapShare.GROUPS);
+                HeapBudget.GROUPS);
         GroupConfig groupConfig = groupConfig(config);
         groupEnv = new GroupEnv(env.random().fork("groups"), env.probes(), new TopicTracker(shard.metadata().image()),
                 new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of));
         coordinators = shard.startCoordinators(TOPIC, budget,
-                () -> new GroupMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget)),
+                () -> new GroupStateMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget)),
                 new GroupRecordCodec(), logSettings(config));
         groupMetrics = new GroupMetrics(coordinators,
                 new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),
@@ -73,7 +73,7 @@ public final class GroupService implements BrokerService {
     }
 
     /** The group coordinators of this shard. */
-    public CoordinatorRuntime<GroupRecord, GroupMachine> coordinators() {
+    public CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators() {
         return coordinators;
     }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
@@ -29,10 +29,10 @@ public final class OffsetCommitHandler {
 
     private static final short FIRST_VERSION_BY_ID = 10;
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final MetadataView metadata;
 
-    public OffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata) {
+    public OffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;
     }

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
-import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.server.service.CommandReplies;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetDeleteRequest;
 import dev.seedlog.wire.message.OffsetDeleteResponse;
@@ -25,16 +25,16 @@ import java.util.Map;
  */
 public final class OffsetDeleteHandler {
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final MetadataView metadata;
 
-    public OffsetDeleteHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata) {
+    public OffsetDeleteHandler(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;
     }
 
     void handle(RequestContext context, OffsetDeleteRequest request) {
-        Reply<OffsetDeleteResponse> rejecting = MachineReplies.of(context,
+        Reply<OffsetDeleteResponse> rejecting = CommandReplies.of(context,
                 rejection -> OffsetDeleteResponse.ofError(rejection.error()));
         if (request.groupId().isEmpty()) {
             rejecting.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));

@@ -3,7 +3,7 @@ package dev.seedlog.server.group;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -16,7 +16,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.Checks;
-import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.server.service.CommandReplies;
 import dev.seedlog.server.service.ResponseFilter;
 import dev.seedlog.server.service.ShareRequests;
 import dev.seedlog.wire.Api;
@@ -44,11 +44,11 @@ final class ShareGroupHandlers {
     private static final ResponseFilter<ShareGroupDescribeRequest, ShareGroupDescribeResponse> ASSIGNED_TOPICS =
             (access, response) -> described(response.groups().stream().map(group -> visible(access, group)).toList());
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateChanges changes;
     private final MetadataView metadata;
 
-    ShareGroupHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, ShareStateChanges changes,
+    ShareGroupHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges changes,
             MetadataView metadata) {
         this.coordinators = coordinators;
         this.changes = changes;
@@ -69,7 +69,7 @@ final class ShareGroupHandlers {
     }
 
     private void heartbeat(RequestContext context, ShareGroupHeartbeatRequest request) {
-        Reply<ShareGroupHeartbeatResponse> reply = MachineReplies.of(context,
+        Reply<ShareGroupHeartbeatResponse> reply = CommandReplies.of(context,
                 rejection -> ShareGroupHeartbeatResponse.builder().errorCode(rejection.error().code())
                         .errorMessage(rejection.message()).build());
         Rejection invalid = ShareRequests.check(metadata.image(), request.groupId(), request.memberId());

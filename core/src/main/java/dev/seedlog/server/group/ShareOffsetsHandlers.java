@@ -3,7 +3,7 @@ package dev.seedlog.server.group;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.share.StateChange;
 import dev.seedlog.machine.Command;
@@ -50,11 +50,11 @@ final class ShareOffsetsHandlers {
     private static final Rejection UNKNOWN = Rejection.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     private static final Rejection DENIED = Rejection.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateChanges changes;
     private final BrokerShard shard;
 
-    ShareOffsetsHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, ShareStateChanges changes,
+    ShareOffsetsHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges changes,
             BrokerShard shard) {
         this.coordinators = coordinators;
         this.changes = changes;

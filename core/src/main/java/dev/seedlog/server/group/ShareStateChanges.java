@@ -4,7 +4,7 @@ import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.env.Clock;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.share.StateChange;
 import dev.seedlog.machine.Rejection;
@@ -31,12 +31,12 @@ final class ShareStateChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareStateChanges.class);
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateClient states;
     private final Clock clock;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
 
-    ShareStateChanges(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, ShareStateClient states,
+    ShareStateChanges(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateClient states,
             Clock clock) {
         this.coordinators = coordinators;
         this.states = states;

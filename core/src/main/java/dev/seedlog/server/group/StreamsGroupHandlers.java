@@ -5,7 +5,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.group.streams.StreamsHeartbeatResult;
 import dev.seedlog.machine.Rejection;
@@ -47,11 +47,11 @@ final class StreamsGroupHandlers {
     private static final byte DESCRIPTION_NOT_REQUESTED = 0;
     private static final byte DESCRIPTION_NOT_STORED = 1;
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final DynamicGroupConfig settings;
     private final NestedRequests nested;
 
-    StreamsGroupHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, DynamicGroupConfig settings,
+    StreamsGroupHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, DynamicGroupConfig settings,
             NestedRequests nested) {
         this.coordinators = coordinators;
         this.settings = settings;

@@ -2,7 +2,7 @@ package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -11,7 +11,7 @@ import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.Replica;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
@@ -38,14 +38,14 @@ final class TxnOffsetCommitHandler {
     private static final short FIRST_VERSION_WITH_LOADING = 2;
     private static final short FIRST_VERSION_BY_ID = 6;
 
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final MetadataView metadata;
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final Grants grants;
     private final TransactionVerifier verifier;
 
-    TxnOffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata,
-            Replicas replicas, Grants grants, TransactionVerifier verifier) {
+    TxnOffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, MetadataView metadata,
+            ReplicaManager replicas, Grants grants, TransactionVerifier verifier) {
         this.coordinators = coordinators;
         this.metadata = metadata;
         this.replicas = replicas;

@@ -13,14 +13,14 @@ public final class ListenerMetrics {
     private static final double NANOS_PER_MS = 1e6;
 
     private final ConnectionMeter connections;
-    private final LoginMetrics logins;
+    private final AuthenticationMetrics authentications;
     private final RecentValues delaysMs;
     private final RecentValues rejectedDelaysMs;
     private long expired;
 
     ListenerMetrics(LongSupplier nanoTime) {
         this.connections = new ConnectionMeter(nanoTime);
-        this.logins = new LoginMetrics(nanoTime);
+        this.authentications = new AuthenticationMetrics(nanoTime);
         this.delaysMs = new RecentValues(nanoTime);
         this.rejectedDelaysMs = new RecentValues(nanoTime);
     }
@@ -31,8 +31,8 @@ public final class ListenerMetrics {
     }
 
     /** The authentication metrics. */
-    public LoginMetrics logins() {
-        return logins;
+    public AuthenticationMetrics authentications() {
+        return authentications;
     }
 
     /** A connection above a rate was accepted later, or closed after a while (KIP-612). */
@@ -54,7 +54,7 @@ public final class ListenerMetrics {
     /** Reports what a listener has on each shard. */
     void reportShard(MetricReport report, MetricName bean) {
         connections.report(report, bean);
-        logins.report(report, bean);
+        authentications.report(report, bean);
         report.gauge(bean.named("expired-connections-killed-count"), expired);
     }
 

@@ -2,7 +2,7 @@ package dev.seedlog.server.partition;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -22,10 +22,10 @@ import java.util.function.Function;
  */
 final class AlterReplicaLogDirsHandler {
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
 
-    AlterReplicaLogDirsHandler(Replicas replicas, MetadataView metadata) {
+    AlterReplicaLogDirsHandler(ReplicaManager replicas, MetadataView metadata) {
         this.replicas = replicas;
         this.metadata = metadata;
     }

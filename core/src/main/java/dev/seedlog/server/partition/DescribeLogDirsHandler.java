@@ -5,15 +5,15 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.replica.Replica;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.AuthenticationFailuresField;
+import dev.seedlog.wire.extension.AuthenticationRejections;
 import dev.seedlog.wire.extension.Extension;
-import dev.seedlog.wire.extension.LoginRejections;
-import dev.seedlog.wire.extension.RejectedLoginsField;
-import dev.seedlog.wire.extension.SetAsideField;
-import dev.seedlog.wire.extension.ShortOfRoomField;
+import dev.seedlog.wire.extension.LowOnSpaceField;
+import dev.seedlog.wire.extension.QuarantineField;
 import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.extension.StoreStatusField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * and version 5 reports whether a directory is cordoned (KIP-1066).
  *
  * <p>Through Seedlog-specific tagged fields, a request can also ask for the size of quarantined data
- * ({@link SetAsideField}), failed authentications to other nodes ({@link RejectedLoginsField}), the object store status
- * ({@link StoreStatus}), and whether a directory is low on disk space ({@link ShortOfRoomField}).
+ * ({@link QuarantineField}), failed authentications to other nodes ({@link AuthenticationFailuresField}), the object
+ * store status ({@link StoreStatus}), and whether a directory is low on disk space ({@link LowOnSpaceField}).
  */
 public final class DescribeLogDirsHandler {
 
@@ -40,18 +40,18 @@ public final class DescribeLogDirsHandler {
 
     private static final long UNKNOWN = -1;
 
-    private final Replicas replicas;
+    private final ReplicaManager replicas;
     private final Disk disk;
-    private final LongSupplier setAsideBytes;
-    private final Supplier<Map<String, String>> rejectedLogins;
+    private final LongSupplier quarantinedBytes;
+    private final Supplier<Map<String, String>> authenticationFailures;
     private final Supplier<StoreStatus> store;
 
-    public DescribeLogDirsHandler(Replicas replicas, Disk disk, LongSupplier setAsideBytes,
-            Supplier<Map<String, String>> rejectedLogins, Supplier<StoreStatus> store) {
+    public DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, LongSupplier quarantinedBytes,
+            Supplier<Map<String, String>> authenticationFailures, Supplier<StoreStatus> store) {
         this.replicas = replicas;
         this.disk = disk;
-        this.setAsideBytes = setAsideBytes;
-        this.rejectedLogins = rejectedLogins;
+        this.quarantinedBytes = quarantinedBytes;
+        this.authenticationFailures = authenticationFailures;
         this.store = store;
     }
 
@@ -60,16 +60,17 @@ public final class DescribeLogDirsHandler {
         for (LogStore directory : replicas.directories().all()) {
             results.add(describe(directory, request));
         }
-        context.respond(response(request, results, setAsideBytes, rejectedLogins, store));
+        context.respond(response(request, results, quarantinedBytes, authenticationFailures, store));
     }
 
     /** The response, with the extensions that the request asks for. */
     static DescribeLogDirsResponse response(DescribeLogDirsRequest request,
-            List<DescribeLogDirsResponse.DescribeLogDirsResult> results, LongSupplier setAsideBytes,
-            Supplier<Map<String, String>> rejectedLogins, Supplier<StoreStatus> store) {
+            List<DescribeLogDirsResponse.DescribeLogDirsResult> results, LongSupplier quarantinedBytes,
+            Supplier<Map<String, String>> authenticationFailures, Supplier<StoreStatus> store) {
         return DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(Extension.fields(
-                SetAsideField.isIn(request) ? new SetAsideField(setAsideBytes.getAsLong()) : null,
-                RejectedLoginsField.isIn(request) ? LoginRejections.toField(rejectedLogins.get()) : null,
+                QuarantineField.isIn(request) ? new QuarantineField(quarantinedBytes.getAsLong()) : null,
+                AuthenticationFailuresField.isIn(request)
+                        ? AuthenticationRejections.toField(authenticationFailures.get()) : null,
                 StoreStatusField.isIn(request) ? store.get().toField() : null)).build();
     }
 
@@ -81,8 +82,8 @@ public final class DescribeLogDirsHandler {
             return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();
         }
         result.isCordoned(replicas.directories().isCordoned(directory));
-        if (directory.space().isShort() && ShortOfRoomField.isIn(request)) {
-            result.unknownTaggedFields(Extension.fields(new ShortOfRoomField()));
+        if (directory.space().isShort() && LowOnSpaceField.isIn(request)) {
+            result.unknownTaggedFields(Extension.fields(new LowOnSpaceField()));
         }
         Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
         for (Replica replica : replicas.all()) {

@@ -4,8 +4,8 @@ import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.extension.LoginRejections;
-import dev.seedlog.wire.extension.SetAsideField;
+import dev.seedlog.wire.extension.AuthenticationRejections;
+import dev.seedlog.wire.extension.QuarantineField;
 import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
@@ -37,12 +37,12 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
                 byPath.merge(result.logDir(), result, DescribeLogDirsSplitter::both);
             }
         }
-        Map<String, String> rejectedLogins = new TreeMap<>();
-        responses.forEach(response -> rejectedLogins.putAll(LoginRejections.in(response)));
+        Map<String, String> authenticationFailures = new TreeMap<>();
+        responses.forEach(response -> authenticationFailures.putAll(AuthenticationRejections.in(response)));
         return DescribeLogDirsHandler.response(request, new ArrayList<>(byPath.values()),
-                () -> responses.stream().map(SetAsideField::in).filter(Objects::nonNull)
-                        .mapToLong(SetAsideField::sizeBytes).sum(),
-                () -> rejectedLogins,
+                () -> responses.stream().map(QuarantineField::in).filter(Objects::nonNull)
+                        .mapToLong(QuarantineField::sizeBytes).sum(),
+                () -> authenticationFailures,
                 () -> responses.stream().map(StoreStatus::in).reduce(StoreStatus.NONE, StoreStatus::plus));
     }
 

@@ -115,7 +115,7 @@ public final class ListOffsetsHandler {
         private final List<ListOffsetsResponse.@Nullable ListOffsetsPartitionResponse[]> found = new ArrayList<>();
         private int topicIndex;
         private int partitionIndex;
-        private @Nullable StoreWait storeWait;
+        private @Nullable ObjectStoreRetry storeWait;
         /** The log whose search spans several event loop iterations. */
         private @Nullable ListedLog inSlices;
         /** Whether the end offset was known when the search started. */
@@ -201,7 +201,7 @@ public final class ListOffsetsHandler {
                 ListOffsetsRequest.ListOffsetsPartition asked) {
             if (storeWait == null) {
                 long timeoutMs = request.timeoutMs() > 0 ? request.timeoutMs() : remoteTimeoutMs.getAsLong();
-                storeWait = new StoreWait(env, timeoutMs, context.guardTask(this::begin));
+                storeWait = new ObjectStoreRetry(env, timeoutMs, context.guardTask(this::begin));
                 context.whenAbandoned(storeWait::stop);
             }
             if (!storeWait.hasExpired()) {

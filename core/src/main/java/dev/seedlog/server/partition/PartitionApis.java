@@ -78,7 +78,7 @@ final class PartitionApis {
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
                 .failsWith(DescribeLogDirsHandler::failed)
                 .handledBy(new DescribeLogDirsHandler(shard.replicas(), shard.env().disk(),
-                        shard::setAsideBytes, shard::rejectedLogins, shard::storeStatus)::handle);
+                        shard::quarantinedBytes, shard::authenticationFailures, shard::storeStatus)::handle);
         apis.serve(Api.ALTER_REPLICA_LOG_DIRS, AlterReplicaLogDirsRequest::read)
                 .ownedByShards(new TopicSplitter<>(new AlterReplicaLogDirsTopics(),
                         AlterReplicaLogDirsResponse.topicAccessors()))

@@ -37,22 +37,22 @@ final class ProduceSplitter
     }
 
     @Override
-    public ProduceRequest lend(ProduceRequest part, UnaryOperator<BufferSlice> lender) {
+    public ProduceRequest retain(ProduceRequest part, UnaryOperator<BufferSlice> retainer) {
         List<TopicProduceData> topics = new ArrayList<>(part.topicData().size());
         for (TopicProduceData topic : part.topicData()) {
             List<PartitionProduceData> partitions = new ArrayList<>(topic.partitionData().size());
             for (PartitionProduceData partition : topic.partitionData()) {
-                partitions.add(lend(partition, lender));
+                partitions.add(retain(partition, retainer));
             }
             topics.add(topic.toBuilder().partitionData(partitions).build());
         }
         return part.toBuilder().topicData(topics).build();
     }
 
-    private static PartitionProduceData lend(PartitionProduceData partition, UnaryOperator<BufferSlice> lender) {
+    private static PartitionProduceData retain(PartitionProduceData partition, UnaryOperator<BufferSlice> retainer) {
         if (!(partition.records() instanceof Payload.Bytes received) || received.sizeBytes() == 0) {
             return partition;
         }
-        return partition.toBuilder().records(Payload.of(lender.apply(received.slice()))).build();
+        return partition.toBuilder().records(Payload.of(retainer.apply(received.slice()))).build();
     }
 }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes request frames and dispatches them to their API handlers. The pipeline reads the header
- * ({@link RequestFrame}), checks that the connection is authenticated ({@link LoginStage}) and decodes the body. The
- * request then passes through a chain that is built once per API: {@link QuotaStage}, {@link AuthorizationStage},
- * routing to the owning shard, and finally the handler.
+ * ({@link RequestFrame}), checks that the connection is authenticated ({@link AuthenticationStage}) and decodes the
+ * body. The request then passes through a chain that is built once per API: {@link QuotaStage}, {@link
+ * AuthorizationStage}, routing to the owning shard, and finally the handler.
  *
  * <p>As in Kafka, the connection is closed if a request has an unknown API key, an unsupported version or a malformed
  * body. The exception is an unsupported version of ApiVersions, which a newer client may send: it gets a version 0
@@ -74,7 +74,7 @@ public final class RequestPipeline {
         if (row == null) {
             throw new InvalidRequestException("API key " + request.apiKey() + " is not served");
         }
-        if (!LoginStage.allows(connection, requireNonNull(api))) {
+        if (!AuthenticationStage.allows(connection, requireNonNull(api))) {
             throw new InvalidRequestException(api + " needs a login");
         }
         if (row.definition().serves(request.version())) {
@@ -141,7 +141,7 @@ public final class RequestPipeline {
     public void rejectDropped(RequestOrigin connection, BufferSlice head) {
         ApiTable.Row<?> row = apis.find(Api.PRODUCE);
         DroppedProduce produce = DroppedProduce.read(head);
-        if (row == null || produce == null || !connection.isLoggedIn()
+        if (row == null || produce == null || !connection.isAuthenticated()
                 || !row.definition().serves(produce.header().requestApiVersion())) {
             connection.close(CloseReason.OVER_LIMIT);
         } else {

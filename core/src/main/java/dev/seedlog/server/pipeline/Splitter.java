@@ -27,9 +27,9 @@ public interface Splitter<Q extends WireMessage, A extends WireMessage> {
     /**
      * Retains the receive buffers that a sub-request refers to, before the sub-request is sent to another shard.
      *
-     * @param lender retains a slice of the request and returns the slice to use instead
+     * @param retainer retains a slice of the request and returns the slice to use instead
      */
-    default Q lend(Q part, UnaryOperator<BufferSlice> lender) {
+    default Q retain(Q part, UnaryOperator<BufferSlice> retainer) {
         return part;
     }
 }

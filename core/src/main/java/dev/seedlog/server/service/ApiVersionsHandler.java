@@ -4,7 +4,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
-import dev.seedlog.request.SaslLogin;
+import dev.seedlog.request.SaslAuthenticator;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.wire.Api;
@@ -64,11 +64,11 @@ public final class ApiVersionsHandler {
     }
 
     private void handle(RequestContext context, ApiVersionsRequest request) {
-        SaslLogin login = context.connection().login();
-        if (login == null) {
+        SaslAuthenticator authentication = context.connection().authentication();
+        if (authentication == null) {
             respond(context, request);
         } else {
-            login.apiVersions(context, () -> respond(context, request));
+            authentication.apiVersions(context, () -> respond(context, request));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.server.service;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
@@ -8,14 +8,14 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
-import dev.seedlog.machine.CoordinatorMachine;
+import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.PartitionOwners;
-import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
@@ -38,13 +38,13 @@ public interface BrokerShard {
     MetadataView metadata();
 
     /** The replicas of this shard. Handlers of clients' requests use {@link #partitions} instead. */
-    Replicas replicas();
+    ReplicaManager replicas();
 
     /** This shard's portion of the broker's quarantined data, in bytes. */
-    long setAsideBytes();
+    long quarantinedBytes();
 
     /** The addresses of other nodes to which this shard cannot authenticate, each with the reason. */
-    Map<String, String> rejectedLogins();
+    Map<String, String> authenticationFailures();
 
     /** The state of the object store, and of the tiered partitions of this shard. */
     StoreStatus storeStatus();
@@ -88,7 +88,7 @@ public interface BrokerShard {
      * @param budget the limit from {@link #stateBudget} that the coordinators' state counts against
      * @param machines creates an empty state machine
      */
-    <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
+    <T, M extends CoordinatorStateMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs);
 
     /**
@@ -99,5 +99,5 @@ public interface BrokerShard {
      * @param maxBytes the key of the limit for all partitions together
      * @param byDefault the limit if the key is not set
      */
-    UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapShare byDefault);
+    UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapBudget byDefault);
 }

@@ -1,7 +1,7 @@
 package dev.seedlog.server.service;
 
 import dev.seedlog.request.RequestContext;
-import dev.seedlog.request.SaslLogin;
+import dev.seedlog.request.SaslAuthenticator;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.wire.Api;
@@ -38,20 +38,20 @@ public final class SaslHandlers {
     }
 
     private static void handshake(RequestContext context, SaslHandshakeRequest request) {
-        SaslLogin login = context.connection().login();
-        if (login == null) {
+        SaslAuthenticator authentication = context.connection().authentication();
+        if (authentication == null) {
             context.respond(SaslHandshakeResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE));
         } else {
-            login.handshake(context, request);
+            authentication.handshake(context, request);
         }
     }
 
     private static void authenticate(RequestContext context, SaslAuthenticateRequest request) {
-        SaslLogin login = context.connection().login();
-        if (login == null) {
+        SaslAuthenticator authentication = context.connection().authentication();
+        if (authentication == null) {
             context.respond(authenticateFailure(ErrorCode.ILLEGAL_SASL_STATE));
         } else {
-            login.authenticate(context, request);
+            authentication.authenticate(context, request);
         }
     }
 

@@ -16,14 +16,14 @@ public final class ApiRouting implements RequestStage {
     /** The shard with the controller and the quorum. */
     public static final int FIRST_SHARD = 0;
 
-    private final ShardRequests requests;
+    private final CrossShardRequests requests;
     private final ShardOwnership shards;
     private final RequestPipeline clients;
 
     /**
      * @param clients the pipeline that reads the requests of this shard's clients
      */
-    public ApiRouting(ShardRequests requests, ShardOwnership shards, RequestPipeline clients) {
+    public ApiRouting(CrossShardRequests requests, ShardOwnership shards, RequestPipeline clients) {
         this.requests = requests;
         this.shards = shards;
         this.clients = clients;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardHandler<Q extends WireMessage> implements RequestHandler<Q> {
 
-    private final ShardRequests requests;
+    private final CrossShardRequests requests;
     private final RequestPipeline clients;
     private final ToIntFunction<Q> shardOf;
     private final @Nullable RequestHandler<Q> here;
@@ -29,7 +29,7 @@ final class ForwardHandler<Q extends WireMessage> implements RequestHandler<Q> {
      * @param shardOf returns the shard of a request
      * @param here the handler on this shard
      */
-    ForwardHandler(ShardRequests requests, RequestPipeline clients, ToIntFunction<Q> shardOf,
+    ForwardHandler(CrossShardRequests requests, RequestPipeline clients, ToIntFunction<Q> shardOf,
             @Nullable RequestHandler<Q> here) {
         this.requests = requests;
         this.clients = clients;

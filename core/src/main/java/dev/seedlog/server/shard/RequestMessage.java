@@ -4,7 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.request.ClientInfo;
-import dev.seedlog.server.connection.Loan;
+import dev.seedlog.server.connection.RetainedBuffer;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.List;
@@ -20,9 +20,11 @@ sealed interface RequestMessage extends ShardMessage {
      * A decoded request or sub-request.
      *
      * @param number the request number assigned by the sender
-     * @param loans the buffers that the request refers to, valid until the receiver's event loop iteration ends
+     * @param retainedFrames the buffers that the request refers to, valid until the receiver's event loop iteration
+     *     ends
      */
-    record Part(long number, ClientInfo client, RequestHeader header, WireMessage request, List<Loan> loans)
+    record Part(long number, ClientInfo client, RequestHeader header, WireMessage request,
+            List<RetainedBuffer> retainedFrames)
             implements RequestMessage {
     }
 
@@ -32,7 +34,8 @@ sealed interface RequestMessage extends ShardMessage {
      * @param number the request number assigned by the sender
      * @param frame valid until the receiver's event loop iteration ends
      */
-    record Frame(long number, ClientInfo client, BufferSlice frame, Loan loan) implements RequestMessage {
+    record Frame(long number, ClientInfo client, BufferSlice frame, RetainedBuffer retainedBuffer)
+            implements RequestMessage {
     }
 
     /**
@@ -54,6 +57,6 @@ sealed interface RequestMessage extends ShardMessage {
     }
 
     /** Releases receive buffers that the sending shard has finished using. */
-    record Returned(List<Loan> loans) implements RequestMessage {
+    record Returned(List<RetainedBuffer> retainedFrames) implements RequestMessage {
     }
 }

@@ -7,14 +7,14 @@ import dev.seedlog.server.connection.ConnectionManager;
 public final class ShardWork {
 
     private final ShardMailbox mailbox;
-    private final ShardRequests requests;
+    private final CrossShardRequests requests;
     private final ConnectionManager clients;
 
-    public ShardWork(ShardMailbox mailbox, ShardRequests requests, ConnectionManager clients) {
+    public ShardWork(ShardMailbox mailbox, CrossShardRequests requests, ConnectionManager clients) {
         this.mailbox = mailbox;
         this.requests = requests;
         this.clients = clients;
-        requests.lendFrom(clients.loans());
+        requests.setRetainedFrames(clients.retainedFrames());
     }
 
     /**

@@ -6,8 +6,8 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
-import dev.seedlog.server.connection.FrameLoans;
-import dev.seedlog.server.connection.Loan;
+import dev.seedlog.server.connection.RetainedBuffer;
+import dev.seedlog.server.connection.RetainedFrames;
 import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SplitHandler<Q extends WireMessage, A extends WireMessage> implements RequestHandler<Q> {
 
-    private final ShardRequests requests;
+    private final CrossShardRequests requests;
     private final Splitter<Q, A> splitter;
     private final ShardOwnership shards;
     private final @Nullable RequestHandler<Q> here;
@@ -35,7 +35,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
     /**
      * @param here the handler on this shard
      */
-    SplitHandler(ShardRequests requests, Splitter<Q, A> splitter, ShardOwnership shards,
+    SplitHandler(CrossShardRequests requests, Splitter<Q, A> splitter, ShardOwnership shards,
             @Nullable RequestHandler<Q> here) {
         this.requests = requests;
         this.splitter = splitter;
@@ -86,14 +86,14 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
         }
 
         private void ask(int shard, Q part) {
-            List<Loan> loans = new ArrayList<>(0);
-            Q lent = splitter.lend(part, bytes -> {
-                FrameLoans.Lent taken = requests.loans().lend(context.connection(), bytes);
-                loans.add(taken.loan());
+            List<RetainedBuffer> retainedFrames = new ArrayList<>(0);
+            Q retained = splitter.retain(part, bytes -> {
+                RetainedFrames.RetainedSlice taken = requests.retainedFrames().retain(context.connection(), bytes);
+                retainedFrames.add(taken.retainedBuffer());
                 return taken.bytes();
             });
             missing++;
-            numbers[shard] = requests.ask(shard, context, lent, loans, sender(shard));
+            numbers[shard] = requests.ask(shard, context, retained, retainedFrames, sender(shard));
         }
 
         private void askHere(Q part) {

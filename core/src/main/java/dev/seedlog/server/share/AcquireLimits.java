@@ -11,7 +11,7 @@ import dev.seedlog.share.Acquisition;
  */
 record AcquireLimits(Acquisition.Limit records, int maxBytes, int minBytes, boolean isEmpty, long heapBytes) {
 
-    boolean hasRoom() {
+    boolean hasSpace() {
         return records.maxRecords() > 0 && maxBytes > 0;
     }
 

@@ -125,7 +125,7 @@ final class BatchAcquirer {
         } else if (acquisition.position() > firstOffset) {
             return Result.of(Next.READ_AGAIN);
         }
-        log.damage().suspect(firstOffset, 0);
+        log.corruption().suspect(firstOffset, 0);
         return new Result(null, ErrorCode.KAFKA_STORAGE_ERROR, Next.RETRY_LATER);
     }
 

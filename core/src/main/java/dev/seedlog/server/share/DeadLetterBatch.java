@@ -57,12 +57,12 @@ final class DeadLetterBatch {
         RecordReader reader = new RecordReader(codecs);
         long work = 0;
         try {
-            boolean hasRoom = true;
-            while (hasRoom && nextOffset <= letters.lastOffset() && cursor.next() == BatchCursor.Step.BATCH) {
+            boolean hasSpace = true;
+            while (hasSpace && nextOffset <= letters.lastOffset() && cursor.next() == BatchCursor.Step.BATCH) {
                 if (!cursor.batch().isCrcValid()) {
                     throw new BadBatchException(BatchError.INVALID, "the checksum of " + cursor.batch() + " is wrong");
                 }
-                hasRoom = addCopies(reader.wrap(cursor.batch())) && addUpTo(cursor.batch().lastOffset());
+                hasSpace = addCopies(reader.wrap(cursor.batch())) && addUpTo(cursor.batch().lastOffset());
                 work += reader.work();
             }
         } finally {

@@ -23,12 +23,12 @@ final class PartitionSide {
     private final PartitionLookup lookup;
     private final SharePartitions partitions;
     private final BatchAcquirer acquirer;
-    private final ShareMailbox mailbox;
+    private final ShareMessageChannel mailbox;
     private final CopiesInTransit copies;
     /** By session id. Their memory is charged to the sessions. */
     private final Long2ObjectHashMap<ShareSessionPart> parts = new Long2ObjectHashMap<>();
 
-    PartitionSide(ShareContext context, SharePartitions partitions, ShareMailbox mailbox) {
+    PartitionSide(ShareContext context, SharePartitions partitions, ShareMessageChannel mailbox) {
         this.lookup = context.shard().partitions();
         this.partitions = partitions;
         this.acquirer = new BatchAcquirer(context);
@@ -39,7 +39,7 @@ final class PartitionSide {
     void onMessage(int from, ShareMessage.ToPartitions message) {
         if (message instanceof ShareMessage.Acquire acquire) {
             ShareMessage.Acquired result = requireNonNull(parts.get(acquire.sessionId())).acquire(acquire,
-                    () -> from == mailbox.self() || copies.hasRoom());
+                    () -> from == mailbox.self() || copies.hasSpace());
             copies.change(result.heapBytes());
             mailbox.send(from, result);
         } else if (message instanceof ShareMessage.Acknowledge acknowledge) {

@@ -31,10 +31,10 @@ final class PendingShareFetch {
     private AcquireLimits limits;
     private int nextShard;
     private boolean isAsking;
-    private Patience patience = Patience.WAITS;
+    private WaitState patience = WaitState.WAITS;
 
     /** How much longer the fetch may take. */
-    private enum Patience {
+    private enum WaitState {
         /** Until there are records. */
         WAITS,
         /** Until the shards were asked that have records now. */
@@ -67,8 +67,8 @@ final class PendingShareFetch {
 
     /** Acquires no more, because the session has ended, has a newer fetch, or has lost its client. */
     void stop() {
-        if (patience != Patience.STOPPED) {
-            patience = Patience.STOPPED;
+        if (patience != WaitState.STOPPED) {
+            patience = WaitState.STOPPED;
             // An expiry before the current shard replies would ask more shards, which no longer have the session.
             wait.stop();
             advance();
@@ -76,7 +76,7 @@ final class PendingShareFetch {
     }
 
     private void expire() {
-        patience = Patience.EXPIRED;
+        patience = WaitState.EXPIRED;
         dropMinBytes();
         advance();
     }
@@ -92,7 +92,7 @@ final class PendingShareFetch {
     }
 
     void onReady(int shard) {
-        if (patience == Patience.WAITS && !delivered.get(shard)) {
+        if (patience == WaitState.WAITS && !delivered.get(shard)) {
             toAsk.set(shard);
             advance();
         }
@@ -106,7 +106,7 @@ final class PendingShareFetch {
             delivered.set(shard);
         }
         // A shard that has only skipped markers and aborted records may have more.
-        toAsk.set(shard, !delivered.get(shard) && result.hasMore() && patience == Patience.WAITS);
+        toAsk.set(shard, !delivered.get(shard) && result.hasMore() && patience == WaitState.WAITS);
         waitingBytes[shard] = result.waitingBytes();
         if (LongStream.of(waitingBytes).sum() >= limits.minBytes()) {
             dropMinBytes();
@@ -118,10 +118,10 @@ final class PendingShareFetch {
         if (isAsking) {
             return;
         }
-        if (patience != Patience.STOPPED && limits.hasRoom() && !toAsk.isEmpty()) {
+        if (patience != WaitState.STOPPED && limits.hasSpace() && !toAsk.isEmpty()) {
             ask(toAsk.nextSetBit(nextShard) >= 0 ? toAsk.nextSetBit(nextShard) : toAsk.nextSetBit(0));
-        } else if (patience != Patience.WAITS || !limits.isEmpty() || response.failedPartitions() >= session.size()) {
-            patience = Patience.STOPPED;
+        } else if (patience != WaitState.WAITS || !limits.isEmpty() || response.failedPartitions() >= session.size()) {
+            patience = WaitState.STOPPED;
             wait.stop();
             session.onComplete(this);
             response.onPartComplete();

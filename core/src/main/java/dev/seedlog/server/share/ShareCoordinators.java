@@ -1,6 +1,6 @@
 package dev.seedlog.server.share;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -21,9 +21,9 @@ import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.NewTopicSettings;
 import dev.seedlog.server.service.ShareStateClient;
-import dev.seedlog.share.ShareMachine;
 import dev.seedlog.share.ShareRecord;
 import dev.seedlog.share.ShareRecordCodec;
+import dev.seedlog.share.ShareStateMachine;
 import dev.seedlog.share.StateApis;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class ShareCoordinators implements BrokerService {
     private final BrokerShard shard;
     private final Config config;
     private final UserBudget budget;
-    private final CoordinatorRuntime<ShareRecord, ShareMachine> coordinators;
+    private final CoordinatorRuntime<ShareRecord, ShareStateMachine> coordinators;
     private final Timer pruning;
     private final StateWriteMetrics writes;
 
@@ -49,7 +49,7 @@ public final class ShareCoordinators implements BrokerService {
         pruning = shard.env().timers().create("share state pruning", this::prune);
         // The partitions of the topic divide seedlog.share.state.max.bytes.
         budget = shard.stateBudget(TOPIC, "share-bytes", BrokerConfigKeys.SEEDLOG_SHARE_STATE_MAX_BYTES,
-                HeapShare.SHARE_STATES);
+                HeapBudget.SHARE_STATES);
         coordinators = shard.startCoordinators(TOPIC, budget, this::newMachine, new ShareRecordCodec(), logSettings());
     }
 
@@ -64,18 +64,19 @@ public final class ShareCoordinators implements BrokerService {
                 Nanos.ofMillis(config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS)));
     }
 
-    private ShareMachine newMachine() {
+    private ShareStateMachine newMachine() {
         if (!pruning.armed()) {
             schedulePruning();
         }
-        return new ShareMachine(config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
+        return new ShareStateMachine(
+                config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
                 config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS),
                 () -> shard.metadata().image().topics(), new EntrySizes(budget));
     }
 
     /** Runs after each {@code share.coordinator.state.topic.prune.interval.ms}. */
     private void prune() {
-        coordinators.prune(ShareMachine::firstNeededOffset);
+        coordinators.prune(ShareStateMachine::firstNeededOffset);
         schedulePruning();
     }
 

@@ -48,11 +48,11 @@ final class ShareFetchHandler {
 
     private final BrokerShard shard;
     private final ShareSessions sessions;
-    private final ShareMailbox mailbox;
+    private final ShareMessageChannel mailbox;
     private final ShareService.OtherShards others;
     private final int maxBytes;
 
-    ShareFetchHandler(BrokerShard shard, ShareSessions sessions, ShareMailbox mailbox,
+    ShareFetchHandler(BrokerShard shard, ShareSessions sessions, ShareMessageChannel mailbox,
             ShareService.OtherShards others) {
         this.shard = shard;
         this.sessions = sessions;
@@ -202,7 +202,7 @@ final class ShareFetchHandler {
         AcquireLimits limits = new AcquireLimits(new Acquisition.Limit(sent.maxRecords(), sent.batchSize(),
                 Acquisition.Mode.values()[sent.shareAcquireMode()]), allowedBytes,
                 Math.min(sent.minBytes(), allowedBytes), true, 0);
-        if (limits.hasRoom()) {
+        if (limits.hasSpace()) {
             PendingShareFetch fetch = new PendingShareFetch(sessions, session, request, response, limits, shard);
             response.addPart();
             context.whenAbandoned(fetch::stop);

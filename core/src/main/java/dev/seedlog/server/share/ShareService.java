@@ -27,7 +27,7 @@ public final class ShareService implements BrokerService {
 
     private final BrokerShard shard;
     private final ShareContext context;
-    private final ShareMailbox mailbox;
+    private final ShareMessageChannel mailbox;
     private final SharePartitions partitions;
     private final PartitionSide partitionSide;
     private final ShareSessions sessions;
@@ -48,7 +48,7 @@ public final class ShareService implements BrokerService {
         context = new ShareContext(shard,
                 new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of), states, reader,
                 new ShareMetrics(shard.env().clock()), new RepeatedEvents(LOG::warn));
-        mailbox = new ShareMailbox(shard.mailbox(), shard.env().timers(), this::dispatch);
+        mailbox = new ShareMessageChannel(shard.mailbox(), shard.env().timers(), this::dispatch);
         partitions = new SharePartitions(context);
         partitionSide = new PartitionSide(context, partitions, mailbox);
         sessions = new ShareSessions(context, mailbox);

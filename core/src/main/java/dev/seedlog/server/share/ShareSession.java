@@ -37,7 +37,7 @@ final class ShareSession implements MemoryAccount.Owner {
     private final Key key;
     private final String user;
     private final BrokerShard shard;
-    private final ShareMailbox mailbox;
+    private final ShareMessageChannel mailbox;
     private final ShareMetrics metrics;
     private final ShareSettings settings;
     private final RequestOrigin.Presence connection;
@@ -65,7 +65,7 @@ final class ShareSession implements MemoryAccount.Owner {
     }
 
     /** Opens a session without partitions. {@code id} is unique on the node. */
-    ShareSession(long id, Key key, RequestOrigin origin, ShareContext context, ShareMailbox mailbox,
+    ShareSession(long id, Key key, RequestOrigin origin, ShareContext context, ShareMessageChannel mailbox,
             Consumer<ShareSession> onClosed) {
         this.id = id;
         this.key = key;

@@ -113,7 +113,7 @@ final class ShareSessionPart {
         AcquireLimits limits = request.limits();
         long availableBytes = limits.minBytes() > 1 ? availableBytes(limits.minBytes(), errors) : Long.MAX_VALUE;
         boolean isEnough = availableBytes >= limits.minBytes();
-        for (int left = ready.size(); isEnough && left > 0 && limits.hasRoom(); left--) {
+        for (int left = ready.size(); isEnough && left > 0 && limits.hasSpace(); left--) {
             Subscription next = ready.iterator().next();
             ready.remove(next);
             AcquiredBatches acquired = acquire(next, limits, mayCopy, errors);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ShareSessions {
 
     private final ShareContext context;
-    private final ShareMailbox mailbox;
+    private final ShareMessageChannel mailbox;
     private final Shards shards;
     private final CopiesInTransit copies;
     private final int maxSessions;
@@ -32,7 +32,7 @@ final class ShareSessions {
     private final Long2ObjectHashMap<PendingShareFetch> acquiring = new Long2ObjectHashMap<>();
     private long lastNumber;
 
-    ShareSessions(ShareContext context, ShareMailbox mailbox) {
+    ShareSessions(ShareContext context, ShareMessageChannel mailbox) {
         this.context = context;
         this.mailbox = mailbox;
         this.shards = context.shard().env().shards();

@@ -13,9 +13,9 @@ import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.server.service.CoordinatorSplitter;
 import dev.seedlog.server.service.ResultCollector;
-import dev.seedlog.share.ShareMachine;
 import dev.seedlog.share.SharePartitionKey;
 import dev.seedlog.share.ShareRecord;
+import dev.seedlog.share.ShareStateMachine;
 import dev.seedlog.share.StateApi;
 import dev.seedlog.share.StateApis;
 import dev.seedlog.share.StateItem;
@@ -32,10 +32,10 @@ import java.util.Map;
 final class StateHandler<Q extends WireMessage, A extends WireMessage> {
 
     private final StateApi<Q, A> api;
-    private final CoordinatorRuntime<ShareRecord, ShareMachine> coordinators;
+    private final CoordinatorRuntime<ShareRecord, ShareStateMachine> coordinators;
     private final StateWriteMetrics metrics;
 
-    StateHandler(StateApi<Q, A> api, CoordinatorRuntime<ShareRecord, ShareMachine> coordinators,
+    StateHandler(StateApi<Q, A> api, CoordinatorRuntime<ShareRecord, ShareStateMachine> coordinators,
             StateWriteMetrics metrics) {
         this.api = api;
         this.coordinators = coordinators;

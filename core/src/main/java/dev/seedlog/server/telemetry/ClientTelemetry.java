@@ -68,7 +68,7 @@ public final class ClientTelemetry {
     /** Tells a client which metrics to push. A client without an id gets one. */
     public GetTelemetrySubscriptionsResponse subscribe(RequestContext context,
             GetTelemetrySubscriptionsRequest request) {
-        Uuid id = request.clientInstanceId().isZero() ? RandomUuids.draw(random) : request.clientInstanceId();
+        Uuid id = request.clientInstanceId().isZero() ? RandomUuids.generate(random) : request.clientInstanceId();
         TelemetryClient client = client(id, context);
         ErrorCode error = client.ask(nowMs());
         if (error != ErrorCode.NONE) {

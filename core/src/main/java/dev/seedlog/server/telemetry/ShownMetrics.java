@@ -47,8 +47,8 @@ final class ShownMetrics {
      */
     void replace(Uuid client, List<String> labels, BufferSlice payload, long nowNanos) {
         Push before = newest.getOrDefault(client, Push.NONE);
-        int room = Math.min(MAX_OF_CLIENT, max - count + before.metrics().size());
-        OtlpReader reader = new OtlpReader(labels, before.metrics(), room, maxBytes - bytes + before.sizeBytes());
+        int headroom = Math.min(MAX_OF_CLIENT, max - count + before.metrics().size());
+        OtlpReader reader = new OtlpReader(labels, before.metrics(), headroom, maxBytes - bytes + before.sizeBytes());
         Push push = new Push(reader.read(payload), reader.sizeBytes(), nowNanos);
         remove(client);
         if (!push.metrics().isEmpty()) {

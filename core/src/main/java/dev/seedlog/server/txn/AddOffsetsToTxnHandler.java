@@ -7,8 +7,8 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.request.RequestContext;
-import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
 import dev.seedlog.wire.message.AddOffsetsToTxnResponse;
@@ -22,13 +22,13 @@ public final class AddOffsetsToTxnHandler {
 
     private static final short FIRST_VERSION_WITH_FENCED = 2;
 
-    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
     private final CoordinatorRuntime<?, ?> groups;
 
     /**
      * @param groups finds the partition of a group
      */
-    public AddOffsetsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+    public AddOffsetsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators,
             CoordinatorRuntime<?, ?> groups) {
         this.coordinators = coordinators;
         this.groups = groups;

@@ -9,8 +9,8 @@ import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.ResultCollector;
-import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
@@ -35,10 +35,10 @@ public final class AddPartitionsToTxnHandler {
     private static final short FIRST_VERSION_WITH_FENCED = 2;
     private static final short FIRST_VERSION_OF_MANY = 4;
 
-    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
     private final MetadataView metadata;
 
-    public AddPartitionsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+    public AddPartitionsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators,
             MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;

@@ -5,8 +5,8 @@ import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
-import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.EndTxnResponse;
@@ -21,9 +21,9 @@ public final class EndTxnHandler {
     private static final short FIRST_VERSION_WITH_FENCED = 2;
     private static final short FIRST_VERSION_WITH_NEXT_EPOCH = 5;
 
-    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
 
-    public EndTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators) {
+    public EndTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators) {
         this.coordinators = coordinators;
     }
 

@@ -7,9 +7,9 @@ import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
-import dev.seedlog.server.service.MachineReplies;
-import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.server.service.CommandReplies;
 import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.InitProducerIdRequest;
@@ -27,10 +27,10 @@ public final class InitProducerIdHandler {
     private static final short FIRST_VERSION_WITH_FENCED = 4;
     private static final short FIRST_EPOCH = 0;
 
-    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
     private final ProducerIdBlocks ids;
 
-    public InitProducerIdHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+    public InitProducerIdHandler(CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators,
             ProducerIdBlocks ids) {
         this.coordinators = coordinators;
         this.ids = ids;
@@ -43,7 +43,7 @@ public final class InitProducerIdHandler {
             return;
         }
         if (request.transactionalId() == null) {
-            Reply<InitProducerIdResponse> reply = MachineReplies.of(context, rejection -> rejected(rejection.error()));
+            Reply<InitProducerIdResponse> reply = CommandReplies.of(context, rejection -> rejected(rejection.error()));
             ids.await(() -> reply.respond(InitProducerIdResponse.builder().producerId(ids.next())
                     .producerEpoch(FIRST_EPOCH).build()),
                     () -> reply.reject(Rejection.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
@@ -56,7 +56,7 @@ public final class InitProducerIdHandler {
         boolean knowsFenced = context.version() >= FIRST_VERSION_WITH_FENCED;
         ProducerIdAndEpoch present = request.producerId() < 0 ? null
                 : new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
-        Reply<InitProducerIdResponse> reply = MachineReplies.of(context,
+        Reply<InitProducerIdResponse> reply = CommandReplies.of(context,
                 rejection -> rejected(TransactionErrors.known(rejection.error(), knowsFenced)));
         String id = requireNonNull(request.transactionalId());
         int timeoutMs = request.transactionTimeoutMs();

@@ -8,9 +8,9 @@ import dev.seedlog.request.ClientPattern;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.txn.TransactionFilter;
-import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionState;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeTransactionsRequest;
@@ -31,10 +31,10 @@ import java.util.List;
  */
 public final class TransactionAdminHandlers {
 
-    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
     private final TurnBudget budget;
 
-    public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+    public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators,
             TurnBudget budget) {
         this.coordinators = coordinators;
         this.budget = budget;

@@ -2,7 +2,7 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -10,8 +10,8 @@ import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.server.service.BrokerShard;
-import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
 import dev.seedlog.wire.message.AddOffsetsToTxnResponse;
@@ -35,8 +35,8 @@ final class TransactionApis {
     }
 
     static void register(ApiTable apis, BrokerShard shard,
-            CoordinatorRuntime<TransactionRecord, TransactionMachine> transactions,
-            CoordinatorRuntime<GroupRecord, GroupMachine> groups, ProducerIdBlocks producerIds) {
+            CoordinatorRuntime<TransactionRecord, TransactionStateMachine> transactions,
+            CoordinatorRuntime<GroupRecord, GroupStateMachine> groups, ProducerIdBlocks producerIds) {
         apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read)
                 .ownedByShard(TransactionApis::shardOfProducer)
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, InitProducerIdRequest::transactionalId)

@@ -1,13 +1,13 @@
 package dev.seedlog.server.txn;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.machine.UserBudget;
@@ -23,9 +23,9 @@ import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.NewTopicSettings;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionConfig;
-import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionRecordCodec;
+import dev.seedlog.txn.TransactionStateMachine;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
 import dev.seedlog.wire.message.AllocateProducerIdsResponse;
 import java.util.LinkedHashMap;
@@ -47,28 +47,28 @@ public final class TransactionService implements BrokerService {
 
     private final BrokerShard shard;
     private final Config config;
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> groups;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> groups;
     private final UserBudget budget;
     private final ProducerIdBlocks producerIds;
     private final MarkerDelivery markers;
-    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
 
     /**
      * @param groups the group coordinators, which get the markers of transactions with offsets
      * @param controller requests a block of producer ids from the active controller
      */
-    public TransactionService(BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
+    public TransactionService(BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupStateMachine> groups,
             BiConsumer<AllocateProducerIdsRequest, Reply<AllocateProducerIdsResponse>> controller) {
         this.shard = shard;
         this.groups = groups;
         config = shard.node().config();
         // The partitions of the topic divide seedlog.transaction.state.max.bytes.
         budget = shard.stateBudget(TOPIC, "transaction-bytes", BrokerConfigKeys.SEEDLOG_TRANSACTION_STATE_MAX_BYTES,
-                HeapShare.TRANSACTIONS);
+                HeapBudget.TRANSACTIONS);
         producerIds = new ProducerIdBlocks(reply -> controller.accept(producerIdsRequest(), reply));
         markers = new MarkerDelivery(shard.env(), shard.brokers(), shard.metadata(), this::complete);
         TransactionConfig transactionConfig = transactionConfig(config);
-        coordinators = shard.startCoordinators(TOPIC, budget, () -> new TransactionMachine(transactionConfig,
+        coordinators = shard.startCoordinators(TOPIC, budget, () -> new TransactionStateMachine(transactionConfig,
                 producerIds, markers.newSender(), shard.env().probes(), new EntrySizes(budget)),
                 new TransactionRecordCodec(), logSettings(config));
     }

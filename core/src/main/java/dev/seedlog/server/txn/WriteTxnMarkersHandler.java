@@ -8,7 +8,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timers;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
@@ -49,11 +49,11 @@ final class WriteTxnMarkersHandler {
     private static final long TIMEOUT_MS = 5_000;
 
     private final PartitionLookup lookup;
-    private final CoordinatorRuntime<GroupRecord, GroupMachine> groups;
+    private final CoordinatorRuntime<GroupRecord, GroupStateMachine> groups;
     private final Timers timers;
     private final Probes probes;
 
-    WriteTxnMarkersHandler(PartitionLookup lookup, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
+    WriteTxnMarkersHandler(PartitionLookup lookup, CoordinatorRuntime<GroupRecord, GroupStateMachine> groups,
             Timers timers, Probes probes) {
         this.lookup = lookup;
         this.groups = groups;

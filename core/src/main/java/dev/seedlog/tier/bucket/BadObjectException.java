@@ -15,7 +15,7 @@ public final class BadObjectException extends RuntimeException {
         this.isNewer = isNewer;
     }
 
-    static BadObjectException damaged(String problem) {
+    static BadObjectException corrupted(String problem) {
         return new BadObjectException("it is damaged: " + problem, false);
     }
 
@@ -24,7 +24,7 @@ public final class BadObjectException extends RuntimeException {
      * as corrupt, because it must not be replaced.
      */
     public StoreError at(String url) {
-        return new StoreError(isNewer ? StoreError.Kind.REJECTED : StoreError.Kind.DAMAGED, url,
+        return new StoreError(isNewer ? StoreError.Kind.REJECTED : StoreError.Kind.CORRUPT, url,
                 requireNonNull(getMessage()));
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BucketLayout {
     public static final String CLUSTER = "cluster";
-    public static final String STAMPS = "stamps/";
+    public static final String FENCING_TOKENS = "stamps/";
     public static final String PROBES = "probes/";
     public static final String DELETED = "deleted/";
     public static final String TOPICS = "topics/";

@@ -20,9 +20,9 @@ public record Chunk(long position, int sizeBytes, long endOffset, long maxTimest
      */
     public void check(BufferSlice bytes) {
         if (bytes.lengthBytes() != sizeBytes) {
-            throw BadObjectException.damaged("it ends before position " + (position + sizeBytes));
+            throw BadObjectException.corrupted("it ends before position " + (position + sizeBytes));
         } else if (new Crc32c().compute(bytes.buffer(), bytes.offset(), sizeBytes) != checksum) {
-            throw BadObjectException.damaged("the " + sizeBytes + " bytes at position " + position
+            throw BadObjectException.corrupted("the " + sizeBytes + " bytes at position " + position
                     + " have a wrong checksum");
         }
     }

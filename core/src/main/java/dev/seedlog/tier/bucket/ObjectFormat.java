@@ -61,10 +61,10 @@ enum ObjectFormat {
         try {
             WireReader in = new WireReader().wrap(BufferSlice.of(bytes));
             if (in.readInt32("kind") != magic) {
-                throw BadObjectException.damaged("it is no " + noun);
+                throw BadObjectException.corrupted("it is no " + noun);
             }
             if (in.readInt32("checksum") != checksum(bytes, VERSION_AT)) {
-                throw BadObjectException.damaged("its checksum is wrong");
+                throw BadObjectException.corrupted("its checksum is wrong");
             }
             short version = in.readInt16("version");
             if (version != VERSION) {
@@ -75,7 +75,7 @@ enum ObjectFormat {
             in.requireEnd(noun);
             return decoded;
         } catch (WireFormatException e) {
-            throw BadObjectException.damaged(String.valueOf(e.getMessage()));
+            throw BadObjectException.corrupted(String.valueOf(e.getMessage()));
         }
     }
 

@@ -7,12 +7,12 @@ package dev.seedlog.tier.bucket;
  * @param leaderEpoch the epoch of the leader that wrote the manifest. A leader with a lower epoch does not replace it
  * @param sequence incremented on every write, so that the object's version never repeats
  * @param isDisabled whether tiered storage was disabled, in which case the manifest's start offset no longer applies
- * @param setAsideBelow unlisted segments below this offset are quarantined: they are kept because they may be the only
- *     copy of their records. Equals the start offset if that is merely the first offset that a leader could find,
+ * @param quarantinedBelow unlisted segments below this offset are quarantined: they are kept because they may be the
+ *     only copy of their records. Equals the start offset if that is merely the first offset that a leader could find,
  *     rather than the result of a deletion
  */
 public record PartitionManifest(TopicDescription topic, int partition, int leaderEpoch, long sequence,
-        boolean isDisabled, long setAsideBelow, RemoteSegments segments) {
+        boolean isDisabled, long quarantinedBelow, RemoteSegments segments) {
     /**
      * Decodes a manifest.
      *
@@ -31,7 +31,7 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
             out.writeInt32(leaderEpoch);
             out.writeInt64(sequence);
             out.writeBool(isDisabled);
-            out.writeInt64(setAsideBelow);
+            out.writeInt64(quarantinedBelow);
             segments.write(out);
         });
     }
@@ -50,7 +50,7 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
      * not the result of a deletion.
      */
     public long deletedBelow() {
-        return isDisabled || setAsideBelow >= segments.startOffset() ? 0 : segments.startOffset();
+        return isDisabled || quarantinedBelow >= segments.startOffset() ? 0 : segments.startOffset();
     }
 
     /**
@@ -62,13 +62,13 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
     }
 
     /** Returns whether a segment that this manifest does not list is quarantined and must be kept. */
-    public boolean setsAside(SegmentName name) {
-        return name.baseOffset() < setAsideBelow;
+    public boolean quarantines(SegmentName name) {
+        return name.baseOffset() < quarantinedBelow;
     }
 
     /** Returns whether the listed segments contain all undeleted records of the given segment. */
     public boolean covers(SegmentName name) {
-        return !setsAside(name) && segments.epochOf(name.endOffset() - 1) == name.lastEpoch();
+        return !quarantines(name) && segments.epochOf(name.endOffset() - 1) == name.lastEpoch();
     }
 
     /** Returns a manifest in which retention or DeleteRecords has deleted all records below the offset. */
@@ -79,13 +79,13 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
 
     /** The next version of this manifest. */
     public PartitionManifest next(TopicDescription description, int writerEpoch) {
-        return new PartitionManifest(description, partition, writerEpoch, sequence + 1, isDisabled, setAsideBelow,
+        return new PartitionManifest(description, partition, writerEpoch, sequence + 1, isDisabled, quarantinedBelow,
                 segments);
     }
 
     /** Returns a copy of this manifest with the given segments. */
     public PartitionManifest with(RemoteSegments others) {
         return new PartitionManifest(topic, partition, leaderEpoch, sequence, isDisabled,
-                Math.min(setAsideBelow, others.startOffset()), others);
+                Math.min(quarantinedBelow, others.startOffset()), others);
     }
 }

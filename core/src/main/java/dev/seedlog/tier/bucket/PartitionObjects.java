@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides access to one partition's manifest and segments in the object store. Reads verify the data they receive, and
- * fail with {@link StoreError.Kind#DAMAGED} instead of returning corrupt bytes.
+ * fail with {@link StoreError.Kind#CORRUPT} instead of returning corrupt bytes.
  */
 public final class PartitionObjects {
     /** Limits the size of a manifest or index read, because the object may have been replaced by arbitrary data. */
@@ -88,7 +88,7 @@ public final class PartitionObjects {
         String itsPrefix = BucketLayout.partitionPrefix(
                 new TopicPartition(manifest.topic().name(), manifest.partition()), manifest.topic().id());
         if (!itsPrefix.equals(prefix)) {
-            throw BadObjectException.damaged("it is the manifest of " + itsPrefix);
+            throw BadObjectException.corrupted("it is the manifest of " + itsPrefix);
         }
         return manifest;
     }
@@ -98,7 +98,7 @@ public final class PartitionObjects {
         Function<byte[], SegmentIndex> decode = bytes -> {
             SegmentIndex index = SegmentIndex.decode(bytes);
             if (ObjectFormat.checksumIn(bytes) != segment.indexChecksum()) {
-                throw BadObjectException.damaged("it is not the index that the manifest lists");
+                throw BadObjectException.corrupted("it is not the index that the manifest lists");
             }
             return index;
         };
@@ -112,7 +112,7 @@ public final class PartitionObjects {
         readUnchecked(file, checked(url() + "/" + file, bytes -> {
             SegmentIndex index = SegmentIndex.decode(bytes);
             if (!index.name().equals(name)) {
-                throw BadObjectException.damaged("it is the index of " + index.name());
+                throw BadObjectException.corrupted("it is the index of " + index.name());
             }
             return new RemoteSegments(index.logStartOffset(), List.of(index.toSegment(bytes)), index.epochs());
         }, done));
@@ -204,7 +204,7 @@ public final class PartitionObjects {
             return new StoreError(StoreError.Kind.NOT_FOUND, urlOf(segment, suffix), "it is missing");
         }
         return listedBytes == expected ? null : BadObjectException
-                .damaged("it has " + listedBytes + " bytes instead of " + expected).at(urlOf(segment, suffix));
+                .corrupted("it has " + listedBytes + " bytes instead of " + expected).at(urlOf(segment, suffix));
     }
 
     private ObjectStore storeOf(RemoteSegment segment) {

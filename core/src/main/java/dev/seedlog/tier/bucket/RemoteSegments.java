@@ -1,7 +1,7 @@
 package dev.seedlog.tier.bucket;
 
 import dev.seedlog.log.EpochEntry;
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
 
     /** Returns the leader epoch at the offset, or -1 if the offset is outside the remote log. */
     public int epochOf(long offset) {
-        return offset < startOffset || offset >= endOffset() ? -1 : LeaderEpochs.of(epochs).epochOf(offset);
+        return offset < startOffset || offset >= endOffset() ? -1 : LeaderEpochCache.of(epochs).epochOf(offset);
     }
 
     /**
@@ -108,7 +108,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
             return this;
         }
         changed.add(segment);
-        LeaderEpochs joined = LeaderEpochs.of(epochs);
+        LeaderEpochCache joined = LeaderEpochCache.of(epochs);
         joined.append(itsEpochs);
         joined.truncateFromEnd(segment.endOffset());
         joined.truncateFromStart(startOffset);
@@ -122,7 +122,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         } else if (offset >= endOffset()) {
             return emptyAt(offset);
         }
-        LeaderEpochs kept = LeaderEpochs.of(epochs);
+        LeaderEpochCache kept = LeaderEpochCache.of(epochs);
         kept.truncateFromStart(offset);
         return new RemoteSegments(offset, List.copyOf(all.subList(indexOf(offset), all.size())), kept.entries());
     }
@@ -134,7 +134,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         } else if (offset <= startOffset) {
             return emptyAt(offset);
         }
-        LeaderEpochs kept = LeaderEpochs.of(epochs);
+        LeaderEpochCache kept = LeaderEpochCache.of(epochs);
         kept.truncateFromEnd(offset);
         return new RemoteSegments(startOffset,
                 between(startOffset, offset).stream().map(segment -> segment.cutAt(offset)).toList(), kept.entries());
@@ -163,7 +163,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
             boolean isFirst = nextOffset == startOffset;
             if (segment.endOffset() <= nextOffset
                     || Math.max(segment.baseOffset(), isFirst ? startOffset : 0) != nextOffset) {
-                throw BadObjectException.damaged("segment " + segment.name() + " does not begin at " + nextOffset);
+                throw BadObjectException.corrupted("segment " + segment.name() + " does not begin at " + nextOffset);
             }
             nextOffset = segment.endOffset();
         }
@@ -172,7 +172,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
 
     private static String originAt(List<String> origins, int index) {
         if (index < 0 || index >= origins.size()) {
-            throw BadObjectException.damaged("it has no origin " + index);
+            throw BadObjectException.corrupted("it has no origin " + index);
         }
         return origins.get(index);
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.wire.frame;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
@@ -62,8 +62,8 @@ public final class FrameBuffers implements FrameMemory {
     }
 
     /** Keeps no more free buffers than a third of a shard's share: clients, followers and sends have one each. */
-    public FrameBuffers withinShareOf(Shards shards) {
-        maxKeptBytes = Math.min(KEPT_BYTES, shards.partOf(HeapShare.POOLS) / 3);
+    public FrameBuffers withinBudgetOf(Shards shards) {
+        maxKeptBytes = Math.min(KEPT_BYTES, shards.partOf(HeapBudget.POOLS) / 3);
         return this;
     }
 

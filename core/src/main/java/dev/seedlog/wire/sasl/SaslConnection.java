@@ -23,20 +23,20 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SaslConnection implements Connection {
 
-    private static final long LOGIN_TIMEOUT_NANOS = Nanos.ofSeconds(10);
+    private static final long AUTHENTICATION_TIMEOUT_NANOS = Nanos.ofSeconds(10);
     private static final long MAX_WAITING_BYTES = 8L * 1024 * 1024;
 
     private final Connection connection;
     private final ConnectionHandler owner;
     private final Consumer<String> failures;
-    private final LoginRequests requests;
+    private final SaslClientExchange requests;
     private final Timer timeout;
     private final Timer computation;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
     private final Outbound outbound = new Outbound();
     private long waitingBytes;
     private boolean rejected;
-    private boolean loggedIn;
+    private boolean authenticated;
     private boolean closed;
 
     /**
@@ -48,7 +48,7 @@ final class SaslConnection implements Connection {
             Consumer<String> failures) {
         this.owner = owner;
         this.failures = failures;
-        this.requests = new LoginRequests(credentials);
+        this.requests = new SaslClientExchange(credentials);
         this.timeout = env.timers().create("login", () -> fail("no response", CloseReason.IDLE));
         this.computation = env.timers().create("salted password", this::advance);
         this.connection = env.network().connect(to, new Handler());
@@ -71,7 +71,7 @@ final class SaslConnection implements Connection {
 
     @Override
     public boolean trySend(Outbound message) {
-        if (loggedIn || closed) {
+        if (authenticated || closed) {
             return connection.trySend(message);
         }
         if (waitingBytes + message.sizeBytes() > MAX_WAITING_BYTES) {
@@ -142,15 +142,15 @@ final class SaslConnection implements Connection {
         }
         byte[] next = requests.next();
         if (next == null) {
-            loggedIn();
+            authenticated();
         } else {
             outbound.clear().add(new UnsafeBuffer(next), 0, next.length);
             sendOutbound();
         }
     }
 
-    private void loggedIn() {
-        loggedIn = true;
+    private void authenticated() {
+        authenticated = true;
         timeout.stop();
         // As one message, because together they may exceed the limit for several.
         outbound.clear();
@@ -179,13 +179,13 @@ final class SaslConnection implements Connection {
     private final class Handler implements ConnectionHandler {
         @Override
         public void onConnected() {
-            timeout.startIn(LOGIN_TIMEOUT_NANOS);
+            timeout.startIn(AUTHENTICATION_TIMEOUT_NANOS);
             advance();
         }
 
         @Override
         public void onBytes(DirectBuffer buffer, int offset, int length) {
-            if (loggedIn) {
+            if (authenticated) {
                 owner.onBytes(buffer, offset, length);
                 return;
             }
@@ -201,7 +201,7 @@ final class SaslConnection implements Connection {
 
         @Override
         public void onWritable() {
-            if (loggedIn) {
+            if (authenticated) {
                 owner.onWritable();
             }
         }

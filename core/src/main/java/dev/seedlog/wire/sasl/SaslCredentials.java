@@ -2,7 +2,7 @@ package dev.seedlog.wire.sasl;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.config.NodeLogin;
+import dev.seedlog.base.config.SaslClientConfig;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.TokenEndpoint;
 import dev.seedlog.env.RandomSource;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class SaslCredentials {
 
     private final SaslMechanism mechanism;
-    private final Supplier<SaslClient> logins;
+    private final Supplier<SaslClient> authentications;
     private final @Nullable NodeToken token;
 
     /**
@@ -29,7 +29,7 @@ public final class SaslCredentials {
         SaltedPasswordCache salted = new SaltedPasswordCache(ScramPassword.of(password));
         this.mechanism = mechanism;
         this.token = null;
-        this.logins = switch (mechanism) {
+        this.authentications = switch (mechanism) {
             case PLAIN -> () -> new PlainClient(username, password);
             case SCRAM_SHA_256 -> () -> new ScramClient(ScramHash.SHA_256, username, salted, nonce(random));
             case SCRAM_SHA_512 -> () -> new ScramClient(ScramHash.SHA_512, username, salted, nonce(random));
@@ -42,14 +42,14 @@ public final class SaslCredentials {
         NodeToken current = new NodeToken(env, endpoint);
         this.token = current;
         this.mechanism = SaslMechanism.OAUTHBEARER;
-        this.logins = () -> new TokenClient(current);
+        this.authentications = () -> new TokenClient(current);
     }
 
     /** Creates the credentials from their configuration. */
-    public static SaslCredentials of(ShardEnv env, NodeLogin login) {
-        return login.tokens() != null ? new SaslCredentials(env, login.tokens())
-                : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
-                        requireNonNull(login.password()), env.random().fork("login"));
+    public static SaslCredentials of(ShardEnv env, SaslClientConfig authentication) {
+        return authentication.tokens() != null ? new SaslCredentials(env, authentication.tokens())
+                : new SaslCredentials(authentication.mechanism(), requireNonNull(authentication.username()),
+                        requireNonNull(authentication.password()), env.random().fork("login"));
     }
 
     /** Starts a single SCRAM authentication exchange. */
@@ -70,7 +70,7 @@ public final class SaslCredentials {
 
     /** Starts an authentication exchange. */
     public SaslClient start() {
-        return logins.get();
+        return authentications.get();
     }
 
     /** A random text of 128 bits. */

@@ -3,7 +3,7 @@ package dev.seedlog.wire.sasl;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.config.ClientSecurity;
-import dev.seedlog.base.config.NodeLogin;
+import dev.seedlog.base.config.SaslClientConfig;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ForwardingNetwork;
@@ -44,11 +44,11 @@ public final class SaslNetwork extends ForwardingNetwork {
      */
     public static ShardEnv ofClient(ShardEnv plain, ClientSecurity security) {
         if (security.tls() == null) {
-            return of(plain, security.login());
+            return of(plain, security.authentication());
         }
         String tlsName = "client";
         plain.network().useTls(tlsName, security.tls());
-        return of(TlsNetwork.of(plain, tlsName), security.login());
+        return of(TlsNetwork.of(plain, tlsName), security.authentication());
     }
 
     /** An environment whose connections authenticate with the credentials that are current when they are opened. */
@@ -56,9 +56,9 @@ public final class SaslNetwork extends ForwardingNetwork {
         return new SaslNetwork(env, credentials).in(env);
     }
 
-    /** An environment whose connections use these credentials; {@code env} itself if {@code login} is null. */
-    public static ShardEnv of(ShardEnv env, @Nullable NodeLogin login) {
-        return login == null ? env : of(env, SaslCredentials.of(env, login));
+    /** An environment whose connections use these credentials; {@code env} itself if {@code authentication} is null. */
+    public static ShardEnv of(ShardEnv env, @Nullable SaslClientConfig authentication) {
+        return authentication == null ? env : of(env, SaslCredentials.of(env, authentication));
     }
 
     @Override

@@ -37,7 +37,7 @@ class SaslConfigTest {
         for (int i = 0; i < settings.length; i += 2) {
             entries.add(new ConfigEntry(settings[i], settings[i + 1], "test"));
         }
-        return NodeConfig.withoutLogins(Config.of(entries)).withLogins(file);
+        return NodeConfig.withoutSasl(Config.of(entries)).withSasl(file);
     }
 
     private static String problem(String... settings) {
@@ -125,7 +125,7 @@ class SaslConfigTest {
     }
 
     @Test
-    void severalControllersCannotLogInToEachOtherWithScram() {
+    void severalControllersCannotAuthenticateToEachOtherWithScram() {
         String[] settings = {"listener.security.protocol.map",
             "CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:PLAINTEXT", "sasl.enabled.mechanisms",
             "SCRAM-SHA-256,PLAIN", "sasl.jaas.config", PLAIN + "username=a password=1 user_a=1;",
@@ -160,7 +160,7 @@ class SaslConfigTest {
             "PLAIN,SCRAM-SHA-256", "sasl.mechanism.inter.broker.protocol", "PLAIN"};
         NodeSaslConfig sasl = node(name -> modules, settings).sasl();
         assertEquals(Map.of("a", "1", "b", "2"), sasl.listener("SASL_PLAINTEXT").users());
-        assertEquals("PLAIN as a", sasl.brokerLogin().toString());
+        assertEquals("PLAIN as a", sasl.brokerAuthentication().toString());
         modules.add(JaasEntry.parse("com.example.LdapLoginModule required;"));
         String why = assertThrows(ConfigException.class, () -> node(name -> modules, settings)).getMessage();
         assertTrue(why.contains("com.example.LdapLoginModule in the section sasl_plaintext.KafkaServer"), why);
@@ -172,7 +172,7 @@ class SaslConfigTest {
             "sasl.jaas.config", PLAIN + "user_a=1;", "sasl.mechanism.inter.broker.protocol", "PLAIN"};
         assertTrue(problem(settings).contains("also needs username"));
         settings[5] = PLAIN + "username=a password=1 user_a=1;";
-        assertEquals("PLAIN as a", node(settings).sasl().brokerLogin().toString());
+        assertEquals("PLAIN as a", node(settings).sasl().brokerAuthentication().toString());
         settings[3] = "SCRAM-SHA-256";
         settings[5] = SCRAM + "username=a password=1;";
         settings[7] = "SCRAM-SHA-512";

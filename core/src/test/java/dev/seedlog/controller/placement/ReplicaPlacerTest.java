@@ -133,33 +133,34 @@ class ReplicaPlacerTest {
 
     @Test
     void smallTopicsFillAnEmptyBrokerWithoutAllBeingLedByIt() {
-        ReplicaRoom room = room();
+        ReplicaCapacity headroom = headroom();
         for (int id = 0; id < 5; id++) {
             add(id, null, false);
         }
         for (int i = 0; i < 100; i++) {
-            room.take(IntList.of(0, 1, 2, 3));
+            headroom.take(IntList.of(0, 1, 2, 3));
         }
 
-        List<IntList> placed = IntStream.range(0, 30).mapToObj(topic -> place(1, 3, room).get(0)).toList();
+        List<IntList> placed = IntStream.range(0, 30).mapToObj(topic -> place(1, 3, headroom).get(0)).toList();
 
-        assertEquals(List.of(115L, 115L, 115L, 115L, 30L), IntStream.range(0, 5).mapToObj(room::replicasOf).toList());
+        assertEquals(List.of(115L, 115L, 115L, 115L, 30L),
+                IntStream.range(0, 5).mapToObj(headroom::replicasOf).toList());
         assertTrue(placed.stream().filter(replicas -> replicas.getInt(0) == 4).count() < 20);
     }
 
     @Test
     void aLargeTopicIsEvenWhateverTheLoad() {
-        ReplicaRoom room = room();
+        ReplicaCapacity headroom = headroom();
         for (int id = 0; id < 4; id++) {
             add(id, null, false);
         }
         for (int i = 0; i < 100; i++) {
-            room.take(IntList.of(0, 1, 2));
+            headroom.take(IntList.of(0, 1, 2));
         }
 
-        place(41, 1, room);
+        place(41, 1, headroom);
 
-        assertEquals(List.of(110L, 110L, 110L, 11L), IntStream.range(0, 4).mapToObj(room::replicasOf).toList());
+        assertEquals(List.of(110L, 110L, 110L, 11L), IntStream.range(0, 4).mapToObj(headroom::replicasOf).toList());
     }
 
     private ErrorCode rejected(int factor) {
@@ -167,17 +168,17 @@ class ReplicaPlacerTest {
     }
 
     private List<IntList> place(int partitions, int factor) {
-        return place(partitions, factor, room());
+        return place(partitions, factor, headroom());
     }
 
-    private static ReplicaRoom room() {
-        return new ReplicaRoom(broker -> broker == FULL ? 0 : Long.MAX_VALUE, MetadataUsage.EMPTY,
+    private static ReplicaCapacity headroom() {
+        return new ReplicaCapacity(broker -> broker == FULL ? 0 : Long.MAX_VALUE, MetadataUsage.EMPTY,
                 broker -> broker == FULL_DISK);
     }
 
-    private List<IntList> place(int partitions, int factor, ReplicaRoom room) {
+    private List<IntList> place(int partitions, int factor, ReplicaCapacity headroom) {
         MetadataImage empty = MetadataImage.EMPTY;
-        return new ReplicaPlacer(List.of(), room, new SeededRandom(7 + room.replicasOf(1))).place(
+        return new ReplicaPlacer(List.of(), headroom, new SeededRandom(7 + headroom.replicasOf(1))).place(
                 new MetadataImage(empty.features(), new ClusterImage(brokers, TreePMap.empty()), empty.topics(),
                         empty.configs(), -1, empty.security(), empty.storage()),
                 partitions, factor);

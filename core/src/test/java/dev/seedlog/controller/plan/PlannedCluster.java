@@ -126,13 +126,13 @@ final class PlannedCluster {
         }
     }
 
-    MovePlan plan() {
+    ReassignmentPlan plan() {
         return planner().advance(Long.MAX_VALUE);
     }
 
     /** Plans, and carries the plan out. */
-    MovePlan balance() {
-        MovePlan plan = plan();
+    ReassignmentPlan balance() {
+        ReassignmentPlan plan = plan();
         plan.moves().forEach(move -> set(move.id(), move.to()));
         return plan;
     }

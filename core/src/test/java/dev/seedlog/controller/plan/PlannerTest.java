@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.metadata.MoveReason;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.wire.IntList;
 import java.lang.management.ManagementFactory;
@@ -43,12 +43,12 @@ class PlannerTest {
     }
 
     @Property(tries = 500)
-    void replicasGoOnlyToOpenBrokersWithRoom(@ForAll long seed) {
+    void replicasGoOnlyToOpenBrokersWithSpace(@ForAll long seed) {
         PlannedCluster cluster = PlannedCluster.random(seed);
-        MovePlan plan = cluster.plan();
+        ReassignmentPlan plan = cluster.plan();
 
         plan.moves().stream().flatMap(move -> move.change().added().stream()).distinct().forEach(id -> {
-            MovePlan.BrokerChange change = plan.brokers().get(id);
+            ReassignmentPlan.BrokerChange change = plan.brokers().get(id);
             assertEquals(Availability.OPEN, change.broker().availability());
             assertTrue(change.after().sizeBytes() <= change.broker().maxBytes(), change.toString());
             assertTrue(change.after().replicas() <= change.broker().maxReplicas(), change.toString());
@@ -57,7 +57,7 @@ class PlannerTest {
 
     @Property(tries = 500)
     void eachReplicaLeavesAnEmptiedBrokerOrIsNamed(@ForAll long seed) {
-        MovePlan plan = PlannedCluster.random(seed).plan();
+        ReassignmentPlan plan = PlannedCluster.random(seed).plan();
 
         plan.brokers().stream().filter(change -> change.broker().availability().isEmptied())
                 .forEach(change -> assertEquals(change.after().replicas(),
@@ -67,9 +67,9 @@ class PlannerTest {
     @Property(tries = 500)
     void aFinishedPlanLeavesNothingToPlan(@ForAll long seed) {
         PlannedCluster cluster = PlannedCluster.random(seed);
-        MovePlan first = cluster.balance();
+        ReassignmentPlan first = cluster.balance();
 
-        MovePlan second = cluster.plan();
+        ReassignmentPlan second = cluster.plan();
 
         assertEquals(List.of(), second.moves());
         assertEquals(first.obstacles(), second.obstacles());
@@ -94,19 +94,20 @@ class PlannerTest {
         }
         cluster.balance();
 
-        MovePlan plan = cluster.broker(brokers, "r0").plan();
+        ReassignmentPlan plan = cluster.broker(brokers, "r0").plan();
 
         int share = plan.brokers().get(brokers).after().replicas();
         long copies = plan.moves().stream().mapToLong(move -> move.change().added().size()).sum();
-        assertTrue(spread(plan, MovePlan.Load::replicas) <= 1, plan.brokers().toString());
+        assertTrue(spread(plan, ReassignmentPlan.Load::replicas) <= 1, plan.brokers().toString());
         assertTrue(copies <= share * 1.1 + 3, copies + " copies for a share of " + share);
     }
 
     @Test
     void aFourthBrokerGetsAQuarterOfReplicasAndLeaders() {
-        MovePlan plan = new PlannedCluster().brokers(4, 1).topic(12, any -> MIB, any -> IntList.of(0, 1, 2)).plan();
+        ReassignmentPlan plan =
+                new PlannedCluster().brokers(4, 1).topic(12, any -> MIB, any -> IntList.of(0, 1, 2)).plan();
 
-        plan.brokers().forEach(change -> assertEquals(new MovePlan.Load(9, 3, 9 * MIB), change.after()));
+        plan.brokers().forEach(change -> assertEquals(new ReassignmentPlan.Load(9, 3, 9 * MIB), change.after()));
         assertEquals(9 * MIB, plan.copiedBytes());
     }
 
@@ -130,21 +131,21 @@ class PlannerTest {
 
     @Test
     void largeReplicasAreExchangedForSmallOnes() {
-        MovePlan plan = new PlannedCluster().brokers(2, 1)
+        ReassignmentPlan plan = new PlannedCluster().brokers(2, 1)
                 .topic(8, number -> number < 4 ? 100 * MIB : MIB, number -> IntList.of(number / 4)).plan();
 
-        assertEquals(0, spread(plan, MovePlan.Load::sizeBytes));
-        assertEquals(0, spread(plan, MovePlan.Load::replicas));
+        assertEquals(0, spread(plan, ReassignmentPlan.Load::sizeBytes));
+        assertEquals(0, spread(plan, ReassignmentPlan.Load::replicas));
         assertEquals(202 * MIB, plan.copiedBytes());
     }
 
     @Test
     void aFullDiskGivesAwayNoMoreThanItMust() {
-        MovePlan plan = new PlannedCluster().broker(0, "", Availability.OPEN, 1_000 * MIB).broker(1, "")
+        ReassignmentPlan plan = new PlannedCluster().broker(0, "", Availability.OPEN, 1_000 * MIB).broker(1, "")
                 .topic(3, number -> List.of(800L, 200L, 50L).get(number) * MIB, any -> IntList.of(0))
                 .goals(new Goals(Goals.Scope.DISKS, Map.of(), Map.of())).plan();
 
-        assertEquals(List.of(MoveReason.DISK), plan.moves().stream().map(Move::reason).toList());
+        assertEquals(List.of(ReassignmentReason.DISK), plan.moves().stream().map(Move::reason).toList());
         assertEquals(50 * MIB, plan.copiedBytes());
     }
 
@@ -192,7 +193,7 @@ class PlannerTest {
             Planner planner = cluster.planner();
             long startNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             long slices = 1;
-            MovePlan plan = planner.advance(100_000);
+            ReassignmentPlan plan = planner.advance(100_000);
             for (; plan == null; slices++) {
                 plan = planner.advance(100_000);
             }
@@ -201,13 +202,15 @@ class PlannerTest {
                     (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNanos) / 1_000_000);
 
             assertTrue(slices > 20 && slices < 1_000, slices + " slices");
-            assertTrue(spread(plan, MovePlan.Load::replicas) < 70, "a rack of 34 brokers has as many as one of 33");
+            assertTrue(spread(plan, ReassignmentPlan.Load::replicas) < 70,
+                    "a rack of 34 brokers has as many as one of 33");
         }
     }
 
-    private static long spread(MovePlan plan, ToLongFunction<MovePlan.Load> quantity) {
-        LongSummaryStatistics all = plan.brokers().stream().map(MovePlan.BrokerChange::after).mapToLong(quantity)
-                .summaryStatistics();
+    private static long spread(ReassignmentPlan plan, ToLongFunction<ReassignmentPlan.Load> quantity) {
+        LongSummaryStatistics all =
+                plan.brokers().stream().map(ReassignmentPlan.BrokerChange::after).mapToLong(quantity)
+                        .summaryStatistics();
         return all.getMax() - all.getMin();
     }
 

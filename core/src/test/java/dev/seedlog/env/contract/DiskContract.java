@@ -177,7 +177,7 @@ public abstract class DiskContract extends WorldTest {
     }
 
     @Test
-    void thereIsRoomToWrite() {
+    void thereIsSpaceToWrite() {
         long usableBytes = number(shard, env -> env.disk().usableBytes(directory));
         assertTrue(usableBytes > 0);
         assertTrue(number(shard, env -> env.disk().totalBytes(directory)) >= usableBytes);

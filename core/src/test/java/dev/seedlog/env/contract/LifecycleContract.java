@@ -156,12 +156,12 @@ public abstract class LifecycleContract extends WorldTest {
     }
 
     @Test
-    void shardsDrawFromDifferentStreams() {
+    void shardsGenerateFromDifferentStreams() {
         List<Script> shards = startScripts(world().node(), 2);
         long first = number(shards.get(0), env -> env.random().nextLong());
         assertNotEquals(first, number(shards.get(1), env -> env.random().nextLong()));
         assertNotEquals(first, number(shards.get(0), env -> env.random().nextLong()));
-        long drawn = number(shards.get(0), env -> env.random().nextInt(10));
-        assertTrue(drawn >= 0 && drawn < 10);
+        long generated = number(shards.get(0), env -> env.random().nextInt(10));
+        assertTrue(generated >= 0 && generated < 10);
     }
 }

@@ -182,8 +182,8 @@ public abstract class ShardsContract extends WorldTest {
 
     @Test
     void allShardsAddToTheSameTotals() {
-        assertEquals(5, number(shards.get(0), env -> (int) env.shards().addTo(NodeTotal.LOANS, 5)));
-        assertEquals(3, number(shards.get(2), env -> (int) env.shards().addTo(NodeTotal.LOANS, -2)));
+        assertEquals(5, number(shards.get(0), env -> (int) env.shards().addTo(NodeTotal.RESERVATIONS, 5)));
+        assertEquals(3, number(shards.get(2), env -> (int) env.shards().addTo(NodeTotal.RESERVATIONS, -2)));
         assertEquals(0, number(shards.get(1), env -> (int) env.shards().addTo(NodeTotal.STATE, 0)));
     }
 }

@@ -352,17 +352,17 @@ class LogCleanerTest {
     }
 
     @Test
-    void aDamagedLogIsNotCompactedOrChanged() {
+    void aCorruptLogIsNotCompactedOrChanged() {
         compacted.put("a=1");
         compacted.put("a=2");
         compacted.roll();
         String file = compacted.log.directory() + "/00000000000000000000.log";
-        byte[] damaged = SmallFiles.read(compacted.world.disk, file);
-        damaged[100] ^= 1;
+        byte[] corrupted = SmallFiles.read(compacted.world.disk, file);
+        corrupted[100] ^= 1;
         compacted.world.disk.open(file, OpenMode.READ_WRITE).write(0,
-                new BufferSlice[] {BufferSlice.of(damaged)}, 1);
+                new BufferSlice[] {BufferSlice.of(corrupted)}, 1);
         compacted.clean();
-        assertArrayEquals(damaged, SmallFiles.read(compacted.world.disk, file));
+        assertArrayEquals(corrupted, SmallFiles.read(compacted.world.disk, file));
         assertNull(compacted.world.offline);
         MetricReport report = new MetricReport();
         compacted.cleaner.report(report, List.of(compacted.world.directory.path(), "/other"));

@@ -52,8 +52,8 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
         return world.load();
     }
 
-    private static void assertWhole(PartitionLog loaded, long startOffset) {
-        assertEquals(List.of(), loaded.damage().all());
+    private static void assertIntact(PartitionLog loaded, long startOffset) {
+        assertEquals(List.of(), loaded.corruption().all());
         assertEquals(List.of(startOffset, 4L), List.of(loaded.logStartOffset(), loaded.logEndOffset()));
     }
 
@@ -68,7 +68,7 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
         assertFalse(hasFirstSegment());
         disk.kill();
 
-        assertWhole(loadWithoutCheckpoints(), 2);
+        assertIntact(loadWithoutCheckpoints(), 2);
     }
 
     private PartitionLog restartWithAStartThatOnlyTheCheckpointHas() {
@@ -83,10 +83,10 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
 
     @Test
     void recoveryDeletesNoSegmentBeforeTheInventoryHasTheNewStart() {
-        assertWhole(restartWithAStartThatOnlyTheCheckpointHas(), 2);
+        assertIntact(restartWithAStartThatOnlyTheCheckpointHas(), 2);
         disk.kill();
 
-        assertWhole(loadWithoutCheckpoints(), 0);
+        assertIntact(loadWithoutCheckpoints(), 0);
     }
 
     @Test
@@ -99,7 +99,7 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
 
         assertFalse(hasFirstSegment());
         disk.kill();
-        assertWhole(loadWithoutCheckpoints(), 2);
+        assertIntact(loadWithoutCheckpoints(), 2);
     }
 
     @Test
@@ -112,6 +112,6 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
         PartitionLog loaded = loadWithoutCheckpoints();
 
         assertEquals(4, loaded.logEndOffset());
-        assertEquals(0, loaded.damage().all().get(0).startOffset());
+        assertEquals(0, loaded.corruption().all().get(0).startOffset());
     }
 }

@@ -70,14 +70,14 @@ class LogDirectoryTest {
 
     /** Seed 20261226209528: the producer sent a rejected retry again in a new session, as a duplicate. */
     @Test
-    void recoversFiveBatchesOfAProducerBehindDamageInTheirSegment() {
+    void recoversFiveBatchesOfAProducerBehindCorruptionInTheirSegment() {
         written(8);
         world.stop();
-        byte[] damaged = disk.content(LOG);
-        int batchBytes = damaged.length / 8;
-        Arrays.fill(damaged, 0, 30, (byte) 0);
-        Arrays.fill(damaged, 2 * batchBytes, 2 * batchBytes + 30, (byte) 0);
-        disk.put(LOG, damaged);
+        byte[] corrupted = disk.content(LOG);
+        int batchBytes = corrupted.length / 8;
+        Arrays.fill(corrupted, 0, 30, (byte) 0);
+        Arrays.fill(corrupted, 2 * batchBytes, 2 * batchBytes + 30, (byte) 0);
+        disk.put(LOG, corrupted);
         lastFiveOfEightAreKnownAgain();
     }
 
@@ -107,10 +107,10 @@ class LogDirectoryTest {
         }
     }
 
-    private void damageFirstSegment() {
-        byte[] damaged = disk.content(LOG);
-        damaged[8] ^= 0x40;
-        disk.put(LOG, damaged);
+    private void corruptFirstSegment() {
+        byte[] corrupted = disk.content(LOG);
+        corrupted[8] ^= 0x40;
+        disk.put(LOG, corrupted);
     }
 
     private void lastFiveOfEightAreKnownAgain() {
@@ -127,7 +127,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void rebuildsTheProducersAroundDamage() {
+    void rebuildsTheProducersAroundCorruption() {
         world.faults = "log.roll"::equals;
         written(8);
         world.stop();
@@ -137,7 +137,7 @@ class LogDirectoryTest {
                 disk.delete(snapshot);
             }
         }
-        damageFirstSegment();
+        corruptFirstSegment();
         world.start();
         PartitionLog log = world.load();
         assertFalse(RangeRepair.ofFirstRange(log).canOverwrite(), "the producer state lacks the batch");
@@ -199,9 +199,9 @@ class LogDirectoryTest {
         String directory = written(5).directory();
         disk.kill();
         String segment = LogFileNames.file(directory, 0, LogFileNames.LOG);
-        byte[] damaged = disk.content(segment).clone();
-        damaged[damaged.length / 2] ^= 1;
-        disk.put(segment, damaged);
+        byte[] corrupted = disk.content(segment).clone();
+        corrupted[corrupted.length / 2] ^= 1;
+        disk.put(segment, corrupted);
         for (int start = 0; start < 3; start++) {
             world.start();
             disk.failure = DiskException.Kind.NO_SPACE;
@@ -262,11 +262,11 @@ class LogDirectoryTest {
             String name = file.getKey();
             if (!name.endsWith(".log") && !name.endsWith("meta.properties") && !name.endsWith(".lock")
                     && !name.endsWith("partition.metadata") && !name.endsWith("cleanshutdown")) {
-                byte[] damaged = file.getValue().clone();
-                for (int i = 0; i < damaged.length; i++) {
-                    damaged[i] ^= (byte) 0xA5;
+                byte[] corrupted = file.getValue().clone();
+                for (int i = 0; i < corrupted.length; i++) {
+                    corrupted[i] ^= (byte) 0xA5;
                 }
-                disk.put(name, damaged);
+                disk.put(name, corrupted);
             }
         }
         world.start();
@@ -279,39 +279,39 @@ class LogDirectoryTest {
     }
 
     @Test
-    void reportsAndKeepsSegmentsWithDamagedFlushedRecords() {
+    void reportsAndKeepsSegmentsWithCorruptFlushedRecords() {
         PartitionLog log = written(10);
         log.requestFlush();
         world.turns(5);
         world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
-        byte[] damaged = disk.content(LOG);
-        damaged[damaged.length / 2] ^= 1;
-        disk.put(LOG, damaged);
+        byte[] corrupted = disk.content(LOG);
+        corrupted[corrupted.length / 2] ^= 1;
+        disk.put(LOG, corrupted);
         world.start();
         PartitionLog loaded = world.load();
-        assertEquals(1, loaded.damage().all().size());
+        assertEquals(1, loaded.corruption().all().size());
         assertEquals(20, loaded.logEndOffset());
-        assertEquals(damaged.length, disk.content(LOG).length);
+        assertEquals(corrupted.length, disk.content(LOG).length);
         assertNull(world.offline, "the other logs of the directory can be used");
     }
 
     /** Seed 20261227000656: recovery resumed inside the first batch, and truncated the rest of it as a torn end. */
     @Test
-    void aBatchInsideADamagedOneDoesNotEndTheDamage() {
+    void aBatchInsideACorruptOneDoesNotEndTheCorruption() {
         written(2, 500).requestFlush();
         world.turns(5);
         world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
-        byte[] damaged = disk.content(LOG);
-        int second = RecordBatch.LENGTH_PREFIX_BYTES + ByteBuffer.wrap(damaged).getInt(Long.BYTES);
-        System.arraycopy(damaged, second, damaged, 100, damaged.length - second);
-        Arrays.fill(damaged, second, damaged.length, (byte) 0);
-        disk.put(LOG, damaged);
+        byte[] corrupted = disk.content(LOG);
+        int second = RecordBatch.LENGTH_PREFIX_BYTES + ByteBuffer.wrap(corrupted).getInt(Long.BYTES);
+        System.arraycopy(corrupted, second, corrupted, 100, corrupted.length - second);
+        Arrays.fill(corrupted, second, corrupted.length, (byte) 0);
+        disk.put(LOG, corrupted);
         assertEquals(4, world.start().load().logEndOffset());
-        assertArrayEquals(damaged, disk.content(LOG));
+        assertArrayEquals(corrupted, disk.content(LOG));
     }
 
     @Test
@@ -369,7 +369,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void setsAsideSegmentsBehindAGapAfterAPowerCut() {
+    void quarantinesSegmentsBehindAGapAfterAPowerCut() {
         world.start().beginRun();
         disk.cutPower(new SeededRandom(1));
         disk.put(LogWorld.PATH + "/orders-0/00000000000000000003.log",

@@ -14,7 +14,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
-import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.CorruptRange;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -40,9 +40,9 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
     }
 
     private static void assertLacksFirstRecord(PartitionLog log) {
-        DamagedRange first = log.damage().all().get(0);
+        CorruptRange first = log.corruption().all().get(0);
         assertEquals(List.of(0L, 0L, 1L), List.of(log.logStartOffset(), first.startOffset(), first.endOffset()));
-        assertTrue(log.damage().isEndMissing());
+        assertTrue(log.corruption().isEndMissing());
     }
 
     @Test
@@ -91,7 +91,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         world.start();
         PartitionLog log = world.load();
         assertEquals(0, log.logStartOffset());
-        assertEquals(0, log.damage().all().get(0).startOffset());
+        assertEquals(0, log.corruption().all().get(0).startOffset());
     }
 
     /** The same seed: the first start after the loss had no checkpoint and no leader epochs. */
@@ -111,7 +111,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
     /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were the damaged ones. */
     @Test
-    void aDamagedSegmentExpiresWithTheNextOne() {
+    void aCorruptSegmentExpiresWithTheNextOne() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(200).withSegmentMs(Long.MAX_VALUE);
         world.nowMs += world.config.retentionMs();
         world.start();
@@ -133,7 +133,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
         PartitionLog log = world.load();
         log.highWatermark(3);
-        assertEquals(1, log.damage().all().get(0).startOffset());
+        assertEquals(1, log.corruption().all().get(0).startOffset());
         assertEquals(0, log.applyRetention());
     }
 
@@ -249,7 +249,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
             ownDisk.kill();
             log = node.start().load();
             assertEquals(4, log.logEndOffset(), "after " + turns + " turns");
-            assertEquals(List.of(), log.damage().all(), "after " + turns + " turns");
+            assertEquals(List.of(), log.corruption().all(), "after " + turns + " turns");
         }
     }
 
@@ -274,7 +274,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
         log = world.start().load();
         assertEquals(4, log.logEndOffset());
-        assertEquals(List.of(), log.damage().all());
+        assertEquals(List.of(), log.corruption().all());
     }
 
     @Test
@@ -284,7 +284,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
     }
 
     @Test
-    void recordsSetAsideBeforeAnUncertainLogStartAreADataLoss() {
+    void recordsQuarantinedBeforeAnUncertainLogStartAreADataLoss() {
         assertEquals(2, loadedWithHoleAndWithoutStart(0).logStartOffset());
         assertFalse(hasAllData(FIRST));
     }
@@ -339,7 +339,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         world.start();
         log = world.load();
         assertEquals(2, log.logStartOffset());
-        assertEquals(List.of(), log.damage().all());
+        assertEquals(List.of(), log.corruption().all());
         assertTrue(hasAllData(FIRST));
     }
 

@@ -54,14 +54,14 @@ final class CrashRun {
         int killedInTurn;
         int startsMoved;
         int cutWhileRecovering;
-        int helpersDamaged;
+        int helpersCorrupt;
 
         @Override
         public String toString() {
             return "batches " + batches + ", kills " + kills + ", power cuts " + powerCuts + ", shorter after a cut "
                     + tornTails + ", truncations " + truncations + ", killed within a turn " + killedInTurn
                     + ", log starts moved " + startsMoved + ", cut while recovering " + cutWhileRecovering
-                    + ", helper files damaged " + helpersDamaged;
+                    + ", helper files damaged " + helpersCorrupt;
         }
     }
 
@@ -104,7 +104,7 @@ final class CrashRun {
     }
 
     void run() {
-        drawConfig();
+        generateConfig();
         world.start().beginRun();
         log = world.create();
         int lives = 2 + random.nextInt(4);
@@ -132,7 +132,7 @@ final class CrashRun {
         recover(false);
     }
 
-    private void drawConfig() {
+    private void generateConfig() {
         LogConfig config = LogConfig.DEFAULT.withSegmentBytes(700 + random.nextInt(3_000))
                 .withIndexIntervalBytes(50 + random.nextInt(400))
                 .withFlushesAcknowledged(random.nextInt(2) == 0)
@@ -270,7 +270,7 @@ final class CrashRun {
     }
 
     /** Truncates or deletes a checkpoint, an index or a snapshot. */
-    private void damageHelperFile() {
+    private void corruptHelperFile() {
         List<String> helpers = new ArrayList<>(List.of(checkpoint));
         for (DirectoryEntry entry : world.disk.list(DIRECTORY)) {
             // After old segments are deleted, only a snapshot has the state of their producers.
@@ -290,7 +290,7 @@ final class CrashRun {
             if (path.endsWith("index") || random.nextInt(2) == 0) {
                 world.disk.delete(path);
             }
-            totals.helpersDamaged++;
+            totals.helpersCorrupt++;
         }
     }
 
@@ -317,7 +317,7 @@ final class CrashRun {
 
     private void recover(boolean power) {
         if (!stopped && random.nextInt(3) == 0) {
-            damageHelperFile();
+            corruptHelperFile();
         }
         Set<StoredBatches.Stored> stored = StoredBatches.in(world.disk, DIRECTORY);
         world.start();

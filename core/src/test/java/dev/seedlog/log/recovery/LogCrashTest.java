@@ -21,7 +21,7 @@ class LogCrashTest {
         }
         assertTrue(totals.kills > 100 && totals.powerCuts > 100 && totals.tornTails > 20 && totals.truncations > 100
                 && totals.killedInTurn > 100 && totals.startsMoved > 50
-                && totals.cutWhileRecovering > 100 && totals.helpersDamaged > 100, totals::toString);
+                && totals.cutWhileRecovering > 100 && totals.helpersCorrupt > 100, totals::toString);
     }
 
     private static void run(long seed, CrashRun.Totals totals) {

@@ -3,7 +3,7 @@ package dev.seedlog.log.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.log.EpochEnd;
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.compaction.CompactedLog;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Recovery corrects the leader epochs of the checkpoint by the batches, of which compaction has removed some. */
 class RecoveredEpochsTest {
 
-    private final LeaderEpochs epochs = new LeaderEpochs();
+    private final LeaderEpochCache epochs = new LeaderEpochCache();
 
     /** Otherwise a follower would keep diverging records of the first epoch at its end. */
     @Test

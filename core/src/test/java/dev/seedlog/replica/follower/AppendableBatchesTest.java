@@ -59,7 +59,7 @@ class AppendableBatchesTest {
     }
 
     @Test
-    void oneDamagedBatchRejectsTheResponse() {
+    void oneCorruptBatchRejectsTheResponse() {
         byte[] flipped = batch(12, 5);
         flipped[BATCH_BYTES - 2] ^= 1;
         assertEquals(rejected("the batch at 12 is damaged"), check(batch(10, 5), flipped));

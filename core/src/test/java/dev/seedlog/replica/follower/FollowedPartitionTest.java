@@ -246,9 +246,9 @@ class FollowedPartitionTest {
         byte[] records = FollowedLog.bytes(one.log.read(0, 1_000, true, 2));
         other.follow(0);
         for (int i = 12; i < records.length; i++) {
-            byte[] damaged = records.clone();
-            damaged[i] ^= 0x10;
-            String problem = other.take(damaged, 2, 0);
+            byte[] corrupted = records.clone();
+            corrupted[i] ^= 0x10;
+            String problem = other.take(corrupted, 2, 0);
             boolean epochField = i >= 12 && i < 16;
             assertTrue(problem != null || other.log.logEndOffset() == 0 || epochField, "byte " + i);
             if (other.log.logEndOffset() > 0) {
@@ -286,9 +286,9 @@ class FollowedPartitionTest {
         byte[] withEpoch = records.clone();
         withEpoch[2 * batchBytes + Long.BYTES + 2 * Integer.BYTES - 1] ^= 1;
 
-        for (byte[] damaged : List.of(withGap, withEpoch)) {
+        for (byte[] corrupted : List.of(withGap, withEpoch)) {
             FollowedLog follower = new FollowedLog().follow(1);
-            assertNull(follower.take(damaged, 6, 0));
+            assertNull(follower.take(corrupted, 6, 0));
             assertEquals(4, follower.log.logEndOffset());
         }
     }

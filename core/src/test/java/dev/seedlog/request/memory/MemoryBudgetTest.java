@@ -98,8 +98,8 @@ class MemoryBudgetTest {
         Holder node = new Holder("node", 0);
         node.account.markAsNode();
         Holder client = new Holder("mallory", 8_000);
-        assertFalse(client.account.hasRoom(0));
-        assertTrue(node.account.hasRoom(1_000));
+        assertFalse(client.account.hasSpace(0));
+        assertTrue(node.account.hasSpace(1_000));
         node.account.charge(3_000);
         budget.enforce();
         assertEquals(List.of("mallory evicted"), events);

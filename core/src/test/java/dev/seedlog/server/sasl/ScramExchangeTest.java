@@ -70,7 +70,7 @@ class ScramExchangeTest {
         return client.next();
     }
 
-    private String login(SaslMechanism mechanism, String name, String password) throws SaslException {
+    private String authenticate(SaslMechanism mechanism, String name, String password) throws SaslException {
         ScramExchange exchange = exchange(mechanism == SaslMechanism.SCRAM_SHA_256 ? ScramHash.SHA_256
                 : ScramHash.SHA_512);
         SaslClient client = new SaslCredentials(mechanism, name, password, random).start();
@@ -82,17 +82,18 @@ class ScramExchangeTest {
 
     @Test
     void aPasswordIsProvenByBothSides() throws SaslException {
-        assertEquals("alice", login(SaslMechanism.SCRAM_SHA_256, "alice", "secret"));
-        assertEquals("alice", login(SaslMechanism.SCRAM_SHA_512, "alice", "other"));
-        assertEquals("x=y", login(SaslMechanism.SCRAM_SHA_256, "x=y", "p"));
+        assertEquals("alice", authenticate(SaslMechanism.SCRAM_SHA_256, "alice", "secret"));
+        assertEquals("alice", authenticate(SaslMechanism.SCRAM_SHA_512, "alice", "other"));
+        assertEquals("x=y", authenticate(SaslMechanism.SCRAM_SHA_256, "x=y", "p"));
     }
 
     @Test
     void anUnknownUserGetsASaltAndFailsAsAWrongPasswordDoes() throws SaslException {
-        String wrong = assertThrows(SaslException.class, () -> login(SaslMechanism.SCRAM_SHA_256, "alice", "x"))
+        String wrong = assertThrows(SaslException.class, () -> authenticate(SaslMechanism.SCRAM_SHA_256, "alice", "x"))
                 .getMessage();
-        assertEquals(wrong, assertThrows(SaslException.class, () -> login(SaslMechanism.SCRAM_SHA_256, "bob", "x"))
-                .getMessage());
+        assertEquals(wrong,
+                assertThrows(SaslException.class, () -> authenticate(SaslMechanism.SCRAM_SHA_256, "bob", "x"))
+                        .getMessage());
         byte[] salt = exchange(ScramHash.SHA_256).respondTo(bytes("n,,n=bob,r=c"));
         assertArrayEquals(salt, exchange(ScramHash.SHA_256).respondTo(bytes("n,,n=bob,r=c")));
         String form = "r=cserver,s=[A-Za-z0-9+/]+=*,i=4096";
@@ -163,7 +164,7 @@ class ScramExchangeTest {
     }
 
     @Test
-    void changedBytesNeverLogInAndNeverThrowAnythingElse() {
+    void changedBytesNeverAuthenticateAndNeverThrowAnythingElse() {
         List<byte[]> firsts = List.of(bytes("n,,n=alice,r=c"), bytes("n,a=alice,n=alice,r=c,x=y"));
         List<byte[]> lasts = List.of(bytes("c=biws,r=cserver,p=AAAA"), bytes("\u0000alice\u0000secre"));
         for (int i = 0; i < MUTATIONS; i++) {

@@ -44,17 +44,17 @@ class ObjectFormatTest {
     }
 
     @Test
-    void eachFlippedBitAndEachCutIsDamage() {
-        assertDamageIsFound(INDEX.encode(), SegmentIndex::decode);
-        assertDamageIsFound(MANIFEST.encode(), PartitionManifest::decode);
+    void eachFlippedBitAndEachCutIsCorruption() {
+        assertCorruptionIsFound(INDEX.encode(), SegmentIndex::decode);
+        assertCorruptionIsFound(MANIFEST.encode(), PartitionManifest::decode);
     }
 
-    private static void assertDamageIsFound(byte[] encoded, Consumer<byte[]> decode) {
+    private static void assertCorruptionIsFound(byte[] encoded, Consumer<byte[]> decode) {
         for (int bit = 0; bit < encoded.length * Byte.SIZE; bit++) {
             byte[] flipped = encoded.clone();
             flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
             for (byte[] bad : List.of(flipped, Arrays.copyOf(encoded, bit / Byte.SIZE))) {
-                assertEquals(StoreError.Kind.DAMAGED,
+                assertEquals(StoreError.Kind.CORRUPT,
                         assertThrows(BadObjectException.class, () -> decode.accept(bad)).at("url").kind());
             }
         }

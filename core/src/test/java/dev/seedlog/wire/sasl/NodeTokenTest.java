@@ -54,7 +54,7 @@ class NodeTokenTest {
         for (int i = 0; i < all.size(); i += 2) {
             entries.add(new ConfigEntry(all.get(i), all.get(i + 1), "test"));
         }
-        return NodeConfig.of(Config.of(entries)).sasl().brokerLogin().tokens();
+        return NodeConfig.of(Config.of(entries)).sasl().brokerAuthentication().tokens();
     }
 
     private String token(String name, long lifetimeSeconds) {
@@ -131,18 +131,18 @@ class NodeTokenTest {
     }
 
     @Test
-    void aLoginWaitsForTheFirstToken() throws SaslException {
-        SaslClient login = new SaslCredentials(env, endpoint("sasl.oauthbearer.token.endpoint.url",
+    void anAuthenticationWaitsForTheFirstToken() throws SaslException {
+        SaslClient authentication = new SaslCredentials(env, endpoint("sasl.oauthbearer.token.endpoint.url",
                 "file:/token")).start();
-        assertFalse(login.compute());
+        assertFalse(authentication.compute());
         String token = token("a", 100);
         documents.respond(token);
-        assertTrue(login.compute());
+        assertTrue(authentication.compute());
         assertEquals("n,,\u0001auth=Bearer " + token + "\u0001\u0001",
-                new String(login.next(), StandardCharsets.UTF_8));
-        assertThrows(SaslException.class, () -> login.receive(new byte[1]));
-        login.receive(new byte[0]);
-        assertNull(login.next());
+                new String(authentication.next(), StandardCharsets.UTF_8));
+        assertThrows(SaslException.class, () -> authentication.receive(new byte[1]));
+        authentication.receive(new byte[0]);
+        assertNull(authentication.next());
     }
 
     /** A network that only reads documents. */

@@ -28,12 +28,12 @@ class SaslConnectionTest {
 
     /** The responses to SaslHandshake 1 and SaslAuthenticate 2 without an error. */
     private static final byte[] MECHANISM_ACCEPTED = ByteBuffer.allocate(14).putInt(10).putInt(1).array();
-    private static final byte[] LOGGED_IN = ByteBuffer.allocate(22).putInt(18).putInt(2).put(12, (byte) 1).array();
+    private static final byte[] AUTHENTICATED = ByteBuffer.allocate(22).putInt(18).putInt(2).put(12, (byte) 1).array();
 
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void messagesThatWaitedForTheLoginAreSentAsOne() {
+    void messagesThatWaitedForTheAuthenticationAreSentAsOne() {
         FakeClock clock = new FakeClock();
         FakePeer peer = new FakePeer();
         ShardEnv env = new ShardEnv(clock, new TimerQueue(clock), new SeededRandom(1), peer, null, null, Faults.NONE,
@@ -46,7 +46,7 @@ class SaslConnectionTest {
         peer.accept();
         peer.deliver(MECHANISM_ACCEPTED);
         assertEquals(2, peer.sent());
-        peer.deliver(LOGGED_IN);
+        peer.deliver(AUTHENTICATED);
         assertEquals(3, peer.sent());
         assertNull(peer.closedWhy());
         assertEquals(List.of("connected"), heard);

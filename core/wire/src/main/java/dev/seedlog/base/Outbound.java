@@ -27,7 +27,7 @@ public final class Outbound {
 
     /** Appends bytes, which must not change until the message is accepted. */
     public Outbound add(DirectBuffer buffer, int offset, int lengthBytes) {
-        ensureRoom();
+        ensureCapacity();
         buffers[count] = buffer;
         offsets[count] = offset;
         return added(lengthBytes);
@@ -43,7 +43,7 @@ public final class Outbound {
         if (region instanceof MemoryRegion memory) {
             return add(memory.bytes());
         }
-        ensureRoom();
+        ensureCapacity();
         regions[count] = region;
         return added(region.sizeBytes());
     }
@@ -94,7 +94,7 @@ public final class Outbound {
         return this;
     }
 
-    private void ensureRoom() {
+    private void ensureCapacity() {
         if (count == lengths.length) {
             int capacity = 2 * count;
             buffers = Arrays.copyOf(buffers, capacity);

@@ -58,7 +58,7 @@ public final class WireWriter {
         return this;
     }
 
-    private void checkRoom(int moreBytes, String field) {
+    private void checkCapacity(int moreBytes, String field) {
         if ((long) bufferedBytes() + moreBytes > maxBufferedBytes) {
             throw new MessageTooLargeException(field, maxBufferedBytes);
         }
@@ -217,7 +217,7 @@ public final class WireWriter {
         if (length > WireReader.MAX_STRING_BYTES) {
             throw new StringTooLongException(field, length);
         }
-        checkRoom(length, field);
+        checkCapacity(length, field);
         if (flexible) {
             writeUnsignedVarint(length + 1);
         } else {
@@ -235,7 +235,7 @@ public final class WireWriter {
         if (value == null) {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
         } else {
-            checkRoom(value.lengthBytes(), field);
+            checkCapacity(value.lengthBytes(), field);
             writeLength(flexible, value.lengthBytes());
             copy(value);
         }
@@ -289,7 +289,7 @@ public final class WireWriter {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
             return 0;
         }
-        checkRoom(elements.size(), field);
+        checkCapacity(elements.size(), field);
         objects += elements instanceof IntList ? 0 : elements.size();
         writeLength(flexible, elements.size());
         return elements.size();

@@ -7,15 +7,15 @@ import java.util.List;
  * The result of checking a history.
  *
  * @param operations the number of entries
- * @param judged the checked parts, such as "3 partitions"
+ * @param evaluated the checked parts, such as "3 partitions"
  * @param findings the violations: one of each kind first, and the earliest first
  * @param undecided the reasons why parts of the history are undecided
  */
-public record CheckResult(long operations, List<String> judged, List<Finding> findings, List<String> undecided) {
+public record CheckResult(long operations, List<String> evaluated, List<Finding> findings, List<String> undecided) {
 
     /** Copies the lists. */
     public CheckResult {
-        judged = List.copyOf(judged);
+        evaluated = List.copyOf(evaluated);
         findings = List.copyOf(findings);
         undecided = List.copyOf(undecided);
     }

@@ -104,12 +104,12 @@ public final class SetChecker implements OpSink {
                     element.missingResponse = read.returnedAt;
                 }
             }
-            judge(value, element, violations);
+            evaluate(value, element, violations);
         });
         return violations;
     }
 
-    private static void judge(long value, Element element, Violations violations) {
+    private static void evaluate(long value, Element element, Violations violations) {
         if (element.firstReadAt >= 0 && element.possibleAdds == 0) {
             String why = element.addedAt < 0 ? "was never added"
                     : element.firstReadAt < element.addedAt ? "was added later" : "was rejected";

@@ -8,7 +8,7 @@ import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,11 +59,11 @@ public final class ListAppendChecker implements OpSink {
     private void checkUnique(Op op) {
         for (Mop step : ((OpValue.Mops) op.value()).steps()) {
             if (step instanceof Mop.Send || step instanceof Mop.Poll) {
-                throw new UnjudgeableHistoryException(op.index(), "a transaction is about lists and about partitions");
+                throw new UncheckableHistoryException(op.index(), "a transaction is about lists and about partitions");
             }
             if (step instanceof Mop.Append append && asked.computeIfAbsent(append.key(), unseen -> new HashMap<>())
                     .putIfAbsent(append.value(), op.index()) != null) {
-                throw new UnjudgeableHistoryException(op.index(), "the value " + append.value()
+                throw new UncheckableHistoryException(op.index(), "the value " + append.value()
                         + " is appended a second time to list " + append.key() + ", so reads of it are ambiguous");
             }
         }

@@ -68,7 +68,7 @@ public final class KnownRecords {
     }
 
     /** Whether any record may have been deleted or compacted. */
-    public boolean mayLackRecords() {
+    public boolean mayBeMissingRecords() {
         return log.mayRemove();
     }
 }

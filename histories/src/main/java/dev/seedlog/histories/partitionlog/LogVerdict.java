@@ -7,16 +7,16 @@ import java.util.Map;
 /** Finds the anomalies of a partition at the end of the history. */
 record LogVerdict(KeyLog log) {
 
-    void judge() {
+    void evaluate() {
         log.values.values().forEach(this::checkReads);
-        judgeKnown();
+        checkKnown();
         if (!log.mayLoseRecords) {
             log.durability.check();
         }
     }
 
     /** Finds the anomalies that the known records prove, whatever happens to the log later. */
-    void judgeKnown() {
+    void checkKnown() {
         if (log.profile.cleanup().compacts()) {
             log.durability.allowCompaction();
         }

@@ -9,7 +9,7 @@ import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ProducerProfile;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
@@ -72,7 +72,7 @@ public final class PartitionLogChecker implements OpSink {
 
     /** Ends the history and returns the violations. */
     public Violations summary() {
-        logs.values().forEach(log -> new LogVerdict(log).judge());
+        logs.values().forEach(log -> new LogVerdict(log).evaluate());
         return violations;
     }
 
@@ -98,7 +98,7 @@ public final class PartitionLogChecker implements OpSink {
         } else if (op.f().equals(F.BEYOND_BUDGET)) {
             beyondBudget = true;
             for (KeyLog log : logs.values()) {
-                new LogVerdict(log).judgeKnown();
+                new LogVerdict(log).checkKnown();
                 log.mayLoseRecords = true;
                 log.facts.clear();
                 log.gaps.clear();
@@ -125,7 +125,7 @@ public final class PartitionLogChecker implements OpSink {
         KeyLog log = log(send.key());
         Sent sent = log.value(send.value());
         if (sent.invokedAt >= 0) {
-            throw new UnjudgeableHistoryException(invoked.index(), "the value " + sent.value + " is sent a second time "
+            throw new UncheckableHistoryException(invoked.index(), "the value " + sent.value + " is sent a second time "
                     + "to its partition, so reads of it are ambiguous");
         }
         sent.invokedAt = invoked.index();

@@ -21,7 +21,7 @@ final class LinearizationSearch {
         /** There is no linearization. */
         NONE,
         /** Undecided: there were more states than the budget. */
-        GIVEN_UP
+        DISCARDED
     }
 
     private static final int EMPTY = 0;
@@ -49,7 +49,7 @@ final class LinearizationSearch {
         this.frames = new long[(HEADER + words) * 64];
     }
 
-    Result judge() {
+    Result evaluate() {
         if (events.returns() == 0) {
             return Result.FOUND;
         }
@@ -62,7 +62,7 @@ final class LinearizationSearch {
                 return Result.FOUND;
             }
             if (seen.size() > budget) {
-                return Result.GIVEN_UP;
+                return Result.DISCARDED;
             }
             if (!tryNext(top, place)) {
                 pop(place);
@@ -162,7 +162,7 @@ final class LinearizationSearch {
         Access impossible = events.access(events.returning(deepest));
         // The prefix needs no budget, because this search has visited all of its states.
         var prefix = new LinearizationSearch(Access.before(impossible.returnedAt(), events.accesses), Long.MAX_VALUE);
-        prefix.judge();
+        prefix.evaluate();
         return new Counterexample(events.accesses, impossible, prefix.order());
     }
 

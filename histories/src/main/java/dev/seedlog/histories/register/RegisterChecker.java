@@ -118,10 +118,10 @@ public final class RegisterChecker implements OpSink {
                 found = UniqueValues.counterexample(accesses);
             } else {
                 LinearizationSearch search = new LinearizationSearch(accesses, budget);
-                LinearizationSearch.Result result = search.judge();
+                LinearizationSearch.Result result = search.evaluate();
                 if (result == LinearizationSearch.Result.NONE) {
                     found = search.counterexample();
-                } else if (result == LinearizationSearch.Result.GIVEN_UP) {
+                } else if (result == LinearizationSearch.Result.DISCARDED) {
                     undecided.add(key);
                 }
             }

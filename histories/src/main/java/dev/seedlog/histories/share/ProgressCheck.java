@@ -112,7 +112,7 @@ final class ProgressCheck {
         checkedBelow = Math.max(checkedBelow, start.offset());
         // If the log's start has advanced the start offset, the broker persists that only with the next
         // acknowledgement.
-        if (start.isFinal() && start.lag() > 0 && !hasUnfinished && !evidence.log().mayLackRecords()) {
+        if (start.isFinal() && start.lag() > 0 && !hasUnfinished && !evidence.log().mayBeMissingRecords()) {
             evidence.report(ShareAnomaly.LAG, Finding.NO_OFFSET, "the lag is " + start.lag() + " at the end",
                     call.to());
         }

@@ -8,7 +8,7 @@ import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ShareValue;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.partitionlog.KnownRecords;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class ShareChecker implements OpSink {
         if (op.value() instanceof ShareValue.Profile profile) {
             if (group(profile.group()).partitions.putIfAbsent(profile.key(),
                     new SharePartitionHistory(profile)) != null) {
-                throw new UnjudgeableHistoryException(op.index(), "group " + profile.group() + " has used key "
+                throw new UncheckableHistoryException(op.index(), "group " + profile.group() + " has used key "
                         + profile.key() + " before this :share-profile, so its settings are ambiguous");
             }
         } else if (op.f().equals(F.BEYOND_BUDGET)) {

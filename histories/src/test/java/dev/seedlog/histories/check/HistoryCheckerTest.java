@@ -12,54 +12,54 @@ import org.junit.jupiter.api.Test;
 /** Each operation is checked by the checkers that support it. Without one, the result is unknown, not valid. */
 class HistoryCheckerTest {
 
-    private static CheckResult judge(String... lines) {
+    private static CheckResult evaluate(String... lines) {
         HistoryChecker checker = new HistoryChecker();
         Lines.feed(checker, lines);
         return checker.finish();
     }
 
-    private static void judged(CheckResult.Outcome outcome, List<String> what, String... lines) {
-        CheckResult result = judge(lines);
+    private static void evaluated(CheckResult.Outcome outcome, List<String> what, String... lines) {
+        CheckResult result = evaluate(lines);
         assertEquals(outcome, result.outcome(), result.toString());
-        assertEquals(what, result.judged());
+        assertEquals(what, result.evaluated());
     }
 
     @Test
-    void partitionsRegistersAndGroupsAreJudgedInOneHistory() {
+    void partitionsRegistersAndGroupsAreCheckedInOneHistory() {
         String[] all = {"0 send [[:send 0 1]] -> [[:send 0 [0 1]]]", "1 poll [[:poll]] -> [[:poll {0 [[0 1]]}]]",
             "2 write 3 -> 3", "2 read nil -> 3", "4 delete-group {:group \"g\"} -> {:group \"g\", :keys []}"};
-        judged(CheckResult.Outcome.VALID, List.of("groups", "partitions", "registers"), all);
+        evaluated(CheckResult.Outcome.VALID, List.of("groups", "partitions", "registers"), all);
         all[3] = "2 read nil -> 4";
-        judged(CheckResult.Outcome.INVALID, List.of("groups", "partitions", "registers"), all);
+        evaluated(CheckResult.Outcome.INVALID, List.of("groups", "partitions", "registers"), all);
         all[3] = "2 read nil -> 3";
         all[1] = "1 poll [[:poll]] -> [[:poll {0 [[0 2]]}]]";
-        judged(CheckResult.Outcome.INVALID, List.of("groups", "partitions", "registers"), all);
+        evaluated(CheckResult.Outcome.INVALID, List.of("groups", "partitions", "registers"), all);
     }
 
     @Test
-    void setsQueuesAndListsAreJudgedInOneHistory() {
+    void setsQueuesAndListsAreCheckedInOneHistory() {
         String[] all = {"0 add 1 -> 1", "0 read nil -> #{1}", "1 enqueue 2 -> 2", "1 dequeue nil -> 2",
             "2 txn [[:append :x 1]] -> [[:append :x 1]]", "2 txn [[:r :x nil]] -> [[:r :x [1]]]"};
-        judged(CheckResult.Outcome.VALID, List.of("lists", "queues", "sets"), all);
+        evaluated(CheckResult.Outcome.VALID, List.of("lists", "queues", "sets"), all);
         String[] wrong = {null, "0 read nil -> #{}", null, "1 dequeue nil -> 3", null, all[5].replace("[1]", "[]")};
         for (int i = 1; i < all.length; i += 2) {
             String[] one = all.clone();
             one[i] = wrong[i];
-            judged(CheckResult.Outcome.INVALID, List.of("lists", "queues", "sets"), one);
+            evaluated(CheckResult.Outcome.INVALID, List.of("lists", "queues", "sets"), one);
         }
-        judged(CheckResult.Outcome.VALID, List.of("lists"), "2 invoke txn [[:append :x 1]]", "2 fail txn nil");
+        evaluated(CheckResult.Outcome.VALID, List.of("lists"), "2 invoke txn [[:append :x 1]]", "2 fail txn nil");
     }
 
     @Test
     void aHistoryWithoutASuitableCheckerIsUnknown() {
-        judged(CheckResult.Outcome.UNKNOWN, List.of("queues"), "0 enqueue 1 -> 1");
-        judged(CheckResult.Outcome.UNKNOWN, List.of(), "n info kill nil");
-        judged(CheckResult.Outcome.UNKNOWN, List.of("registers", "sets"), "0 write 1 -> 1", "1 add 1 -> 1");
+        evaluated(CheckResult.Outcome.UNKNOWN, List.of("queues"), "0 enqueue 1 -> 1");
+        evaluated(CheckResult.Outcome.UNKNOWN, List.of(), "n info kill nil");
+        evaluated(CheckResult.Outcome.UNKNOWN, List.of("registers", "sets"), "0 write 1 -> 1", "1 add 1 -> 1");
     }
 
     @Test
     void recordedViolationsMakeAHistoryInvalid() {
-        CheckResult result = judge("0 write 1 -> 1", "n info violation {:anomaly :corrupt, :what \"wrong bytes\"}");
+        CheckResult result = evaluate("0 write 1 -> 1", "n info violation {:anomaly :corrupt, :what \"wrong bytes\"}");
         assertEquals(CheckResult.Outcome.INVALID, result.outcome());
         assertEquals(
                 List.of(new Finding("",
@@ -74,7 +74,7 @@ class HistoryCheckerTest {
         for (int i = 0; i < 100; i++) {
             lines[i] = "1 poll [[:poll]] -> [[:poll {0 [[" + i + " " + i + "]]}]]";
         }
-        CheckResult result = judge(lines);
+        CheckResult result = evaluate(lines);
         assertEquals(List.of("key 0: value 0 was read, but never sent (the first of 100)"),
                 result.findings().stream().map(Finding::text).toList());
         assertEquals(100, result.total());
@@ -87,13 +87,13 @@ class HistoryCheckerTest {
             "0 send [[:send 2 5]] -> [[:send 2 [0 5]]]", "0 send [[:send 2 6]] -> [[:send 2 [1 6]]]",
             "0 send [[:send 2 7]] -> [[:send 2 [2 7]]]", "0 send [[:send 2 8]] -> [[:send 2 [3 8]]]",
             "1 poll [[:poll]] -> [[:poll {2 [[3 8]]}]]"};
-        List<String> texts = judge(lines).findings().stream().map(Finding::text).toList();
+        List<String> texts = evaluate(lines).findings().stream().map(Finding::text).toList();
         assertEquals(List.of("orders-1 lost 3 acknowledged records, offsets 0 to 2; the first: value 5 at offset 0 "
                 + "was acknowledged and never read, though offset 3 was"), texts);
     }
 
     private static void finds(String anomaly, String... lines) {
-        List<String> names = judge(lines).findings().stream().map(Finding::anomaly).toList();
+        List<String> names = evaluate(lines).findings().stream().map(Finding::anomaly).toList();
         assertTrue(names.contains(anomaly), names.toString());
     }
 

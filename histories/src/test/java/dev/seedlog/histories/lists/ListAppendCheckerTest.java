@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.OpType;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -205,9 +205,9 @@ class ListAppendCheckerTest {
     }
 
     @Test
-    void aValueThatIsAppendedTwiceCannotBeJudged() {
+    void aValueThatIsAppendedTwiceCannotBeChecked() {
         String twice = append(0, "[:append 1 1]");
-        assertThrows(UnjudgeableHistoryException.class, () -> violations(twice, twice));
+        assertThrows(UncheckableHistoryException.class, () -> violations(twice, twice));
         valid(twice, append(0, "[:append 2 1]"));
     }
 

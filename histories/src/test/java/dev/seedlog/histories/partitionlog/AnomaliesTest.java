@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
@@ -458,8 +458,8 @@ class AnomaliesTest {
     }
 
     @Test
-    void aValueThatIsSentTwiceCannotBeJudged() {
-        assertThrows(UnjudgeableHistoryException.class, () -> violations(SENT_1, SENT_1));
+    void aValueThatIsSentTwiceCannotBeChecked() {
+        assertThrows(UncheckableHistoryException.class, () -> violations(SENT_1, SENT_1));
     }
 
     private static String[] with(String[] first, String... more) {

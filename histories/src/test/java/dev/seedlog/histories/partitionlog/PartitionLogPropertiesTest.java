@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Histories of a correct log are valid, and each mutation of them is found. */
 class PartitionLogPropertiesTest {
 
-    private static List<HistoryViolation> judge(List<Op> ops) {
+    private static List<HistoryViolation> evaluate(List<Op> ops) {
         PartitionLogChecker checker = new PartitionLogChecker();
         ops.forEach(checker::accept);
         return checker.summary().kept();
@@ -35,12 +35,12 @@ class PartitionLogPropertiesTest {
 
     @Property(tries = 500)
     void aCorrectLogIsValid(@ForAll long seed) {
-        assertEquals(List.of(), judge(new ModelCluster(seed, false).run(150)));
+        assertEquals(List.of(), evaluate(new ModelCluster(seed, false).run(150)));
     }
 
     @Property(tries = 1000)
     void aLogThatLosesRecordsBeyondTheBudgetIsValid(@ForAll long seed) {
-        assertEquals(List.of(), judge(new ModelCluster(seed, true).run(150)));
+        assertEquals(List.of(), evaluate(new ModelCluster(seed, true).run(150)));
     }
 
     @ParameterizedTest
@@ -50,7 +50,7 @@ class PartitionLogPropertiesTest {
         for (long seed = 0; seed < 300; seed++) {
             List<Op> changed = mutation.apply(new ModelCluster(seed, false).run(150), new Random(seed));
             if (changed != null) {
-                assertFalse(judge(changed).isEmpty(), mutation + " of seed " + seed);
+                assertFalse(evaluate(changed).isEmpty(), mutation + " of seed " + seed);
                 applied++;
             }
         }
@@ -64,7 +64,7 @@ class PartitionLogPropertiesTest {
             List<Op> ops = new ModelCluster(seed, true).run(150);
             List<Op> promised = ops.stream().filter(op -> !op.f().equals(F.BEYOND_BUDGET)).toList();
             if (lostSomething(ops)) {
-                assertFalse(judge(promised).isEmpty(), "seed " + seed);
+                assertFalse(evaluate(promised).isEmpty(), "seed " + seed);
                 lossy++;
             }
         }

@@ -25,18 +25,18 @@ import org.junit.jupiter.api.Test;
 /** The checker gives the same results as a search over all orders. */
 class RegisterCheckerTest {
 
-    private static RegisterChecker.Result judge(String... lines) {
+    private static RegisterChecker.Result evaluate(String... lines) {
         RegisterChecker checker = new RegisterChecker();
         Lines.feed(checker, lines);
         return checker.finish();
     }
 
     private static void valid(String... lines) {
-        assertEquals(new RegisterChecker.Result(List.of(), List.of()), judge(lines));
+        assertEquals(new RegisterChecker.Result(List.of(), List.of()), evaluate(lines));
     }
 
     private static HistoryViolation wrong(String... lines) {
-        List<HistoryViolation> violations = judge(lines).violations();
+        List<HistoryViolation> violations = evaluate(lines).violations();
         assertEquals(1, violations.size(), violations.toString());
         assertEquals("nonlinearizable", violations.get(0).anomaly());
         return violations.get(0);
@@ -138,17 +138,17 @@ class RegisterCheckerTest {
             accesses.add(new Access("a", Access.Kind.WRITE, 0, i % 7, i, 1000 + i));
         }
         accesses.add(new Access("a", Access.Kind.READ, 99, 99, 500, 2000));
-        assertEquals(LinearizationSearch.Result.GIVEN_UP, new LinearizationSearch(accesses, 1000).judge());
+        assertEquals(LinearizationSearch.Result.DISCARDED, new LinearizationSearch(accesses, 1000).evaluate());
     }
 
     @Property(tries = 3000)
     void agreesWithAnExhaustiveSearch(@ForAll long seed) {
         Random random = new Random(seed);
         boolean unique = random.nextBoolean();
-        List<Access> accesses = draw(random, 1 + random.nextInt(6), unique);
+        List<Access> accesses = generate(random, 1 + random.nextInt(6), unique);
         boolean expected = explains(accesses, new boolean[accesses.size()], null);
         LinearizationSearch search = new LinearizationSearch(accesses, 1_000_000);
-        assertEquals(expected ? LinearizationSearch.Result.FOUND : LinearizationSearch.Result.NONE, search.judge(),
+        assertEquals(expected ? LinearizationSearch.Result.FOUND : LinearizationSearch.Result.NONE, search.evaluate(),
                 accesses.toString());
         assertTrue(!unique || UniqueValues.appliesTo(accesses));
         if (!expected) {
@@ -178,7 +178,7 @@ class RegisterCheckerTest {
     }
 
     /** Random accesses with overlapping intervals. Some of their values fit. */
-    private static List<Access> draw(Random random, int count, boolean unique) {
+    private static List<Access> generate(Random random, int count, boolean unique) {
         List<Long> times = new ArrayList<>();
         for (long i = 0; i < 2L * count; i++) {
             times.add(i);
@@ -234,7 +234,7 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void aHundredThousandCompareAndSetsAreJudgedBySearchAsWell() {
+    void aHundredThousandCompareAndSetsAreCheckedBySearchAsWell() {
         for (int range : new int[] {5, Integer.MAX_VALUE}) {
             List<Op> ops = manyCompareAndSets(100_000, range);
             assertTrue(ops.stream().anyMatch(op -> op.type() == OpType.INFO), "nothing is unknown");

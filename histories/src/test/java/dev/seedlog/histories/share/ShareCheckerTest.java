@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.Op;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import dev.seedlog.histories.check.CheckResult;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryWriter;
@@ -106,7 +106,7 @@ class ShareCheckerTest {
     void aDrainedGroupIsValidAndAnotherOneIsUndecided() {
         CheckResult drained = check(finish(1), finish(0), start(2, 0) + FINAL);
         assertEquals(CheckResult.Outcome.VALID, drained.outcome(), drained::toString);
-        assertEquals(List.of("partitions", "share groups"), drained.judged());
+        assertEquals(List.of("partitions", "share groups"), drained.evaluated());
         assertEquals(CheckResult.Outcome.UNKNOWN, check(finish(1), finish(0), start(2, 0)).outcome());
     }
 
@@ -306,7 +306,7 @@ class ShareCheckerTest {
     }
 
     @Test
-    void nothingIsJudgedBeyondTheFaultBudget() {
+    void nothingIsCheckedBeyondTheFaultBudget() {
         finds("", finish(0), "n info beyond-budget nil", fetch("b", 0, 1), start(2, 0));
         finds("share-redelivered", finish(0), fetch("b", 0, 2), "n info beyond-budget nil");
     }
@@ -325,6 +325,6 @@ class ShareCheckerTest {
     void malformedAndAmbiguousHistoriesAreRejected() {
         assertThrows(UncheckedIOException.class, () -> check(ack("a", 0, "forget")));
         assertThrows(UncheckedIOException.class, () -> check(fetchOf("a", "[0 10]")));
-        assertThrows(UnjudgeableHistoryException.class, () -> check(history()[1]));
+        assertThrows(UncheckableHistoryException.class, () -> check(history()[1]));
     }
 }

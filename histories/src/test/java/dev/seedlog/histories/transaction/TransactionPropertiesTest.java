@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Histories of a correct coordinator are valid, and those of one with a bug are not. */
 class TransactionPropertiesTest {
 
-    private static CheckResult judge(ModelTransactions model) {
+    private static CheckResult evaluate(ModelTransactions model) {
         HistoryChecker checker = new HistoryChecker();
         model.run(250).forEach(checker::accept);
         return checker.finish();
@@ -28,7 +28,7 @@ class TransactionPropertiesTest {
 
     @Property(tries = 1000)
     void aCorrectCoordinatorIsValid(@ForAll long seed) {
-        CheckResult result = judge(new ModelTransactions(seed, Bug.NONE));
+        CheckResult result = evaluate(new ModelTransactions(seed, Bug.NONE));
         assertEquals(List.of(), result.findings().stream().map(Finding::text).toList());
     }
 
@@ -38,7 +38,7 @@ class TransactionPropertiesTest {
         int wrong = 0;
         for (long seed = 0; seed < 300; seed++) {
             ModelTransactions model = new ModelTransactions(seed, bug);
-            CheckResult result = judge(model);
+            CheckResult result = evaluate(model);
             if (model.isWrong()) {
                 assertNotEquals(CheckResult.Outcome.VALID, result.outcome(), "seed " + seed);
                 wrong++;
@@ -52,7 +52,7 @@ class TransactionPropertiesTest {
         Set<String> names = new TreeSet<>();
         for (long seed = 0; seed < 300; seed++) {
             for (Bug bug : Bug.values()) {
-                judge(new ModelTransactions(seed, bug)).findings().forEach(finding -> names.add(finding.anomaly()));
+                evaluate(new ModelTransactions(seed, bug)).findings().forEach(finding -> names.add(finding.anomaly()));
             }
         }
         assertTrue(names.containsAll(List.of(TransactionAnomaly.G1C, TransactionAnomaly.G1C_REALTIME,

@@ -3,8 +3,8 @@ package dev.seedlog.cli;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.NodeLogin;
 import dev.seedlog.base.config.NodeSaslConfig;
+import dev.seedlog.base.config.SaslClientConfig;
 import dev.seedlog.base.config.SaslConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,16 +28,17 @@ final class AllowedUrls {
      * @throws ConfigException if an address is not allowed, or is a file that cannot be read
      */
     static void check(NodeConfig config) {
-        NodeSaslConfig logins = config.sasl();
+        NodeSaslConfig authentications = config.sasl();
         for (ListenerConfig listener : config.listeners()) {
-            SaslConfig sasl = logins.listener(listener.name());
+            SaslConfig sasl = authentications.listener(listener.name());
             if (sasl != null && sasl.tokens() != null) {
                 check(sasl.tokens().keys().url(), "sasl.oauthbearer.jwks.endpoint.url");
             }
         }
-        for (NodeLogin login : Arrays.asList(logins.brokerLogin(), logins.controllerLogin())) {
-            if (login != null && login.tokens() != null) {
-                check(login.tokens().address().url(), "sasl.oauthbearer.token.endpoint.url");
+        for (SaslClientConfig authentication : Arrays.asList(authentications.brokerAuthentication(),
+                authentications.controllerAuthentication())) {
+            if (authentication != null && authentication.tokens() != null) {
+                check(authentication.tokens().address().url(), "sasl.oauthbearer.token.endpoint.url");
             }
         }
     }

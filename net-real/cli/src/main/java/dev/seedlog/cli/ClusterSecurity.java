@@ -78,14 +78,14 @@ final class ClusterSecurity {
                 "listener.name.clients.scram-sha-512.sasl.jaas.config=" + SCRAM + ";",
                 "listener.name.clients.plain.sasl.jaas.config=" + PLAIN + " " + users,
                 "sasl.mechanism.controller.protocol=PLAIN",
-                "listener.name.controller.plain.sasl.jaas.config=" + nodeLogin(),
+                "listener.name.controller.plain.sasl.jaas.config=" + nodeAuthentication(),
                 "sasl.mechanism.inter.broker.protocol=PLAIN",
-                "listener.name.brokers.plain.sasl.jaas.config=" + nodeLogin(),
+                "listener.name.brokers.plain.sasl.jaas.config=" + nodeAuthentication(),
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:admin;User:node");
     }
 
-    private static String nodeLogin() {
+    private static String nodeAuthentication() {
         String password = secret();
         return PLAIN + " username=\"node\" password=\"" + password + "\" user_node=\"" + password + "\";";
     }

@@ -6,7 +6,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.NodeLogin;
+import dev.seedlog.base.config.SaslClientConfig;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
@@ -136,12 +136,13 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The inter-broker authentication credentials for a new cluster, if the overrides select SCRAM. */
     private static List<MetadataRecord> credentials(NodeConfig node) {
-        NodeLogin login = node.sasl().brokerLogin();
-        if (login == null || !login.mechanism().isScram() || Formatter.isFormatted(node)) {
+        SaslClientConfig authentication = node.sasl().brokerAuthentication();
+        if (authentication == null || !authentication.mechanism().isScram() || Formatter.isFormatted(node)) {
             return List.of();
         }
-        return List.of(ScramCredentialText.parse(login.mechanism().mechanismName() + "=[name=" + login.username()
-                + ",password=" + login.password() + "]", new SystemRandom()));
+        return List.of(ScramCredentialText
+                .parse(authentication.mechanism().mechanismName() + "=[name=" + authentication.username()
+                        + ",password=" + authentication.password() + "]", new SystemRandom()));
     }
 
     private NodeConfig prepare(int node) throws IOException {

@@ -3,9 +3,9 @@ package dev.seedlog.cli;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.node.MoveCheck;
-import dev.seedlog.node.MoveFindings;
-import dev.seedlog.node.MoveFindings.Kind;
+import dev.seedlog.node.MigrationCheck;
+import dev.seedlog.node.MigrationFindings;
+import dev.seedlog.node.MigrationFindings.Kind;
 import dev.seedlog.node.ToolShard;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeInspection {
 
-    private final MoveFindings findings;
+    private final MigrationFindings findings;
     private @Nullable NodeConfig node;
     private boolean hasMetadata;
 
     /** Reads the configuration, and adds the problems that Seedlog has with it to {@code ofSettings}. */
-    public NodeInspection(NodeOptions options, Map<String, String> environment, MoveFindings findings,
-            MoveFindings ofSettings) {
+    public NodeInspection(NodeOptions options, Map<String, String> environment, MigrationFindings findings,
+            MigrationFindings ofSettings) {
         this.findings = findings;
         findings.attempt(Kind.OBSTACLE, () -> node = read(options.sources(environment), ofSettings));
     }
 
-    private static NodeConfig read(ConfigSources sources, MoveFindings findings) {
+    private static NodeConfig read(ConfigSources sources, MigrationFindings findings) {
         Map<String, ConfigEntry> entries = new LinkedHashMap<>();
         sources.entries().forEach(entry -> entries.put(entry.name(), entry));
         entries.values().removeIf(entry -> !findings.attempt(Kind.OBSTACLE, () -> Config.of(List.of(entry))));
-        NodeConfig node = NodeConfig.withoutLogins(Config.of(List.copyOf(entries.values())),
+        NodeConfig node = NodeConfig.withoutSasl(Config.of(List.copyOf(entries.values())),
                 check -> findings.attempt(Kind.OBSTACLE, check));
-        findings.attempt(Kind.OBSTACLE, () -> AllowedUrls.check(node.withLogins(new SystemJaasFile())));
+        findings.attempt(Kind.OBSTACLE, () -> AllowedUrls.check(node.withSasl(new SystemJaasFile())));
         sources.warnings().forEach(text -> findings.add(Kind.CHANGE, text));
         node.warnings().forEach(text -> findings.add(Kind.CHANGE, text));
         return node;
@@ -56,7 +56,7 @@ public final class NodeInspection {
      * @param withoutMetadata the weight of the finding that they have no metadata
      * @throws IOException if the check itself fails
      */
-    public void run(MoveCheck check, Kind withoutMetadata) throws IOException {
+    public void run(MigrationCheck check, Kind withoutMetadata) throws IOException {
         NodeConfig config = node;
         if (config == null) {
             findings.add(Kind.NOT_CHECKED, "The directories, until the configuration can be read");

@@ -63,7 +63,7 @@ public class NodeOptions {
     /** Like {@link #configure}, but does not touch the directories. */
     NodeConfig read(Map<String, String> environment, PrintWriter err) {
         ConfigSources sources = sources(environment);
-        NodeConfig node = NodeConfig.withoutLogins(config(sources.entries()));
+        NodeConfig node = NodeConfig.withoutSasl(config(sources.entries()));
         sources.warnings().forEach(warning -> err.println("warning: " + warning));
         node.warnings().forEach(warning -> err.println("warning: " + warning));
         err.flush();

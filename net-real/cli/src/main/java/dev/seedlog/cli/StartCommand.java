@@ -77,7 +77,7 @@ public final class StartCommand implements Callable<Integer> {
         }
         NodeConfig config;
         try {
-            config = options.configure(environment, err).withLogins(new SystemJaasFile());
+            config = options.configure(environment, err).withSasl(new SystemJaasFile());
             AllowedUrls.check(config);
         } catch (ConfigException e) {
             e.problems().forEach(problem -> err.println(spec.qualifiedName() + ": " + problem));

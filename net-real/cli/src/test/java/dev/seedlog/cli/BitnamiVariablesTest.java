@@ -49,7 +49,7 @@ class BitnamiVariablesTest extends ImageFixture {
     }
 
     @Test
-    void bitnamisUsersLogInWithPlain() {
+    void bitnamisUsersAuthenticateWithPlain() {
         Config config = configure("KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092,CONTROLLER://:9093",
                 "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "KAFKA_CFG_INTER_BROKER_LISTENER_NAME=SASL_PLAINTEXT",
@@ -81,9 +81,9 @@ class BitnamiVariablesTest extends ImageFixture {
                 "KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL=PLAIN", "KAFKA_CONTROLLER_PASSWORD=c",
                 "KAFKA_CLIENT_PASSWORDS=d");
 
-        assertEquals(3, withSasl().withLogins(missing).sasl().listener("CLIENT").mechanisms().size());
+        assertEquals(3, withSasl().withSasl(missing).sasl().listener("CLIENT").mechanisms().size());
         assertEquals("there is no such file",
-                assertThrows(ConfigException.class, () -> withoutOwnPassword.withLogins(missing)).getMessage());
+                assertThrows(ConfigException.class, () -> withoutOwnPassword.withSasl(missing)).getMessage());
     }
 
     @Test
@@ -96,11 +96,11 @@ class BitnamiVariablesTest extends ImageFixture {
     }
 
     @Test
-    void nodesLogInWithTheDefaultNamesAndClientsAreNoUsersOfControllers() {
+    void nodesAuthenticateWithTheDefaultNamesAndClientsAreNoUsersOfControllers() {
         NodeConfig node = NodeConfig.of(withSasl().config());
 
-        assertEquals("user", node.sasl().brokerLogin().username());
-        assertEquals("a,b]", node.sasl().brokerLogin().password());
+        assertEquals("user", node.sasl().brokerAuthentication().username());
+        assertEquals("a,b]", node.sasl().brokerAuthentication().password());
         assertEquals(Map.of("controller_user", "c"), node.sasl().listener("CONTROLLER").users());
         assertEquals("PLAIN", value(node.config(), "listener.name.controller.sasl.enabled.mechanisms"));
     }

@@ -136,7 +136,7 @@ class FormatCommandTest {
     }
 
     @Test
-    void aControllerThatKnowsNoOtherFoundsAClusterOnlyWithStandalone() throws IOException {
+    void aControllerThatKnowsNoOtherBootstrapsAClusterOnlyWithStandalone() throws IOException {
         useBootstrapServers("localhost:9093");
         String data = folder.resolve("data").toString();
         assertEquals(ExitStatus.USAGE, format("-t", "mine", "-d", data, "-N"));

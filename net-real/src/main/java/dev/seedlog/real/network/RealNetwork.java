@@ -99,7 +99,7 @@ public final class RealNetwork implements Network {
         if (shared == null) {
             throw new NetworkException("no shard of this node listens at " + at, null);
         }
-        return new RealListenerShare(shared, listeners, sockets.inbox(),
+        return new ShardAcceptor(shared, listeners, sockets.inbox(),
                 accepted -> accepted(accepted, shared.tls(), acceptor));
     }
 

@@ -45,16 +45,16 @@ final class ReceiveSlab {
     }
 
     /** The number of bytes that fit. */
-    int roomBytes() {
+    int headroomBytes() {
         return memory.capacity() - used;
     }
 
     /** A view of the free space. Call {@link #filled()} after writing to the view. */
-    ByteBuffer room() {
+    ByteBuffer headroom() {
         return memory.limit(memory.capacity()).position(used);
     }
 
-    /** Takes the bytes that were put into {@link #room()}. */
+    /** Takes the bytes that were put into {@link #headroom()}. */
     void filled() {
         used = memory.position();
     }

@@ -37,8 +37,8 @@ final class SendArena {
     }
 
     /** Returns a chunk with at least this much free space. */
-    SendChunk withRoom(int bytes) {
-        if (current.room() < bytes) {
+    SendChunk withCapacity(int bytes) {
+        if (current.headroom() < bytes) {
             usedChunks++;
             SendChunk free = freeChunks.poll();
             current = free != null ? free : new SendChunk(CHUNK_BYTES);

@@ -21,7 +21,7 @@ final class SendChunk {
         buffer = new UnsafeBuffer(memory);
     }
 
-    int room() {
+    int headroom() {
         return memory.capacity() - used;
     }
 

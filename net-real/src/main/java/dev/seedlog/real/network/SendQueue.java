@@ -85,13 +85,13 @@ final class SendQueue {
     private void copy(DirectBuffer source, int offset, int lengthBytes) {
         int from = offset;
         for (int left = lengthBytes; left > 0;) {
-            SendChunk chunk = arena.withRoom(1);
+            SendChunk chunk = arena.withCapacity(1);
             SendChunk.Part part = lastIfContinuedBy(chunk);
             if (part == null) {
                 part = chunk.newPart();
                 add(part);
             }
-            int taken = Math.min(left, chunk.room());
+            int taken = Math.min(left, chunk.headroom());
             part.append(source, from, taken);
             if (backlogged) {
                 keep(chunk);
@@ -196,7 +196,7 @@ final class SendQueue {
 
     private SendChunk.Part readIntoChunk(RegionPart part) throws RegionFailure {
         int size = part.remaining();
-        SendChunk.Part bytes = arena.withRoom(size).newPart(size);
+        SendChunk.Part bytes = arena.withCapacity(size).newPart(size);
         ByteBuffer view = bytes.view();
         int from = view.position();
         int read = 0;

@@ -123,7 +123,7 @@ final class TlsConnection extends RealConnection {
 
     @Override
     boolean slabIsFull() {
-        return slab.roomBytes() < 2 * TlsBuffers.RECORD_BYTES;
+        return slab.headroomBytes() < 2 * TlsBuffers.RECORD_BYTES;
     }
 
     @Override

@@ -23,7 +23,7 @@ final class TlsErrors {
         if (hasCause(failure, CertificateNotYetValidException.class)) {
             return "the peer's certificate is not valid yet; check the clocks, and the peer's ssl.keystore.location";
         }
-        if (hasCause(failure, CertPathBuilderException.class) || lacksTrustAnchor(failure)) {
+        if (hasCause(failure, CertPathBuilderException.class) || isMissingTrustAnchor(failure)) {
             return "the peer's certificate is not trusted; ssl.truststore.location must have its certificate authority";
         }
         if (hasAny(text, "No name matching", "No subject alternative")) {
@@ -61,7 +61,7 @@ final class TlsErrors {
     }
 
     /** A trusted authority may have the name of the certificate's issuer, but another key. */
-    private static boolean lacksTrustAnchor(Throwable failure) {
+    private static boolean isMissingTrustAnchor(Throwable failure) {
         return causes(failure).anyMatch(cause -> cause instanceof CertPathValidatorException
                 && hasAny(String.valueOf(cause.getMessage()), "trust anchors", "signature check failed"));
     }

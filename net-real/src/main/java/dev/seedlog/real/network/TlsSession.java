@@ -132,7 +132,8 @@ final class TlsSession implements SocketOutput {
         }
         ByteBuffer in = buffers.received();
         long allowed = Math.max(TlsBuffers.RECORD_BYTES, (long) lengthBytes + maxBytes);
-        in.limit(open ? (int) Math.min(allowed, Math.min(in.capacity(), slab.roomBytes())) : TlsBuffers.RECORD_BYTES);
+        in.limit(open ? (int) Math.min(allowed, Math.min(in.capacity(), slab.headroomBytes()))
+                : TlsBuffers.RECORD_BYTES);
         if (kept != null) {
             in.put(kept.flip());
             buffers.free(kept);
@@ -165,7 +166,7 @@ final class TlsSession implements SocketOutput {
                 : sockets.buffers().views().once(requireNonNull(target), offset, lengthBytes);
         int from = first.position();
         plain[0] = first;
-        plain[1] = slab.room();
+        plain[1] = slab.headroom();
         advance();
         while (in.hasRemaining() && !working && (wanted || !open)) {
             SSLEngineResult result = unwrap(in, plain);

@@ -28,9 +28,9 @@ final class TrialHandshake {
         parameters.setEndpointIdentificationAlgorithm("");
         this.client.setSSLParameters(parameters);
         // An engine writes only if the buffer can hold the largest TLS record.
-        int roomBytes = 2 * this.client.getSession().getPacketBufferSize();
-        this.toClient = ByteBuffer.allocate(roomBytes);
-        this.toServer = ByteBuffer.allocate(roomBytes);
+        int headroomBytes = 2 * this.client.getSession().getPacketBufferSize();
+        this.toClient = ByteBuffer.allocate(headroomBytes);
+        this.toServer = ByteBuffer.allocate(headroomBytes);
         this.decrypted = ByteBuffer.allocate(this.client.getSession().getApplicationBufferSize());
     }
 

@@ -10,7 +10,7 @@ class SendArenaTest {
     private final SendArena arena = new SendArena(2 * SendArena.CHUNK_BYTES);
 
     private List<SendChunk> burst() {
-        var parts = Stream.generate(() -> arena.withRoom(1).newPart(SendArena.CHUNK_BYTES)).limit(10).toList();
+        var parts = Stream.generate(() -> arena.withCapacity(1).newPart(SendArena.CHUNK_BYTES)).limit(10).toList();
         parts.forEach(arena::free);
         return parts.stream().map(SendChunk.Part::chunk).toList();
     }

@@ -165,7 +165,7 @@ class DatabaseTest {
     }
 
     @Test
-    void theStoryHasTheStatements() {
+    void theScenarioHasTheStatements() {
         assertFails(SMALL, sim -> {
             String url = sim.database(SCHEMA);
             lock(sim, "app", url, "order-1").kill();

@@ -31,7 +31,7 @@ class RepetitionTest {
     }
 
     @Test
-    void aDrawAtTheFirstUseOfALibraryShiftsNoOtherDraw() {
+    void aLibrarysFirstUseOfRandomnessShiftsNoOtherValue() {
         Generator generator = new Generator();
 
         SMALL.run(sim -> {

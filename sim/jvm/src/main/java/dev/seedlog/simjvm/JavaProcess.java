@@ -6,9 +6,9 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
-import dev.seedlog.simjvm.hook.Baton;
 import dev.seedlog.simjvm.hook.HookedProcess;
 import dev.seedlog.simjvm.hook.LocaleHooks;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import dev.seedlog.simjvm.hook.ThreadHooks;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
@@ -298,7 +298,8 @@ final class JavaProcess implements ShardProgram, HookedProcess {
 
     /** Rejects the use of a client that has outlived its process or its run. */
     void checkClientUse() {
-        if (Baton.current() instanceof SimulatedThread user && (hasEnded() || user.process().world != world)) {
+        if (ScheduledThread.current() instanceof SimulatedThread user
+                && (hasEnded() || user.process().world != world)) {
             throw user.process().reject("uses a network client of a process that has ended",
                     "create the client in the process, and keep it in no static field" + OR_OWN_STATICS);
         }

@@ -1,6 +1,6 @@
 package dev.seedlog.simjvm;
 
-import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -22,7 +22,7 @@ final class ProcessOutput extends OutputStream {
 
     @Override
     public void write(int next) {
-        if (!(Baton.current() instanceof SimulatedThread writer)) {
+        if (!(ScheduledThread.current() instanceof SimulatedThread writer)) {
             outside.write(next);
         } else if (next == '\n') {
             writer.process().observer().onLog(Level.INFO, "", line.toString(StandardCharsets.UTF_8).stripTrailing());

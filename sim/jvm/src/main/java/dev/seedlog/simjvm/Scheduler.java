@@ -2,8 +2,8 @@ package dev.seedlog.simjvm;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.simjvm.hook.Baton;
 import dev.seedlog.simjvm.hook.NativeThreads;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class Scheduler {
     }
 
     boolean isInside() {
-        return Baton.isHeld() && find(Thread.currentThread()) != null;
+        return ScheduledThread.isHeld() && find(Thread.currentThread()) != null;
     }
 
     void add(SimulatedThread thread) {
@@ -76,7 +76,7 @@ final class Scheduler {
     void runTurn(JavaProcess process) {
         SimulatedThread first = failure == null ? process.nextThread() : null;
         if (first != null) {
-            lend(first);
+            transferControl(first);
             afterReleases();
             String exceeded = watchdog.exceededLimit();
             if (exceeded != null) {
@@ -95,16 +95,16 @@ final class Scheduler {
         if (next != null) {
             next.resume();
         } else {
-            Baton.passTo(null);
+            ScheduledThread.passTo(null);
             NativeThreads.unpark(driver);
         }
     }
 
-    void lend(SimulatedThread first) {
+    void transferControl(SimulatedThread first) {
         long seenSwitches = switches;
         long seenNanos = System.nanoTime();
         first.resume();
-        while (Baton.holder() instanceof SimulatedThread holder) {
+        while (ScheduledThread.holder() instanceof SimulatedThread holder) {
             long heldNanos = System.nanoTime() - seenNanos;
             if (seenSwitches != switches) {
                 seenSwitches = switches;
@@ -163,7 +163,7 @@ final class Scheduler {
         while (index < threads.size()) {
             SimulatedThread thread = threads.get(index++);
             if (thread.canRun() && thread.isKilled()) {
-                lend(thread);
+                transferControl(thread);
                 index = 0;
             } else if (thread.canRun() && thread.wantedMonitor() != null) {
                 thread.process().requestTurn();

@@ -3,7 +3,7 @@ package dev.seedlog.simjvm;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.simjvm.agent.Agent;
-import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import dev.seedlog.simjvm.hook.StaticFields;
 import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.SimWorld;
@@ -64,7 +64,7 @@ public final class SimulatedJvm implements AutoCloseable {
         if (!Agent.hasOptions() || Agent.problem().isPresent()) {
             throw new IllegalStateException(Agent.problem().orElse("The JVM lacks the agent or -XX:hashCode=2."));
         }
-        if (Baton.isHeld() || Baton.isDriver()) {
+        if (ScheduledThread.isHeld() || ScheduledThread.isDriver()) {
             throw new IllegalStateException("A simulation cannot start inside of another one.");
         }
         SimulatedJvm jvm = new SimulatedJvm(world);
@@ -77,7 +77,7 @@ public final class SimulatedJvm implements AutoCloseable {
     }
 
     private void begin() {
-        Baton.setDriver(Thread.currentThread());
+        ScheduledThread.setDriver(Thread.currentThread());
         scheduler.begin();
         StaticFields.beforeRun(world.random("static fields").nextLong());
         PROPERTIES.forEach((name, value) -> {
@@ -180,7 +180,7 @@ public final class SimulatedJvm implements AutoCloseable {
             directories.eraseAll();
             addedProperties.forEach(System::clearProperty);
             StaticFields.afterRun();
-            Baton.setDriver(null);
+            ScheduledThread.setDriver(null);
             ONE_RUN.release();
         }
     }

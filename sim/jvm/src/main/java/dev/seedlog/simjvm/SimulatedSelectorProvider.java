@@ -1,6 +1,6 @@
 package dev.seedlog.simjvm;
 
-import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.io.IOException;
 import java.net.ProtocolFamily;
 import java.net.StandardProtocolFamily;
@@ -34,14 +34,14 @@ final class SimulatedSelectorProvider extends SelectorProvider {
     }
 
     private static SelectorProvider real(String action, String remedy) {
-        if (Baton.isHeld()) {
+        if (ScheduledThread.isHeld()) {
             throw SimulatedThread.current().process().reject(action, remedy);
         }
         return provider();
     }
 
     private static boolean isSimulated(ProtocolFamily family) {
-        return Baton.isHeld() && family != StandardProtocolFamily.UNIX;
+        return ScheduledThread.isHeld() && family != StandardProtocolFamily.UNIX;
     }
 
     private static SelectorProvider realUnix() {
@@ -56,12 +56,12 @@ final class SimulatedSelectorProvider extends SelectorProvider {
 
     @Override
     public AbstractSelector openSelector() throws IOException {
-        return Baton.isHeld() ? new SimulatedSelector(process()) : provider().openSelector();
+        return ScheduledThread.isHeld() ? new SimulatedSelector(process()) : provider().openSelector();
     }
 
     @Override
     public SocketChannel openSocketChannel() throws IOException {
-        return Baton.isHeld() ? new SimulatedSocketChannel(process()) : provider().openSocketChannel();
+        return ScheduledThread.isHeld() ? new SimulatedSocketChannel(process()) : provider().openSocketChannel();
     }
 
     @Override
@@ -71,7 +71,7 @@ final class SimulatedSelectorProvider extends SelectorProvider {
 
     @Override
     public ServerSocketChannel openServerSocketChannel() throws IOException {
-        return Baton.isHeld() ? new SimulatedServerChannel(process()) : provider().openServerSocketChannel();
+        return ScheduledThread.isHeld() ? new SimulatedServerChannel(process()) : provider().openServerSocketChannel();
     }
 
     @Override

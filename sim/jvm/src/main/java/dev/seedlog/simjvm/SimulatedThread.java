@@ -3,10 +3,10 @@ package dev.seedlog.simjvm;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Timer;
-import dev.seedlog.simjvm.hook.Baton;
 import dev.seedlog.simjvm.hook.HookedThread;
 import dev.seedlog.simjvm.hook.NativeThreads;
 import dev.seedlog.simjvm.hook.ProcessKilled;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ final class SimulatedThread implements HookedThread {
 
     /** @throws IllegalStateException if the calling thread is not simulated */
     static SimulatedThread current() {
-        if (Baton.current() instanceof SimulatedThread current) {
+        if (ScheduledThread.current() instanceof SimulatedThread current) {
             return current;
         }
         throw new IllegalStateException(
@@ -100,7 +100,7 @@ final class SimulatedThread implements HookedThread {
     /** An abandoned thread runs beside the others, so it must not reach them. */
     @Override
     public @Nullable HookedThread find(Thread other) {
-        return Baton.holder() == this ? scheduler.find(other) : null;
+        return ScheduledThread.holder() == this ? scheduler.find(other) : null;
     }
 
     @Override
@@ -150,7 +150,7 @@ final class SimulatedThread implements HookedThread {
             if (isInterrupted) {
                 NativeThreads.interrupt(thread);
             }
-            Baton.passTo(this);
+            ScheduledThread.passTo(this);
             NativeThreads.start(thread);
             return;
         }
@@ -160,7 +160,7 @@ final class SimulatedThread implements HookedThread {
             isInObjectWait = false;
             NativeThreads.interrupt(thread);
         }
-        Baton.passTo(this);
+        ScheduledThread.passTo(this);
         NativeThreads.unpark(thread);
     }
 
@@ -186,7 +186,7 @@ final class SimulatedThread implements HookedThread {
         isInterrupted = Thread.interrupted();
         scheduler.passOn(this);
 
-        awaitBaton(released);
+        awaitScheduled(released);
 
         wantedMonitor = null;
         if (isKilled) {
@@ -199,7 +199,7 @@ final class SimulatedThread implements HookedThread {
     }
 
     /** Only {@link Object#wait} can release a monitor. Real interrupts are not those of the run, and are dropped. */
-    private void awaitBaton(@Nullable Object released) {
+    private void awaitScheduled(@Nullable Object released) {
         while (released != null && isInObjectWait) {
             try {
                 released.wait();
@@ -207,7 +207,7 @@ final class SimulatedThread implements HookedThread {
                 // The loop's condition tells.
             }
         }
-        while (Baton.current() != this) {
+        while (ScheduledThread.current() != this) {
             NativeThreads.park(false, 0);
             Thread.interrupted();
         }
@@ -241,7 +241,7 @@ final class SimulatedThread implements HookedThread {
     void interruptAndRun() {
         interrupt();
         if (!hasEnded && !isKilled && canRun()) {
-            scheduler.lend(this);
+            scheduler.transferControl(this);
         }
     }
 
@@ -270,7 +270,7 @@ final class SimulatedThread implements HookedThread {
     /** Takes control away from an abandoned thread, which then unwinds on its own. */
     void unwindAbandoned() {
         isKilled = true;
-        Baton.abandon(this);
+        ScheduledThread.abandon(this);
         thread.interrupt();
     }
 
@@ -280,7 +280,7 @@ final class SimulatedThread implements HookedThread {
             end();
             scheduler.passOn(this);
         } else {
-            Baton.forget(this);
+            ScheduledThread.forget(this);
         }
     }
 

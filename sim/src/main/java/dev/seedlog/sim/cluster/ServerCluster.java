@@ -3,7 +3,7 @@ package dev.seedlog.sim.cluster;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;

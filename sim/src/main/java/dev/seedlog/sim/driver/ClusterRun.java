@@ -8,16 +8,16 @@ import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataChange;
-import dev.seedlog.sim.cluster.ClientMachines;
+import dev.seedlog.sim.cluster.ClientHosts;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.fault.Nemesis;
 import dev.seedlog.sim.oracle.ClusterOracle;
 import dev.seedlog.sim.oracle.EventRate;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.Note;
 import dev.seedlog.sim.report.Report;
@@ -29,7 +29,7 @@ import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
@@ -52,7 +52,7 @@ final class ClusterRun {
     final SimWorld world;
     final Totals totals = new Totals();
     final ServerCluster servers;
-    final ClientMachines clients;
+    final ClientHosts clients;
     final Timeline timeline;
     final ClusterOracle oracle;
     /** The nodes whose exits the test expects. */
@@ -65,7 +65,7 @@ final class ClusterRun {
         world = new SimWorld(plan.noiseSeed(), options);
         world.abortWhen(() -> Thread.currentThread().isInterrupted());
         servers = new ServerCluster(world, factory, plan, totals);
-        clients = new ClientMachines(world);
+        clients = new ClientHosts(world);
         timeline = new Timeline(
                 servers.nodes().stream().collect(Collectors.toMap(ServerNode::id, server -> server.node().name())));
         servers.metadata().whenNewer((before, after) -> ClusterChanges.forEachChange(before, after,
@@ -96,7 +96,7 @@ final class ClusterRun {
             totals.add(Totals.Count.SHARE_LOCKS_EXPIRED, expired.count());
         }
         nemesis.onEvent(node, event);
-        if (hasFaults && event instanceof MachineEvent.End) {
+        if (hasFaults && event instanceof HostEvent.End) {
             servers.named(node).filter(server -> !mayExit.contains(server)).ifPresent(nemesis::onEnded);
         }
     }

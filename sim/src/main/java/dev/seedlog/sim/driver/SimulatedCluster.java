@@ -13,12 +13,12 @@ import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.oracle.ClusterOracle;
 import dev.seedlog.sim.oracle.EventRate;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.RunSettings;
+import dev.seedlog.sim.plan.SimTopology;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Timeline;
@@ -67,7 +67,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     private final ClusterOracle oracle;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<TopicSpec> initialTopics;
-    private final @Nullable SaslCredentials login;
+    private final @Nullable SaslCredentials authentication;
     private @Nullable SimNode adminMachine;
     private @Nullable ClientLoop clientLoop;
     private boolean hasFailed;
@@ -79,7 +79,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         private final long seed;
         private final List<Fault> faults = new ArrayList<>();
         private SimOptions options = SimOptions.calm();
-        private @Nullable SaslCredentials login;
+        private @Nullable SaslCredentials authentication;
 
         Builder(long seed) {
             this.seed = seed;
@@ -93,12 +93,12 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
         /** Lets the seed choose the {@link #options}: slow links, fragmented packets, rare paths of the nodes' code. */
         public Builder randomConditions() {
-            return options(SimOptions.drawn(new SeededRandom(seed).fork("world")));
+            return options(SimOptions.generated(new SeededRandom(seed).fork("world")));
         }
 
         /** Makes the cluster's own clients authenticate, as SASL listeners require. */
-        public Builder loginAs(SaslCredentials user) {
-            login = user;
+        public Builder authenticateAs(SaslCredentials user) {
+            authentication = user;
             return this;
         }
 
@@ -124,11 +124,11 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         }
     }
 
-    private SimulatedCluster(ClusterRun run, List<TopicSpec> initialTopics, @Nullable SaslCredentials login) {
+    private SimulatedCluster(ClusterRun run, List<TopicSpec> initialTopics, @Nullable SaslCredentials authentication) {
         super(run.plan.topology().nodes());
         this.run = run;
         this.initialTopics = initialTopics;
-        this.login = login;
+        this.authentication = authentication;
         world = run.world;
         servers = run.servers;
         oracle = run.oracle;
@@ -136,7 +136,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     private SimulatedCluster(Builder builder) {
-        this(runOf(builder), builder.topics(), builder.login);
+        this(runOf(builder), builder.topics(), builder.authentication);
         nodes.forEach(node -> builder.overrides(builder.topology().member(node.id())).forEach(node::config));
         if (commonSetting(builder, "unclean.leader.election.enable").containsValue("true")) {
             allowDataLoss();
@@ -321,14 +321,15 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             oracle.rate().addUnplanned(adminMachine);
         }
         adminMachine.start(1,
-                (env, control) -> program.createShard(login == null ? env : SaslNetwork.of(env, login), control));
+                (env, control) -> program
+                        .createShard(authentication == null ? env : SaslNetwork.of(env, authentication), control));
         return adminMachine::kill;
     }
 
     /** Opens a connection to any listener, from the host {@code client}. */
     @Override
     public WireClient connect(HostPort address) {
-        return connect(address, login);
+        return connect(address, authentication);
     }
 
     /** Opens a connection, and authenticates unless {@code user} is null. */
@@ -368,9 +369,9 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
      * or recovered from a copy. Their elections and commits are compared only with each other. They are no longer part
      * of {@link #metadata}, and need not recover at the end.
      */
-    public SimulatedCluster allowAnotherHistory(Collection<SimulatedNode> founders) {
+    public SimulatedCluster allowAnotherHistory(Collection<SimulatedNode> bootstrapNodes) {
         CommittedMetadata history = oracle.newHistory();
-        founders.forEach(node -> node.joinHistory(history));
+        bootstrapNodes.forEach(node -> node.joinHistory(history));
         return this;
     }
 
@@ -509,8 +510,8 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
      * Declares that the test changes or deletes objects of a topic in the {@linkplain SimWorld#objectStore store}. Its
      * manifests may then lose segments and epochs, and its objects are not audited in the end.
      */
-    public SimulatedCluster allowDamagedObjects(String topic) {
-        oracle.allowDamagedObjects(topic);
+    public SimulatedCluster allowCorruptObjects(String topic) {
+        oracle.allowCorruptObjects(topic);
         return this;
     }
 
@@ -535,10 +536,10 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
      */
     @Override
     public void close() {
-        boolean isJudged = !isClosed && !hasFailed;
+        boolean isChecked = !isClosed && !hasFailed;
         isClosed = true;
-        if (isJudged) {
-            SeedResult result = judge();
+        if (isChecked) {
+            SeedResult result = evaluate();
             if (result.verdict().isFailure()) {
                 throw new ClusterFailure("the cluster keeps its guarantees, and recovers after the end of all faults",
                         result.verdict().word(), run.moment() + Report.of(result), null);
@@ -554,7 +555,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         isClosed = true;
         try {
             steps.run();
-            return judge();
+            return evaluate();
         } catch (ClusterFailure failure) {
             return run.resultAfter(Objects.requireNonNullElse(failure.getCause(), failure));
         } catch (RuntimeException failure) {
@@ -562,7 +563,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         }
     }
 
-    private SeedResult judge() {
+    private SeedResult evaluate() {
         nodes.forEach(SimulatedNode::checkExit);
         note("all faults end");
         run.endFaults();

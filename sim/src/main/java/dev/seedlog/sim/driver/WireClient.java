@@ -42,14 +42,15 @@ public final class WireClient implements AutoCloseable {
     private int nextCorrelationId;
 
     /**
-     * Connects, authenticates unless {@code login} is null, and waits until that has succeeded or the connection is
-     * closed.
+     * Connects, authenticates unless {@code authentication} is null, and waits until that has succeeded or the
+     * connection is closed.
      */
-    WireClient(ClientLoop loop, HostPort address, @Nullable SaslCredentials login) {
+    WireClient(ClientLoop loop, HostPort address, @Nullable SaslCredentials authentication) {
         this.loop = loop;
         this.address = address;
         loop.execute(env -> connection.opened(
-                (login == null ? env : SaslNetwork.of(env, login)).network().connect(address, connection)));
+                (authentication == null ? env : SaslNetwork.of(env, authentication)).network().connect(address,
+                        connection)));
         loop.awaitUntil("a connection to " + address, () -> !connection.isConnecting());
     }
 

@@ -3,7 +3,7 @@ package dev.seedlog.sim.fault;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class CarelessOperator {
     private static final int MAX_LOOKS = 50;
 
     private final FaultSite site;
-    private final MachineFaults machines;
+    private final HostFaults machines;
     private final List<Broker> brokers = new ArrayList<>();
     /** The node whose clean shutdown is awaited. */
     private @Nullable SimNode stopping;
@@ -33,7 +33,7 @@ final class CarelessOperator {
 
     /** {@code nodes} has the faults of the cluster's nodes, in their order. */
     CarelessOperator(FaultSite site, ServerCluster cluster, List<NodeFaults> nodes,
-            MachineFaults machines) {
+            HostFaults machines) {
         this.site = site;
         this.machines = machines;
         for (int i = 0; i < nodes.size(); i++) {
@@ -112,7 +112,7 @@ final class CarelessOperator {
         if (!machines.budget().allowsLostDisk(victim.server)) {
             return FaultOutcome.incomplete("after the shutdown, the fault budget forbade the mistake");
         }
-        Runnable mistake = victim.mistakes.draw(random);
+        Runnable mistake = victim.mistakes.generate(random);
         if (mistake != null) {
             machines.lose(victim.server, mistake, FaultKind.CARELESS_OPERATOR);
             return FaultOutcome.HIT;

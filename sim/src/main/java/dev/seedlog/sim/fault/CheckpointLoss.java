@@ -9,8 +9,8 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.fault.file.FileFault;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ final class CheckpointLoss {
         for (String directory : server.directories()) {
             for (String path : derived(directory)) {
                 if (random.nextInt(2) == 0) {
-                    FileFault fault = FileFault.draw(path, disk().content(path), LOSSES, random);
+                    FileFault fault = FileFault.generate(path, disk().content(path), LOSSES, random);
                     requireNonNull(fault).inject(disk(), path, null);
                     lost = true;
                 }

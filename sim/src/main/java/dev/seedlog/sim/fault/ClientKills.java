@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.simworld.SimNode;
 import java.util.Map;

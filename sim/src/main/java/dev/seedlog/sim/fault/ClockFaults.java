@@ -1,7 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimNode;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -29,9 +29,9 @@ final class ClockFaults {
         return seenSoon(FaultKind.CLOCK_DRIFT);
     }
 
-    FaultOutcome forth(SimNode machine, RandomSource random) {
+    FaultOutcome forward(SimNode machine, RandomSource random) {
         machine.clock().jumpWall(jump(random));
-        return seenSoon(FaultKind.CLOCK_FORTH);
+        return seenSoon(FaultKind.CLOCK_FORWARD);
     }
 
     FaultOutcome back(SimNode machine, RandomSource random) {

@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
@@ -22,9 +22,9 @@ final class DiskLoss {
     private final FaultSite site;
     private final ServerNode server;
     private final Operator operator;
-    private final MachineFaults machines;
+    private final HostFaults machines;
 
-    DiskLoss(FaultSite site, ServerNode server, Operator operator, MachineFaults machines) {
+    DiskLoss(FaultSite site, ServerNode server, Operator operator, HostFaults machines) {
         this.site = site;
         this.server = server;
         this.operator = operator;

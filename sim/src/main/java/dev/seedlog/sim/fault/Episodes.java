@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class Episodes {
     static FaultOutcome missOf(FaultKind kind) {
         return FaultOutcome.hitNothing(switch (kind) {
             case PAUSE, CLIENT_PAUSE -> "no work of the process was delayed";
-            case CLOCK_DRIFT, CLOCK_FORTH, CLOCK_BACK -> "no process read the changed clock";
+            case CLOCK_DRIFT, CLOCK_FORWARD, CLOCK_BACK -> "no process read the changed clock";
             case CLOG, PARTITION, ONE_WAY_PARTITION, HALF_OPEN, SLOW_LINK, SLOW_PERIODS, CHUNKS ->
                     "no bytes were sent on its links";
             case RESET -> "no connection to its peers was open";

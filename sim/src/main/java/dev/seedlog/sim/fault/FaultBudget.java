@@ -8,11 +8,11 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.CommittedMetadata;
-import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class FaultBudget {
     private final Map<Integer, Integer> lostRecords = new TreeMap<>();
     /** The replicas that have lost records and are still in the ISR or ELR. */
     private final List<Map.Entry<Integer, TopicPartition>> unreported = new ArrayList<>();
-    private final Set<Integer> damaged = new TreeSet<>();
+    private final Set<Integer> corrupted = new TreeSet<>();
 
     /** The budget of a run. It allows everything if the seed is beyond the budget. */
     public FaultBudget(ServerCluster cluster, Plan plan) {
@@ -102,7 +102,7 @@ public final class FaultBudget {
     }
 
     /** Whether a broker's log may be corrupted. */
-    boolean allowsDamagedLog(ServerNode server) {
+    boolean allowsCorruptLog(ServerNode server) {
         return exceeded || isNoOtherPending(server, lostRecords);
     }
 
@@ -116,18 +116,18 @@ public final class FaultBudget {
         PartitionImage partition = topic == null ? null : topic.partition(name.partition());
         return !exceeded && partition != null && partition.replicas().stream()
                 .flatMap(broker -> cluster.broker(broker).stream())
-                .anyMatch(other -> other != server && hasWholeLog(other, name, offset));
+                .anyMatch(other -> other != server && hasIntactLog(other, name, offset));
     }
 
-    private static boolean hasWholeLog(ServerNode server, TopicPartition name, long offset) {
+    private static boolean hasIntactLog(ServerNode server, TopicPartition name, long offset) {
         String directory = server.directoryOf(name);
-        return directory != null && !DamagedFiles.isDamaged(server, name)
+        return directory != null && !CorruptFiles.isCorrupt(server, name)
                 && ReplicaLog.read(server.node().disk(), directory, offset).endOffset() > offset;
     }
 
     /** Records that one of the broker's logs has been corrupted. */
-    void logDamaged(ServerNode server) {
-        damaged.add(server.id());
+    void logCorrupt(ServerNode server) {
+        corrupted.add(server.id());
     }
 
     /**
@@ -136,7 +136,7 @@ public final class FaultBudget {
      * @param restarts whether the broker may have rejected the log, so that it is started again
      */
     void logRepaired(ServerNode server, boolean restarts) {
-        damaged.remove(server.id());
+        corrupted.remove(server.id());
         if (restarts) {
             note(server, hit);
         }
@@ -223,7 +223,7 @@ public final class FaultBudget {
     }
 
     private boolean isAboutToLose(ServerNode other) {
-        return damaged.contains(other.id()) || other.node().disk().faults().flushesMayFail();
+        return corrupted.contains(other.id()) || other.node().disk().faults().flushesMayFail();
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.fault;
 
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 
 /** Receives fault events so that they can be recorded in the operation history. */
 @FunctionalInterface

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.draw.FaultDraw;
+import dev.seedlog.sim.plan.FaultGenerator;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
@@ -74,6 +74,6 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
 
     /** A random duration between 1 ms and {@code maxMs}, mostly short. */
     static long duration(RandomSource random, int maxMs) {
-        return MILLI * FaultDraw.mostlyShortMs(random, maxMs);
+        return MILLI * FaultGenerator.mostlyShortMs(random, maxMs);
     }
 }

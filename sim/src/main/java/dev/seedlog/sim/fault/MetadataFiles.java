@@ -43,18 +43,18 @@ public final class MetadataFiles {
      * @param belowOffset the batch starts below this offset
      * @return the name of the segment; null if there is no such batch
      */
-    public @Nullable String damageSegment(RandomSource random, long belowOffset) {
-        return damage(random, names(LogFileNames.LOG), belowOffset);
+    public @Nullable String corruptSegment(RandomSource random, long belowOffset) {
+        return corruptOneOf(random, names(LogFileNames.LOG), belowOffset);
     }
 
     /** Flips a bit in the newest snapshot, and returns its name; null if there is none. */
-    public @Nullable String damageSnapshot(RandomSource random) {
+    public @Nullable String corruptSnapshot(RandomSource random) {
         List<String> names = names(SnapshotId.SUFFIX);
-        return damage(random, names.subList(Math.max(0, names.size() - 1), names.size()), Long.MAX_VALUE);
+        return corruptOneOf(random, names.subList(Math.max(0, names.size() - 1), names.size()), Long.MAX_VALUE);
     }
 
     /** A snapshot keeps its base offsets and leader epochs, because nothing reads them. */
-    private @Nullable String damage(RandomSource random, List<String> names, long belowOffset) {
+    private @Nullable String corruptOneOf(RandomSource random, List<String> names, long belowOffset) {
         if (names.isEmpty()) {
             return null;
         }
@@ -92,7 +92,7 @@ public final class MetadataFiles {
     }
 
     /** The number of corrupt files that the node has quarantined. */
-    public long setAside() {
+    public long quarantine() {
         return names(LogFileNames.STRAY).stream().filter(name -> name.contains(".damaged-")).count();
     }
 

@@ -6,15 +6,15 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.event.Event;
-import dev.seedlog.sim.cluster.ClientMachines;
+import dev.seedlog.sim.cluster.ClientHosts;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Fault.Scheduled;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.Target;
-import dev.seedlog.sim.draw.Window;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Fault.Scheduled;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.Target;
+import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.report.MissedFault;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -45,14 +45,14 @@ public final class Nemesis {
     private final ClusterEvents events;
     private final TargetResolver targets;
     private final List<NodeFaults> nodes = new ArrayList<>();
-    private final MetadataDamage metadataDamage;
+    private final MetadataCorruption metadataCorruption;
     private final ClockFaults clocks;
     private final ClientKills clientKills;
     private final CarelessOperator careless;
     private final NetworkFaults network;
     private final ObjectStoreFaults store;
     private final WrongStores wrongStores;
-    private final ObjectDamage objectDamage;
+    private final ObjectCorruption objectCorruption;
     private final LeaderFaults leaders;
     private final QuorumFaults quorum;
     private final WindowFaults windows;
@@ -68,7 +68,7 @@ public final class Nemesis {
      * @param clients the hosts of all clients; more may be started
      */
     public Nemesis(
-            SimWorld world, ServerCluster cluster, ClientMachines clients, Plan plan, FaultBudget budget,
+            SimWorld world, ServerCluster cluster, ClientHosts clients, Plan plan, FaultBudget budget,
             Recorder recorder,
             Totals totals) {
         this.faults = new ArrayList<>(plan.faults());
@@ -77,16 +77,16 @@ public final class Nemesis {
         this.site = new FaultSite(world, cluster.machines(), clients.all(), new Episodes(world, totals));
         this.events = new ClusterEvents(world);
         this.targets = new TargetResolver(cluster, clients, events);
-        MachineFaults machines = new MachineFaults(cluster, site.episodes(), budget, totals);
+        HostFaults machines = new HostFaults(cluster, site.episodes(), budget, totals);
         cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, machines, recorder)));
-        this.metadataDamage = new MetadataDamage(site, plan);
+        this.metadataCorruption = new MetadataCorruption(site, plan);
         this.clocks = new ClockFaults(site);
         this.clientKills = new ClientKills(site, clients.killable());
         this.careless = new CarelessOperator(site, cluster, nodes, machines);
         this.network = new NetworkFaults(site);
         this.wrongStores = new WrongStores(site, cluster, machine -> node(machine).operator().restart());
         this.store = new ObjectStoreFaults(site, cluster);
-        this.objectDamage = new ObjectDamage(site, cluster, recorder);
+        this.objectCorruption = new ObjectCorruption(site, cluster, recorder);
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
         this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);
@@ -94,7 +94,7 @@ public final class Nemesis {
         this.detector = new WindowDetector(targets, windows);
         this.waiting = plan.topology().isMixed()
                 ? new WaitingPartitions(world, cluster, plan.settings().beyondBudget(), this::restart) : null;
-        machines.beforeLoss(() -> nodes.forEach(node -> node.damage().restore()));
+        machines.beforeLoss(() -> nodes.forEach(node -> node.corruption().restore()));
         site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
         cluster.metadata().observe(events);
         for (Fault fault : faults) {
@@ -159,12 +159,12 @@ public final class Nemesis {
         return switch (fault.kind()) {
             case KILL -> node(machine).processes().kill(nanos, fault.timing());
             case POWER_CUT -> node(machine).processes().cutPower(nanos, fault.timing());
-            case RELAPSE -> node(machine).processes().relapse(random);
+            case POWER_CUT_AFTER_RESTART -> node(machine).processes().cutPowerAfterRestart(random);
             case CLEAN_RESTART -> node(machine).processes().restart(nanos);
             case PAUSE, CLIENT_PAUSE -> ProcessFaults.pause(fault.kind(), site, machine, nanos);
             case CLIENT_KILL -> clientKills.kill(machine, nanos);
             case CLOCK_DRIFT -> clocks.drift(machine, random);
-            case CLOCK_FORTH -> clocks.forth(machine, random);
+            case CLOCK_FORWARD -> clocks.forward(machine, random);
             case CLOCK_BACK -> clocks.back(machine, random);
             case CLOG -> network.clog(machine, nanos, random);
             case PARTITION -> network.partition(machine, nanos, random);
@@ -180,15 +180,15 @@ public final class Nemesis {
             case FLUSH_ERROR -> node(machine).disk().failFlushes(nanos, random);
             case FULL_DISK -> node(machine).disk().fill(nanos, random);
             case BIT_ROT -> flipBit(fault.target(), machine, nanos, random);
-            case MISDIRECTED_WRITE -> node(machine).damage().misdirect(nanos, random);
+            case MISDIRECTED_WRITE -> node(machine).corruption().misdirect(nanos, random);
             case LOST_DISK -> node(machine).loss().lose(nanos, random);
             case LOST_CHECKPOINTS -> node(machine).checkpoints().lose(random);
             case CARELESS_OPERATOR -> careless.act(server(machine), fault.durationMs(), random);
             case STORE_OUTAGE -> store.fail(machine, nanos, random);
             case SLOW_STORE -> store.delay(machine, nanos, random);
-            case BAD_STORE_READ -> store.damageReads(machine, nanos, random);
+            case BAD_STORE_READ -> store.corruptReads(machine, nanos, random);
             case WRONG_STORE -> wrongStores.mount(server(machine), nanos, random);
-            case DAMAGED_OBJECT -> objectDamage.damage(server(machine), nanos, random);
+            case CORRUPT_OBJECT -> objectCorruption.corruption(server(machine), nanos, random);
             case FAILOVER_CHAIN -> leaders.chain((Target.Leader) fault.target(), random);
             case ISOLATED_LEADER -> leaders.isolate((Target.Leader) fault.target(), random);
             case CONTROLLER_CHAIN -> quorum.chain(random);
@@ -198,8 +198,8 @@ public final class Nemesis {
     }
 
     private FaultOutcome flipBit(Target target, SimNode machine, long nanos, RandomSource random) {
-        return target instanceof Target.MetadataLog ? metadataDamage.flip(server(machine), random)
-                : node(machine).damage().flip(nanos, random);
+        return target instanceof Target.MetadataLog ? metadataCorruption.flip(server(machine), random)
+                : node(machine).corruption().flip(nanos, random);
     }
 
     private ServerNode server(SimNode machine) {
@@ -255,7 +255,7 @@ public final class Nemesis {
 
     /** Checks why a node's process exited. An error exit is a violation unless an injected fault explains it. */
     public void onEnded(ServerNode server) {
-        node(server.node()).operator().judgeExit();
+        node(server.node()).operator().checkExit();
     }
 
     private void countLasting() {

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;

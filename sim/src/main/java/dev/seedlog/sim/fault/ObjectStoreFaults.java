@@ -5,8 +5,8 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimObjectStore;
 import dev.seedlog.simworld.StoreFault;
@@ -40,7 +40,7 @@ final class ObjectStoreFaults {
         return begin(FaultKind.SLOW_STORE, FaultSite.one(DELAYS, random), broker, nanos, random);
     }
 
-    FaultOutcome damageReads(SimNode broker, long nanos, RandomSource random) {
+    FaultOutcome corruptReads(SimNode broker, long nanos, RandomSource random) {
         return begin(FaultKind.BAD_STORE_READ, FaultSite.one(BAD_READS, random), broker, nanos, random);
     }
 
@@ -51,7 +51,7 @@ final class ObjectStoreFaults {
         StoreFaults faults = hitsAll ? store.faults() : store.faults(broker.host());
         faults.set(fault, permille).maxDelay(FaultSite.duration(random, MAX_DELAY_MS))
                 .maxLateness(FaultSite.duration(random, MAX_LATENESS_MS));
-        Event event = new MachineEvent.RequestFault(fault, permille, Nanos.toMillis(nanos));
+        Event event = new HostEvent.RequestFault(fault, permille, Nanos.toMillis(nanos));
         (hitsAll ? brokers : List.of(broker)).forEach(each -> site.world().report(each.name(), event));
         return site.episodes().begin(kind, nanos, () -> faults.set(fault, 0));
     }

@@ -74,7 +74,7 @@ public final class Operator {
     }
 
     /** Checks that the process, which has just ended, had a reason to. */
-    void judgeExit() {
+    void checkExit() {
         SimNode node = node();
         if (node.fatalReason() == null) {
             return;

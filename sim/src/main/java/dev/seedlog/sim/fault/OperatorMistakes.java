@@ -81,7 +81,7 @@ final class OperatorMistakes {
     }
 
     /** Returns one of the mistakes that are possible now. */
-    @Nullable Runnable draw(RandomSource random) {
+    @Nullable Runnable generate(RandomSource random) {
         List<String> logs = logs();
         if (logs.isEmpty() || !metadata.newest().metadataVersion().hasDirectories()) {
             return null;
@@ -98,7 +98,7 @@ final class OperatorMistakes {
             String log = FaultSite.one(segmented, random);
             String segment = FaultSite.one(segments(log), random);
             mistakes.add(inLog(log, () -> delete(log, segment.substring(0, segment.indexOf('.')))));
-            FileFault cut = FileFault.draw(segment, disk().content(log + "/" + segment), CUTS, random);
+            FileFault cut = FileFault.generate(segment, disk().content(log + "/" + segment), CUTS, random);
             if (cut != null) {
                 mistakes.add(inLog(log, () -> cut.inject(disk(), log + "/" + segment, null)));
             }

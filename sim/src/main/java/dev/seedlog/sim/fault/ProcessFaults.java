@@ -2,8 +2,8 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Fault.Timing;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.Fault.Timing;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,11 +24,11 @@ final class ProcessFaults {
     private final ServerNode server;
     private final SimNode node;
     private final Operator operator;
-    private final MachineFaults machines;
+    private final HostFaults machines;
     private boolean over;
     private int stopping;
 
-    ProcessFaults(FaultSite site, ServerNode server, Operator operator, MachineFaults machines) {
+    ProcessFaults(FaultSite site, ServerNode server, Operator operator, HostFaults machines) {
         this.site = site;
         this.server = server;
         this.node = server.node();
@@ -68,7 +68,7 @@ final class ProcessFaults {
      * Kills the process, and cuts the power soon after the restart: the new process has used data of the page cache
      * that was never flushed.
      */
-    FaultOutcome relapse(RandomSource random) {
+    FaultOutcome cutPowerAfterRestart(RandomSource random) {
         if (!node.running()) {
             return FaultOutcome.DOWN;
         }
@@ -87,7 +87,7 @@ final class ProcessFaults {
             if (writingTurns > 0) {
                 cutPowerAfter(writingTurns - 1, incarnation, outcome);
             } else if (!over && node.incarnation() == incarnation) {
-                outcome.set(machines.cutPower(server, FaultKind.RELAPSE));
+                outcome.set(machines.cutPower(server, FaultKind.POWER_CUT_AFTER_RESTART));
                 operator.startLater(FaultSite.MILLI);
             }
         });
@@ -96,7 +96,7 @@ final class ProcessFaults {
     /** Kills the node now, during its next event loop iteration that writes to disk, or after a rare path. */
     private FaultOutcome happen(long downNanos, Timing timing, Supplier<FaultOutcome> death) {
         var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("the faults ended before its moment"));
-        if (!node.running() || timing == Timing.AT_ONCE) {
+        if (!node.running() || timing == Timing.IMMEDIATE) {
             outcome.set(death.get());
             operator.startLater(downNanos);
             return outcome;

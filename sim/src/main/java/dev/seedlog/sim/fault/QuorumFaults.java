@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import java.util.List;
 
 /**

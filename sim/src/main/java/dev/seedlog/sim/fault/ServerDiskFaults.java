@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.DiskFaults;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
@@ -24,10 +24,10 @@ final class ServerDiskFaults {
     private final FaultSite site;
     private final ServerNode server;
     private final Operator operator;
-    private final MachineFaults machines;
+    private final HostFaults machines;
     private Episodes.@Nullable Episode error;
 
-    ServerDiskFaults(FaultSite site, ServerNode server, Operator operator, MachineFaults machines) {
+    ServerDiskFaults(FaultSite site, ServerNode server, Operator operator, HostFaults machines) {
         this.site = site;
         this.server = server;
         this.operator = operator;
@@ -120,7 +120,7 @@ final class ServerDiskFaults {
             }
             if (operator.diskFailed() && node().powered()) {
                 long notice = FaultSite.duration(random, NOTICED_WITHIN_MS);
-                site.world().in(notice, () -> mend(random, episode));
+                site.world().in(notice, () -> repair(random, episode));
             } else if (looksLeft > 0) {
                 look(random, episode, looksLeft - 1);
             } else {
@@ -130,7 +130,7 @@ final class ServerDiskFaults {
         });
     }
 
-    private void mend(RandomSource random, Episodes.Episode episode) {
+    private void repair(RandomSource random, Episodes.Episode episode) {
         if (episode != error) {
             return;
         }

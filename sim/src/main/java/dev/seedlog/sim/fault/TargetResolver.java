@@ -2,20 +2,20 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.sim.cluster.ClientMachines;
+import dev.seedlog.sim.cluster.ClientHosts;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.plan.Target;
 import dev.seedlog.simworld.SimNode;
 import java.util.Optional;
 
 /** Resolves a {@link Target} to the node or client that it currently refers to. */
 final class TargetResolver {
     private final ServerCluster cluster;
-    private final ClientMachines clients;
+    private final ClientHosts clients;
     private final ClusterEvents events;
 
-    TargetResolver(ServerCluster cluster, ClientMachines clients, ClusterEvents events) {
+    TargetResolver(ServerCluster cluster, ClientHosts clients, ClusterEvents events) {
         this.cluster = cluster;
         this.clients = clients;
         this.events = events;

@@ -4,7 +4,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
@@ -21,12 +21,12 @@ final class TargetedFaults {
     private final FaultSite site;
     private final ServerCluster cluster;
     private final List<NodeFaults> faults;
-    private final MachineFaults machines;
+    private final HostFaults machines;
 
     /**
      * @param faults the faults of each node, in the order of the nodes
      */
-    TargetedFaults(FaultSite site, ServerCluster cluster, List<NodeFaults> faults, MachineFaults machines) {
+    TargetedFaults(FaultSite site, ServerCluster cluster, List<NodeFaults> faults, HostFaults machines) {
         this.site = site;
         this.cluster = cluster;
         this.faults = faults;

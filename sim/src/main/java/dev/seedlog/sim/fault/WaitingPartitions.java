@@ -5,7 +5,7 @@ import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.BrokerSideRecovery;
-import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimWorld;
@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 
 /**
  * Simulates the operator of a mixed cluster. Under an Apache Kafka controller, two situations need the manual steps in
- * {@code specs/guides/migrate.md}. The operator acts only on a broker's warning, so a partition that is stuck for another
- * reason still fails the run.
+ * {@code specs/guides/migrate.md}. The operator acts only on a broker's warning, so a partition that is stuck for
+ * another reason still fails the run.
  *
  * <ul>
  * <li>A leader with a corrupt log cannot resign. The operator restarts that broker.
@@ -66,7 +66,7 @@ final class WaitingPartitions {
     private void restartCorruptLeaders() {
         List<ServerNode> brokers = failedResignations.stream().filter(this::isStillLeader)
                 .flatMap(failed -> cluster.broker(failed.brokerId())
-                        .filter(broker -> DamagedFiles.isDamaged(broker, failed.partition())).stream())
+                        .filter(broker -> CorruptFiles.isCorrupt(broker, failed.partition())).stream())
                 .distinct().toList();
         failedResignations.clear();
         if (cluster.nodes().stream().noneMatch(server -> server.isActiveController() && !server.imitatesKafka())) {

@@ -10,9 +10,9 @@ import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.MetadataPartition;
-import dev.seedlog.replica.MoveState;
-import dev.seedlog.sim.draw.Target;
-import dev.seedlog.sim.draw.Window;
+import dev.seedlog.replica.DirectoryMoveState;
+import dev.seedlog.sim.plan.Target;
+import dev.seedlog.sim.plan.Window;
 import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.WorldObserver;
 import java.util.Map;
@@ -90,13 +90,13 @@ final class WindowDetector implements IoObserver, WorldObserver {
         } else if (event instanceof LogEvent.Compacted) {
             listener.onEntered(Window.COMPACTION, node);
         } else if (event instanceof ReplicaEvent.BeganMove) {
-            listener.onEntered(windowOf(MoveState.PREPARING), node);
+            listener.onEntered(windowOf(DirectoryMoveState.PREPARING), node);
         } else if (event instanceof ReplicaEvent.AdvancedMove move) {
-            listener.onEntered(windowOf((MoveState) move.state()), node);
+            listener.onEntered(windowOf((DirectoryMoveState) move.state()), node);
         }
     }
 
-    private static Window windowOf(MoveState state) {
+    private static Window windowOf(DirectoryMoveState state) {
         return switch (state) {
             case PREPARING -> Window.MOVE_PREPARING;
             case COPYING -> Window.MOVE_COPYING;

@@ -2,11 +2,11 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.StoreStamp;
+import dev.seedlog.metadata.FencingToken;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimObjectStore;
 import dev.seedlog.simworld.StoreObserver;
@@ -48,7 +48,7 @@ final class WrongStores implements StoreObserver {
         List<SimNode> machines = cluster.nodes().stream().filter(each -> hitsAll ? each.isBroker() : each == broker)
                 .map(ServerNode::node).toList();
         for (SimNode machine : machines) {
-            site.world().report(machine.name(), new MachineEvent.WrongStore(isEmpty, Nanos.toMillis(nanos)));
+            site.world().report(machine.name(), new HostEvent.WrongStore(isEmpty, Nanos.toMillis(nanos)));
             restart.accept(machine);
             store.mount(machine.host(), view);
         }
@@ -58,10 +58,11 @@ final class WrongStores implements StoreObserver {
 
     @Override
     public void onWritten(String node, String url, byte[] content) {
-        int at = url.lastIndexOf(BucketLayout.STAMPS);
-        StoreStamp stamp = at < 0 ? null : StoreStamp.parse(url.substring(at + BucketLayout.STAMPS.length()));
-        if (stamp != null) {
-            copies.putIfAbsent(stamp.epoch(), store.copy(other -> !other.equals(url)));
+        int at = url.lastIndexOf(BucketLayout.FENCING_TOKENS);
+        FencingToken token =
+                at < 0 ? null : FencingToken.parse(url.substring(at + BucketLayout.FENCING_TOKENS.length()));
+        if (token != null) {
+            copies.putIfAbsent(token.epoch(), store.copy(other -> !other.equals(url)));
         }
     }
 

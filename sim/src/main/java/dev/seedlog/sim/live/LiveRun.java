@@ -15,8 +15,8 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.Op;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.sim.draw.TransactionDraw;
-import dev.seedlog.sim.draw.WorkloadDraw;
+import dev.seedlog.sim.plan.TransactionGenerator;
+import dev.seedlog.sim.plan.WorkloadGenerator;
 import dev.seedlog.sim.workload.ClientPrograms;
 import dev.seedlog.sim.workload.Substitutes;
 import dev.seedlog.sim.workload.client.Workload;
@@ -77,20 +77,20 @@ public final class LiveRun implements NodeProgram {
             this(bootstrap, seed, nanos, batches, prefix, replicas, false);
         }
 
-        private WorkloadPlan draw() {
-            WorkloadPlan work = draw("work");
+        private WorkloadPlan generate() {
+            WorkloadPlan work = generate("work");
             // Without acknowledgements, no loss could be detected.
             for (int i = 2; work.clients(ProducerPlan.class).stream()
                     .allMatch(producer -> producer.settings().acks() == 0); i++) {
-                work = draw("work " + i);
+                work = generate("work " + i);
             }
-            work = work.plus(new TransactionDraw(new SeededRandom(seed).fork("transactions"), nanos, prefix)
-                    .draw());
+            work = work.plus(new TransactionGenerator(new SeededRandom(seed).fork("transactions"), nanos, prefix)
+                    .generate());
             return replicas > 1 ? work.forReplicas() : work;
         }
 
-        private WorkloadPlan draw(String stream) {
-            return new WorkloadDraw(new SeededRandom(seed).fork(stream), nanos, batches, prefix).draw();
+        private WorkloadPlan generate(String stream) {
+            return new WorkloadGenerator(new SeededRandom(seed).fork(stream), nanos, batches, prefix).generate();
         }
     }
 
@@ -172,7 +172,7 @@ public final class LiveRun implements NodeProgram {
             beganMillis = env.clock().epochMillis();
             recorder = new Recorder(() -> env.clock().nanoTime() - beganNanos, Extras.of("seed", plan.seed))
                     .withReplicas(plan.replicas);
-            this.workload = new Workload(plan.bootstrap, plan.draw(), recorder, CodecInstances.fastest())
+            this.workload = new Workload(plan.bootstrap, plan.generate(), recorder, CodecInstances.fastest())
                     .withKafkaBrokers(plan.hasKafkaBrokers);
             if (plan.replicas > 1) {
                 workload.withStaleReads();

@@ -8,8 +8,8 @@ import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.MoveReason;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -72,7 +72,7 @@ final class BalancerWatch implements MetadataReplay.Observer {
         if (move.added().stream().anyMatch(state::isDecommissioning)) {
             return "although it decommissions " + state.decommissioning();
         }
-        boolean mayLoseRack = move.reason() == MoveReason.REQUESTED || move.to().size() < move.from().size()
+        boolean mayLoseRack = move.reason() == ReassignmentReason.REQUESTED || move.to().size() < move.from().size()
                 || move.removed().stream().anyMatch(id -> state.isForced(id) || !image.cluster().isActive(id));
         return mayLoseRack || racks(move.to(), image) >= racks(move.from(), image) ? null : "which are fewer racks";
     }

@@ -8,17 +8,17 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.sim.cluster.CommittedMetadata;
-import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.BalancerDraw;
-import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.fault.FaultBudget;
+import dev.seedlog.sim.plan.BalancerGenerator;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.WorldObserver;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class ClusterOracle {
     private final DecisionWatches decisions;
     private final DeadlineWatches deadlines;
     private final RecoveryCheck recovery;
-    private final StoreAudit store;
+    private final ObjectStoreAudit store;
     private final EventRate rate;
     private @Nullable ThrottleWatch throttles;
     private @Nullable Clients clients;
@@ -66,7 +66,7 @@ public final class ClusterOracle {
         quorum = new QuorumWatch(
                 cluster.metadata(),
                 (broker, partition) -> cluster.broker(broker)
-                        .filter(server -> DamagedFiles.isDamaged(server, partition))
+                        .filter(server -> CorruptFiles.isCorrupt(server, partition))
                         .isPresent());
         replicas = new ReplicaWatch(world, cluster, recorder);
         decisions = new DecisionWatches(world, cluster, recorder);
@@ -77,26 +77,26 @@ public final class ClusterOracle {
             events.onEvent(node, record);
         }, deadlines));
         decisions.observeMetadata(new ReplicaRemovalWatch(recorder));
-        if (BalancerDraw.isIn(plan.topology())) {
+        if (BalancerGenerator.isIn(plan.topology())) {
             throttles = new ThrottleWatch(recorder);
             decisions.observeMetadata(throttles);
             decisions.observeMetadata(new BalancerWatch(recorder));
         }
         recovery = new RecoveryCheck(cluster, replicas);
-        store = new StoreAudit(world, cluster, replicas.tiers(), recorder);
+        store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
         world.probes().observeMemory(new MemoryWatch(recorder));
     }
 
     /** Checks a node's event. Called during the node's event loop iteration. */
     public void onEvent(String node, Event event) {
-        mayHaveGaps |= event instanceof RepairEvent.GaveUpRange;
+        mayHaveGaps |= event instanceof RepairEvent.DiscardedRange;
         cluster.named(node).ifPresent(server -> deadlines.onEvent(server, event));
-        if (event instanceof MachineEvent.FileChanged file) {
+        if (event instanceof HostEvent.FileChanged file) {
             decisions.onFault(node, file.path());
-        } else if (event instanceof MachineEvent.ObjectChanged object) {
+        } else if (event instanceof HostEvent.ObjectChanged object) {
             tiers().onFault(object.url());
-        } else if (event instanceof MachineEvent) {
+        } else if (event instanceof HostEvent) {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
@@ -117,7 +117,7 @@ public final class ClusterOracle {
      *
      * @param inFlightNanos how long requests without a waiting client may be in flight
      */
-    public void judgeClients(Clients recorded, long inFlightNanos) {
+    public void checkClients(Clients recorded, long inFlightNanos) {
         clients = recorded;
         settleNanos = inFlightNanos;
     }
@@ -183,8 +183,8 @@ public final class ClusterOracle {
     }
 
     /** Allows the manifests of a topic to be rebuilt, and its objects to be corrupt or left over at the end. */
-    public void allowDamagedObjects(String topic) {
-        tiers().allowDamagedObjects(topic);
+    public void allowCorruptObjects(String topic) {
+        tiers().allowCorruptObjects(topic);
     }
 
     /** Exempts the partitions of a topic from recovery, and so from the comparison of their replicas at the end. */

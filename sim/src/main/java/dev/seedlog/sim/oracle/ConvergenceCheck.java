@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
-import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.Clients;
@@ -107,8 +107,8 @@ final class ConvergenceCheck {
             String unfinished = clients.unfinished();
             return unfinished == null ? "a node has ended" : unfinished;
         }
-        if (!converges(() -> DamagedFiles.damagedReplicas(cluster).isEmpty())) {
-            return "damage was not repaired: " + DamagedFiles.damagedReplicas(cluster);
+        if (!converges(() -> CorruptFiles.corruptReplicas(cluster).isEmpty())) {
+            return "damage was not repaired: " + CorruptFiles.corruptReplicas(cluster);
         }
         if (!converges(() -> placement.unsettled().isEmpty())) {
             return "partitions have not come to rest: " + placement.unsettled();

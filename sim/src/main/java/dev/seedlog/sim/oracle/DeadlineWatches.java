@@ -8,8 +8,8 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.IoObserver;
-import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionRecord;
@@ -57,7 +57,7 @@ final class DeadlineWatches implements IoObserver, WireTap.RequestObserver, Reco
     void onEvent(ServerNode server, Event event) {
         leaderships.onEvent(server, event);
         watches.forEach(each -> each.onEvent(server, event));
-        if (event instanceof MachineEvent.Resumed) {
+        if (event instanceof HostEvent.Resumed) {
             deadlines.onResumed(server);
         }
     }

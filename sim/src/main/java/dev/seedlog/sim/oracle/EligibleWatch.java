@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * as long as fewer than min.insync.replicas other replicas are there. Corrupt replicas are exempt, because they are
  * missing records.
  */
-record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Integer, TopicPartition> isDamaged) {
+record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Integer, TopicPartition> isCorrupt) {
 
     /** Compares the two images. There may be several changes between them. */
     void check() {
@@ -31,7 +31,7 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
         PartitionImage was = partition.was();
         PartitionImage is = partition.is();
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
-                && !is.isIncomplete(id) && !isDamaged.test(id, partition.partition())).toList();
+                && !is.isIncomplete(id) && !isCorrupt.test(id, partition.partition())).toList();
         long left = complete(is).count();
         int needed = Math.min(minIsr(partition.topic().name()), is.replicas().size());
         if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed

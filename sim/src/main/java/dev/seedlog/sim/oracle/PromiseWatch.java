@@ -85,12 +85,12 @@ final class PromiseWatch {
     /** Beyond the budget, offsets are used again, and their later records may escape the oracle. */
     private void check(Exchange sent, Promise promise) {
         if (!kept.contains(promise) && !recorder.isBeyondBudget()) {
-            report(sent, Scope.of(storyOf(sent, promise.subject())), promise.toString());
+            report(sent, Scope.of(timelineOf(sent, promise.subject())), promise.toString());
         }
     }
 
     /** The group or the transactional id; all of the latter if no committed record has the producer's epoch. */
-    private Subject storyOf(Exchange sent, Subject subject) {
+    private Subject timelineOf(Exchange sent, Subject subject) {
         return subject.kind() == Subject.Kind.GROUP ? subject : transactionalIds.getOrDefault(subject,
                 Subject.transaction(sent.request() instanceof EndTxnRequest end ? end.transactionalId() : ""));
     }

@@ -25,12 +25,12 @@ public final class QuorumWatch implements QuorumObserver {
     }
 
     /**
-     * Creates the check for a cluster whose logs may be corrupted. {@code isDamaged} tells whether a broker's replica
+     * Creates the check for a cluster whose logs may be corrupted. {@code isCorrupt} tells whether a broker's replica
      * is corrupt.
      */
-    public QuorumWatch(CommittedMetadata metadata, BiPredicate<Integer, TopicPartition> isDamaged) {
+    public QuorumWatch(CommittedMetadata metadata, BiPredicate<Integer, TopicPartition> isCorrupt) {
         metadata.observe(this);
-        metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isDamaged).check());
+        metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isCorrupt).check());
     }
 
     /** Forgets all leaders and batches, because the quorum is recovered from a copy that may not contain them. */

@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -117,7 +117,7 @@ final class RecoveryCheck {
             if (member.directoryOf(partition.name) == null) {
                 return "broker " + member.id() + " does not have exactly one log";
             }
-            if (DamagedFiles.isDamaged(member, partition.name)) {
+            if (CorruptFiles.isCorrupt(member, partition.name)) {
                 return "the log of broker " + member.id() + " is damaged";
             }
         }

@@ -13,7 +13,7 @@ import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.cluster.ChangedPartition;
-import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -291,7 +291,7 @@ public final class ReplicaWatch implements LogObserver {
 
     @Override
     public void refetched(SimNode node, Uuid topicId, String directory, String fileName) {
-        String violation = SetAsideCheck.violation(node.disk(), directory, fileName,
+        String violation = QuarantineCheck.violation(node.disk(), directory, fileName,
                 log(topicId, requireNonNull(partition(directory))).maxHighWatermark);
         if (violation != null) {
             recorder.broken("deleted-too-early", Scope.of(requireNonNull(partition(directory))),
@@ -410,7 +410,7 @@ public final class ReplicaWatch implements LogObserver {
             CommittedLog log = log(replica.topicId, partition);
             long expected = log.lastStableOffset(change.highWatermark);
             // A transaction stays undecided while its marker may be among corrupt batches.
-            boolean mayBeLower = DamagedFiles.isMarked(replica.node.disk(), replica.directory);
+            boolean mayBeLower = CorruptFiles.isMarked(replica.node.disk(), replica.directory);
             // The replicas of a tiered topic follow the start of its manifest at different times.
             boolean mayStartEarlier = tiers.partition(replica.topicId, partition.partition()).manifest != null;
             long minExpected = mayBeLower ? 0 : mayStartEarlier ? log.firstOpenOffset(change.highWatermark) : expected;

@@ -42,7 +42,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
     private final Recorder recorder;
     private final Map<Map.Entry<Uuid, Integer>, UploadedPartition> partitions = new HashMap<>();
     private final Set<Uuid> deletedTopics = new HashSet<>();
-    private final Set<String> damagedTopics = new HashSet<>();
+    private final Set<String> corruptTopics = new HashSet<>();
     private final Set<String> reportedKinds = new HashSet<>();
 
     TierWatch(SimWorld world, ServerCluster cluster, ReplicaWatch replicas, Recorder recorder) {
@@ -60,19 +60,19 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         }
     }
 
-    void allowDamagedObjects(String topic) {
-        damagedTopics.add(topic);
+    void allowCorruptObjects(String topic) {
+        corruptTopics.add(topic);
     }
 
     /** A fault of the plan has changed an object. */
     void onFault(String url) {
         ObjectUrl object = requireNonNull(ObjectUrl.parse(url));
-        partition(object.topicId(), object.partition()).isManifestDamaged |=
+        partition(object.topicId(), object.partition()).isManifestCorrupt |=
                 object.file().equals(BucketLayout.MANIFEST);
     }
 
-    boolean mayBeDamaged(String topic) {
-        return damagedTopics.contains(topic);
+    boolean mayBeCorrupt(String topic) {
+        return corruptTopics.contains(topic);
     }
 
     UploadedPartition partition(Uuid topicId, int partition) {
@@ -145,7 +145,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
     private boolean isDispensable(SegmentName name, ObjectUrl object, UploadedPartition uploaded) {
         return name.leaderEpoch() < turnOffEpoch(object.topicId(), object.partition())
                 || name.endOffset() <= uploaded.deletedBelow || uploaded.manifest != null
-                        && name.endOffset() > uploaded.manifest.setAsideBelow()
+                        && name.endOffset() > uploaded.manifest.quarantinedBelow()
                         && name.endOffset() <= uploaded.maxListedEnd;
     }
 
@@ -169,7 +169,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         boolean isAfterTurnOff = last == null ? turnOffEpoch > 0
                 : last.isDisabled() || last.leaderEpoch() < Math.min(turnOffEpoch, next.leaderEpoch());
         // A corrupt manifest cannot fence a leader, and a rebuilt manifest omits corrupt segments.
-        if (last != null && !uploaded.isManifestDamaged && !mayBeDamaged(topic.name())) {
+        if (last != null && !uploaded.isManifestCorrupt && !mayBeCorrupt(topic.name())) {
             checkSuccessor(last, next, isAfterTurnOff,
                     (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset),
                             subject + ", " + what));
@@ -187,7 +187,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         }
         checkStart(node, topic, next, subject);
         uploaded.manifest = next;
-        uploaded.isManifestDamaged = false;
+        uploaded.isManifestCorrupt = false;
         uploaded.expiredBelow = Math.max(uploaded.expiredBelow, listed.startOffset());
         uploaded.deletedBelow = Math.max(uploaded.deletedBelow, next.deletedBelow());
         uploaded.maxListedEnd = Math.max(uploaded.maxListedEnd, listed.endOffset());
@@ -229,7 +229,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         long fromOffset = Math.max(uploaded.expiredBelow, replicas.deletableBelow(topic.id(), partition));
         ServerNode writer = cluster.named(node).orElse(null);
         if (startOffset <= fromOffset || writer == null || recorder.isBeyondBudget()
-                || mayBeDamaged(topic.name()) && next.setAsideBelow() >= startOffset) {
+                || mayBeCorrupt(topic.name()) && next.quarantinedBelow() >= startOffset) {
             return;
         }
         long bytesBehind = uploaded.batches.tailMap(startOffset).values().stream()

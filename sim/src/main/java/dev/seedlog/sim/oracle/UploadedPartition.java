@@ -18,7 +18,7 @@ final class UploadedPartition {
     /** The manifest that was written last. */
     @Nullable PartitionManifest manifest;
     /** Whether a fault has corrupted the manifest. */
-    boolean isManifestDamaged;
+    boolean isManifestCorrupt;
     /** The records below this offset need not be in any tier. */
     long expiredBelow;
     /** The end of the last deletion that a manifest has recorded. */

@@ -11,7 +11,7 @@ import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Timeline;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -41,7 +41,7 @@ public final class NodeLanes {
 
     /** Adds the next event of a node, of a client host, or of the committed metadata. */
     void add(TimedEvent timed) {
-        if (timed.event() instanceof MachineEvent event) {
+        if (timed.event() instanceof HostEvent event) {
             addOfMachine(timed.nanos(), timed.node(), event, timed.text());
         } else if (page.hasNode(timed.node()) || timed.node().equals(Timeline.METADATA)) {
             Mark line = addLine(timed);
@@ -116,12 +116,12 @@ public final class NodeLanes {
     }
 
     /** Adds the start or the end of a process, or a fault. */
-    private void addOfMachine(long nanos, String node, MachineEvent event, String what) {
-        if (event instanceof MachineEvent.Started || event instanceof MachineEvent.Resumed) {
+    private void addOfMachine(long nanos, String node, HostEvent event, String what) {
+        if (event instanceof HostEvent.Started || event instanceof HostEvent.Resumed) {
             end(outages, node, nanos);
-        } else if (event instanceof MachineEvent.Paused) {
+        } else if (event instanceof HostEvent.Paused) {
             beginOutage(nanos, node, what);
-        } else if (event instanceof MachineEvent.End) {
+        } else if (event instanceof HostEvent.End) {
             beginOutage(nanos, node, what);
             roles.getOrDefault(node, Map.of()).values().forEach(role -> role.until(nanos));
             roles.remove(node);

@@ -14,9 +14,9 @@ import dev.seedlog.sim.report.Timeline;
 import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.LogObserver;
-import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.HashMap;
@@ -100,10 +100,10 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
 
     private void add(TimedEvent timed) {
         nodes.add(timed);
-        if (timed.event() instanceof MachineEvent) {
+        if (timed.event() instanceof HostEvent) {
             replicas.changeAll(timed.node(), ReplicaTrack::invalidate);
         }
-        if (timed.event() instanceof MachineEvent.Started) {
+        if (timed.event() instanceof HostEvent.Started) {
             replicas.changeAll(timed.node(), ReplicaTrack::forgetHighWatermark);
         }
     }

@@ -1,8 +1,8 @@
 package dev.seedlog.sim.replay;
 
 import dev.seedlog.base.Spelling;
-import dev.seedlog.sim.draw.Durations;
-import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.plan.Durations;
+import dev.seedlog.sim.plan.Fault;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.replay;
 
-import dev.seedlog.sim.draw.Durations;
-import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.plan.Durations;
+import dev.seedlog.sim.plan.Fault;
 import dev.seedlog.sim.workload.plan.ClientKind;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import java.lang.reflect.RecordComponent;

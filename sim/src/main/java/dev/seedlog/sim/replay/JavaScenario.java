@@ -8,7 +8,7 @@ public final class JavaScenario {
     private static final String TEMPLATE = """
             import static org.junit.jupiter.api.Assertions.assertEquals;
 
-            import dev.seedlog.sim.draw.Plan;
+            import dev.seedlog.sim.plan.Plan;
             import dev.seedlog.sim.replay.PlanFile;
             import dev.seedlog.sim.run.SeedRun;
             import java.util.List;

@@ -76,11 +76,11 @@ public final class OpenSeeds {
     }
 
     /** Returns the result with the verdict {@link Verdict#SKIPPED} if its failure is the known one, else unchanged. */
-    public SeedResult judge(SeedResult result) {
+    public SeedResult evaluate(SeedResult result) {
         OpenPlan plan = plans.get(result.seed());
         boolean isKnown = plan != null && result.verdict().isFailure()
                 && result.violations().stream().allMatch(violation -> violation.kind().equals(plan.violation()));
-        return isKnown ? result.judged(Verdict.SKIPPED, result.violations()) : result;
+        return isKnown ? result.evaluated(Verdict.SKIPPED, result.violations()) : result;
     }
 
     /** Says in one line why a seed was skipped. */

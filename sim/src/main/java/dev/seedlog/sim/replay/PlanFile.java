@@ -1,9 +1,9 @@
 package dev.seedlog.sim.replay;
 
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SimTopology;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.RunSettings;
+import dev.seedlog.sim.plan.SimTopology;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

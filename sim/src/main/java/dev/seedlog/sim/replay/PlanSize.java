@@ -1,7 +1,7 @@
 package dev.seedlog.sim.replay;
 
-import dev.seedlog.sim.draw.Durations;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Durations;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 
 /**

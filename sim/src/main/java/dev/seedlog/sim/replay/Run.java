@@ -1,6 +1,6 @@
 package dev.seedlog.sim.replay;
 
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Violation;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ public record Run(Plan plan, SeedResult result) {
 
     /** This run with the violations of one kind first in its report. */
     Run withFirst(String kind) {
-        return new Run(plan, result.judged(result.verdict(), result.violations().stream()
+        return new Run(plan, result.evaluated(result.verdict(), result.violations().stream()
                 .sorted(Comparator.comparing(violation -> !violation.kind().equals(kind))).toList()));
     }
 }

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.replay;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SimplerPlans;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.SimplerPlans;
 import dev.seedlog.sim.report.SeedResult;
 import java.util.ArrayList;
 import java.util.HashSet;

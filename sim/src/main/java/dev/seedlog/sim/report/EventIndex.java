@@ -22,8 +22,8 @@ final class EventIndex {
 
     private final Map<Integer, String> servers;
     private final Map<Subject, Deque<Occurrence>> bySubject = new TreeMap<>();
-    private final Map<Subject, Tenures> replicas = new HashMap<>();
-    private final Map<Subject, Tenures> leaders = new HashMap<>();
+    private final Map<Subject, RolePeriods> replicas = new HashMap<>();
+    private final Map<Subject, RolePeriods> leaders = new HashMap<>();
     private final Map<Map.Entry<Subject, String>, Long> endOffsets = new HashMap<>();
 
     /**
@@ -86,13 +86,13 @@ final class EventIndex {
     }
 
     /** The nodes with a replica of a partition. */
-    Tenures replicas(Subject partition) {
-        return replicas.computeIfAbsent(partition, unseen -> new Tenures());
+    RolePeriods replicas(Subject partition) {
+        return replicas.computeIfAbsent(partition, unseen -> new RolePeriods());
     }
 
     /** The nodes that have led a partition. */
-    Tenures leaders(Subject partition) {
-        return leaders.computeIfAbsent(partition, unseen -> new Tenures());
+    RolePeriods leaders(Subject partition) {
+        return leaders.computeIfAbsent(partition, unseen -> new RolePeriods());
     }
 
     /** The transactional ids that have added a partition to a transaction. */

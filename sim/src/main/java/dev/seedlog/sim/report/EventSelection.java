@@ -4,7 +4,7 @@ import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataChange;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,11 +68,11 @@ final class EventSelection {
     }
 
     /** The selected events from a subject's timeline, merged in order with the client operations. */
-    Excerpt excerpt(Subject story, List<Line> calls) {
+    Excerpt excerpt(Subject narrative, List<Line> calls) {
         events.sort(Comparator.comparingLong(Occurrence::nanos));
         int found = events.size();
         Stream.of(Routine.values()).forEach(kind -> kind.removeDistant(violation, events));
-        List<Row> rows = rows(story, calls);
+        List<Row> rows = rows(narrative, calls);
         int total = found - events.size() + rows.size();
         for (Weight weight : Weight.values()) {
             int at = weight == Weight.KEPT ? FIRST_LINES : 0;
@@ -85,14 +85,14 @@ final class EventSelection {
                 }
             }
         }
-        return new Excerpt(EventText.title(story), rows.stream().map(Row::shown).toList(), total - rows.size());
+        return new Excerpt(EventText.title(narrative), rows.stream().map(Row::shown).toList(), total - rows.size());
     }
 
-    private List<Row> rows(Subject story, List<Line> calls) {
+    private List<Row> rows(Subject narrative, List<Line> calls) {
         long fromNanos = fromNanos();
         List<Row> single = new ArrayList<>();
         calls.forEach(call -> single.add(new Row(call, Weight.CALL, "")));
-        events.forEach(each -> single.add(new Row(each.line(), weight(each, fromNanos), each.prefixIn(story))));
+        events.forEach(each -> single.add(new Row(each.line(), weight(each, fromNanos), each.prefixIn(narrative))));
         single.sort(Comparator.comparingLong(row -> row.line.nanos()));
         List<Row> rows = new ArrayList<>();
         for (Row row : single) {
@@ -121,10 +121,10 @@ final class EventSelection {
         if (isMinor(event)) {
             return Weight.MINOR;
         }
-        if (event instanceof MachineEvent.Started || event instanceof MachineEvent.End) {
+        if (event instanceof HostEvent.Started || event instanceof HostEvent.End) {
             return isEarlier ? Weight.EARLIER_RESTART : Weight.KEPT;
         }
-        if (event.subject().equals(Subject.THIS_NODE) && !(event instanceof MachineEvent.FileChanged)) {
+        if (event.subject().equals(Subject.THIS_NODE) && !(event instanceof HostEvent.FileChanged)) {
             return isEarlier ? Weight.EARLIER_OF_NODE : Weight.OF_NODE;
         }
         return isEarlier ? Weight.EARLIER : Weight.KEPT;
@@ -132,9 +132,9 @@ final class EventSelection {
 
     private static boolean isMinor(Event event) {
         return event instanceof NodeEvent.RequestTimedOut || event instanceof NodeEvent.NoticedUnfencing
-                || event instanceof MachineEvent.ClockChanged || event instanceof MachineEvent.Resumed
+                || event instanceof HostEvent.ClockChanged || event instanceof HostEvent.Resumed
                 || event instanceof MetadataChange.OfBroker change && change.isReturn()
-                || event instanceof MachineEvent.LinkFault link
-                        && link.effect() == MachineEvent.LinkFault.Effect.SLOW_TO;
+                || event instanceof HostEvent.LinkFault link
+                        && link.effect() == HostEvent.LinkFault.Effect.SLOW_TO;
     }
 }

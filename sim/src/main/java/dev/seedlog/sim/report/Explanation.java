@@ -10,7 +10,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.env.event.Subject.Kind;
 import dev.seedlog.metadata.MetadataChange;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -62,7 +62,7 @@ final class Explanation {
     }
 
     private boolean isOfClientLinks(Occurrence found) {
-        return found.event() instanceof MachineEvent.LinkFault link && link.peers().stream().noneMatch(index::isServer);
+        return found.event() instanceof HostEvent.LinkFault link && link.peers().stream().noneMatch(index::isServer);
     }
 
     /** The violation at the time of the producer epoch that it names. Markers are only checked at the end of a run. */

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.report;
 
-import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.plan.Fault;
 
 /**
  * A planned fault that was skipped or had no effect.

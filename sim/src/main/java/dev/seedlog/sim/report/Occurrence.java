@@ -4,7 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.Subject;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 
 /** An event in a subject's timeline, annotated with how often it was repeated and how many records were lost. */
 final class Occurrence {
@@ -45,8 +45,8 @@ final class Occurrence {
         boolean areTimeouts =
                 event() instanceof NodeEvent.RequestTimedOut && next.event() instanceof NodeEvent.RequestTimedOut;
         boolean isEqual = event().equals(next.event());
-        boolean isAlike = isEqual || areTimeouts || event() instanceof MachineEvent.FileChanged one
-                && next.event() instanceof MachineEvent.FileChanged other && one.effect().equals(other.effect());
+        boolean isAlike = isEqual || areTimeouts || event() instanceof HostEvent.FileChanged one
+                && next.event() instanceof HostEvent.FileChanged other && one.effect().equals(other.effect());
         boolean isSoon = next.nanos() - nanos() < (areTimeouts ? TIMEOUTS_NANOS : REPEATED_NANOS);
         if (!isAlike || !isSoon || !node().equals(next.node())) {
             return false;
@@ -57,8 +57,8 @@ final class Occurrence {
     }
 
     /** The name of the event's subject, unless that is also the subject of the timeline. */
-    String prefixIn(Subject story) {
-        return first.subject().equals(story) ? "" : first.prefix();
+    String prefixIn(Subject narrative) {
+        return first.subject().equals(narrative) ? "" : first.prefix();
     }
 
     Line line() {

@@ -52,7 +52,7 @@ public record SeedResult(long seed, Verdict verdict, long virtualNanos, long eve
     }
 
     /** This result with another verdict. */
-    public SeedResult judged(Verdict other, List<Violation> why) {
+    public SeedResult evaluated(Verdict other, List<Violation> why) {
         return new SeedResult(seed, other, virtualNanos, events, trace, coverage, List.copyOf(why), timelines);
     }
 }

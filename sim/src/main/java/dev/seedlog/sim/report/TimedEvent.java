@@ -3,7 +3,7 @@ package dev.seedlog.sim.report;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +17,7 @@ public record TimedEvent(long nanos, String node, Event event) {
 
     /** The subject of the event. A file in the directory of a log belongs to its partition. */
     public Subject subject() {
-        return event instanceof MachineEvent.FileChanged file ? subjectOfFile(file.path()) : event.subject();
+        return event instanceof HostEvent.FileChanged file ? subjectOfFile(file.path()) : event.subject();
     }
 
     /** The partition whose log has a file or directory; otherwise {@link Subject#THIS_NODE}. */

@@ -3,7 +3,7 @@ package dev.seedlog.sim.report;
 import dev.seedlog.env.event.PartitionEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -76,7 +76,7 @@ public final class Timeline {
         Deque<Line> lines = new ArrayDeque<>();
         Map<Boolean, Integer> counts = new HashMap<>();
         events.descendingIterator().forEachRemaining(each -> {
-            boolean isOfClient = each.event() instanceof MachineEvent && !servers.containsValue(each.node());
+            boolean isOfClient = each.event() instanceof HostEvent && !servers.containsValue(each.node());
             if (!isOfClient && !Routine.isRoutine(each.event())
                     && counts.merge(each.event() instanceof PartitionEvent, 1, Integer::sum) <= MAX_LATEST_OF_A_KIND) {
                 lines.addFirst(new Line(each.nanos(), each.node(), each.textWithSubject(), 1));

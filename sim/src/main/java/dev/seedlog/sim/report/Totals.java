@@ -1,7 +1,7 @@
 package dev.seedlog.sim.report;
 
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Window;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +142,7 @@ public final class Totals {
         /** Completed balancer reassignments. */
         BALANCER_MOVES("balancer's moves finished"),
         /** Those that the balancer or an operator has cancelled or replaced. */
-        BALANCER_MOVES_GIVEN_UP("balancer's moves given up"),
+        BALANCER_MOVES_ABANDONED("balancer's moves given up"),
         /** Completed reassignments away from a broker that was down and was not being decommissioned. */
         DEAD_REPLICAS_REPLACED("replicas of dead brokers replaced"),
         /** Balances that an operator has requested, and that are complete or cancelled. */
@@ -186,9 +186,9 @@ public final class Totals {
         /** Changes of a SCRAM password. */
         PASSWORDS("passwords changed"),
         /** Authentication attempts with the current SCRAM password. */
-        LOGINS("logins accepted"),
+        AUTHENTICATIONS("logins accepted"),
         /** Authentication attempts with a former SCRAM password, or with one that was never set. */
-        REJECTED_LOGINS("logins rejected"),
+        REJECTED_AUTHENTICATIONS("logins rejected"),
         /** Voters that lost their metadata and were replaced. */
         VOTERS_LOST("voters without their metadata");
 

@@ -2,8 +2,8 @@ package dev.seedlog.sim.run;
 
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.MoveReason;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Totals.Count;
@@ -41,8 +41,8 @@ final class BalancerCounts {
             PartitionImage partition = after.topics().partition(id.topicId(), id.partitionId());
             if (partition != null && !running.contains(id)) {
                 boolean isDone = partition.replicas().equals(move.to());
-                totals.add(isDone ? Count.BALANCER_MOVES : Count.BALANCER_MOVES_GIVEN_UP, 1);
-                count(Count.DEAD_REPLICAS_REPLACED, isDone && move.reason() == MoveReason.EVACUATION
+                totals.add(isDone ? Count.BALANCER_MOVES : Count.BALANCER_MOVES_ABANDONED, 1);
+                count(Count.DEAD_REPLICAS_REPLACED, isDone && move.reason() == ReassignmentReason.EVACUATION
                         && move.removed().stream().noneMatch(
                                 broker -> was.isDecommissioning(broker) || after.cluster().isActive(broker)));
             }

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.run;
 
 import dev.seedlog.sim.cluster.SeedlogNodes;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.StackTraces;
 import dev.seedlog.sim.report.Totals;

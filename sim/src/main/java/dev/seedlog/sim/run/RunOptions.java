@@ -1,7 +1,7 @@
 package dev.seedlog.sim.run;
 
 import dev.seedlog.histories.Op;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.workload.Substitutes;
 import java.util.List;
 import java.util.Set;

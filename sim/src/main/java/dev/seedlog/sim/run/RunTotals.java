@@ -78,8 +78,8 @@ final class RunTotals {
         totals.add(Count.CONFIGS_ALLOWED, counts.allowed(GuestOperation.CONFIGURE));
         totals.add(Count.CONFIGS_DENIED, counts.denied(GuestOperation.CONFIGURE));
         totals.add(Count.PASSWORDS, counts.passwords());
-        totals.add(Count.LOGINS, counts.logins());
-        totals.add(Count.REJECTED_LOGINS, counts.rejectedLogins());
+        totals.add(Count.AUTHENTICATIONS, counts.authentications());
+        totals.add(Count.REJECTED_AUTHENTICATIONS, counts.authenticationFailures());
     }
 
     void addOperators(ClusterWork work) {

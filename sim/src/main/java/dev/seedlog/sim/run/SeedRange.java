@@ -121,7 +121,7 @@ public final class SeedRange {
         int same = Arrays.mismatch(result.trace().checkpoints(), again.trace().checkpoints());
         String where = same < 0 ? "after the last thousand of entries" : "in entries " + same * 1000L + " to "
                 + (same + 1) * 1000L;
-        return result.judged(Verdict.NONDETERMINISTIC, List.of(new Violation("nondeterminism",
+        return result.evaluated(Verdict.NONDETERMINISTIC, List.of(new Violation("nondeterminism",
                 "a second run had the hash " + again.trace().hex() + "; they part " + where + " of the trace",
                 result.virtualNanos(), List.of())));
     }

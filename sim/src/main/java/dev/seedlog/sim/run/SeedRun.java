@@ -7,10 +7,10 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
-import dev.seedlog.sim.draw.OptionalClient;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.plan.OptionalClient;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.ClientPrograms;
@@ -46,7 +46,7 @@ public final class SeedRun {
 
     /** Runs a seed with options. */
     public static SeedResult run(long seed, RunOptions options) {
-        return run(SwarmDraw.draw(seed).without(options.without()), new SeedlogNodes(), options);
+        return run(PlanGenerator.generate(seed).without(options.without()), new SeedlogNodes(), options);
     }
 
     /** Runs a plan with the node of this build. */
@@ -98,7 +98,7 @@ public final class SeedRun {
     private static void drive(Plan plan, SimulatedCluster cluster, Workload workload, Substitutes substitutes) {
         ClientPrograms programs = new ClientPrograms(workload, CALM_CLIENT, substitutes);
         // Batches with acks=0 and earlier attempts of retried ones may still be in flight at the end.
-        cluster.oracle().judgeClients(programs, plan.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
+        cluster.oracle().checkClients(programs, plan.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
         cluster.launch();
         programs.all().forEach(cluster::startPlannedClient);
         OptionalClient.of(plan)

@@ -12,23 +12,23 @@ import org.jspecify.annotations.Nullable;
 /** Scenario assertions about a node and its logs. Each assertion runs the simulation until its condition holds. */
 public final class NodeExpectations {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final SimulatedNode node;
 
-    NodeExpectations(ScenarioContext story, SimulatedNode node) {
-        this.story = story;
+    NodeExpectations(ScenarioContext context, SimulatedNode node) {
+        this.context = context;
         this.node = node;
     }
 
     /** Expects that the node truncates its present log of the scenario's first partition to exactly this offset. */
     public NodeExpectations truncatedTo(long offset) {
-        TopicPartition partition = story.firstPartition();
+        TopicPartition partition = context.firstPartition();
         ReplicaLog had = log(partition);
         if (had == null || had.endOffset() <= offset) {
-            throw story.cluster().failure(node + " has more than " + offset + " records of " + partition,
+            throw context.cluster().failure(node + " has more than " + offset + " records of " + partition,
                     had == null ? "it has none" : "it has " + had.endOffset());
         }
-        story.cluster().awaitUntil(node + " truncates " + partition + " to " + offset,
+        context.cluster().awaitUntil(node + " truncates " + partition + " to " + offset,
                 () -> kept(had, partition) == offset,
                 () -> "it has kept " + kept(had, partition) + " of " + had.endOffset());
         return this;
@@ -55,14 +55,14 @@ public final class NodeExpectations {
      */
     public NodeExpectations inSync(String name) {
         TopicPartition partition = ScenarioContext.partition(name);
-        story.cluster().awaitUntil(node + " is in the ISR of " + partition,
-                () -> story.requireImage(partition).isr().containsInt(node.id()), () -> story.text(partition));
-        long known = story.recorder().counts()
-                .knownEnd(requireNonNull(story.recorder().presentKey(partition)));
-        int leader = story.requireImage(partition).leader();
-        long shared = kept(requireNonNull(story.cluster().node(leader).server().log(partition)), partition);
+        context.cluster().awaitUntil(node + " is in the ISR of " + partition,
+                () -> context.requireImage(partition).isr().containsInt(node.id()), () -> context.text(partition));
+        long known = context.recorder().counts()
+                .knownEnd(requireNonNull(context.recorder().presentKey(partition)));
+        int leader = context.requireImage(partition).leader();
+        long shared = kept(requireNonNull(context.cluster().node(leader).server().log(partition)), partition);
         if (shared < known) {
-            throw story.cluster().failure(node + " has the log of " + partition + ", up to " + known,
+            throw context.cluster().failure(node + " has the log of " + partition + ", up to " + known,
                     "it matches the leader, node " + leader + ", only up to " + shared);
         }
         return this;
@@ -70,24 +70,24 @@ public final class NodeExpectations {
 
     /** Expects that the node is in the ISR of all its partitions, with exactly the records of the leader. */
     public NodeExpectations caughtUp() {
-        story.cluster().awaitUntil(node + " has caught up", () -> behind().isEmpty(), this::behind);
+        context.cluster().awaitUntil(node + " has caught up", () -> behind().isEmpty(), this::behind);
         return this;
     }
 
     /** Describes the partitions where the node differs from the leader; empty if there are none. */
     private String behind() {
         StringBuilder behind = new StringBuilder();
-        for (TopicPartition partition : story.recorder().partitions()) {
-            PartitionImage image = story.image(partition);
+        for (TopicPartition partition : context.recorder().partitions()) {
+            PartitionImage image = context.image(partition);
             if (image == null || !image.replicas().containsInt(node.id())) {
                 continue;
             }
             if (!image.hasLeader() || !image.isr().containsInt(node.id())) {
-                behind.append(story.text(partition)).append("; ");
+                behind.append(context.text(partition)).append("; ");
                 continue;
             }
             ReplicaLog mine = log(partition);
-            ReplicaLog leaders = story.cluster().node(image.leader()).server().log(partition);
+            ReplicaLog leaders = context.cluster().node(image.leader()).server().log(partition);
             if (mine == null || leaders == null || mine.endOffset() != leaders.endOffset()
                     || !mine.records().equals(leaders.records())) {
                 behind.append(partition).append(": it ends at ").append(mine == null ? 0 : mine.endOffset())
@@ -99,14 +99,14 @@ public final class NodeExpectations {
 
     /** Expects that the controller fences the broker. */
     public NodeExpectations fenced() {
-        story.cluster().awaitUntil(node + " is fenced", () -> broker() != null && broker().fenced(),
+        context.cluster().awaitUntil(node + " is fenced", () -> broker() != null && broker().fenced(),
                 node.server()::describe);
         return this;
     }
 
     /** Expects that the metadata has the log directories of this broker (KIP-858). */
     public NodeExpectations namedItsDirectories() {
-        story.cluster().awaitUntil(node + " has named its log directories",
+        context.cluster().awaitUntil(node + " has named its log directories",
                 () -> broker() != null && !broker().logDirs().isEmpty(), node.server()::describe);
         return this;
     }
@@ -115,18 +115,18 @@ public final class NodeExpectations {
     public NodeExpectations failed(String text) {
         String reason = String.valueOf(node.awaitExit().exitReason());
         if (!reason.contains(text)) {
-            throw story.cluster().failure(node + " fails with: " + text, reason);
+            throw context.cluster().failure(node + " fails with: " + text, reason);
         }
         return this;
     }
 
     /** Expects that the process ends. */
     public NodeExpectations down() {
-        story.cluster().awaitUntil(node + " is down", () -> !node.isRunning(), () -> "it runs");
+        context.cluster().awaitUntil(node + " is down", () -> !node.isRunning(), () -> "it runs");
         return this;
     }
 
     private @Nullable BrokerImage broker() {
-        return story.image().cluster().broker(node.id());
+        return context.image().cluster().broker(node.id());
     }
 }

@@ -40,7 +40,7 @@ public final class Scenario implements AutoCloseable {
     private static final int DEFAULT_REPLICAS = 3;
     private static final long SETTLE_NANOS = 2 * ScenarioContext.SECOND;
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final ScenarioClients clients;
 
     private final ScenarioAdmin admin;
@@ -49,14 +49,14 @@ public final class Scenario implements AutoCloseable {
     private final ScenarioBalancer balancer;
 
     private Scenario(SimulatedCluster cluster) {
-        this.story = new ScenarioContext(cluster);
+        this.context = new ScenarioContext(cluster);
 
-        this.clients = new ScenarioClients(story);
-        this.admin = new ScenarioAdmin(story, null);
-        this.voters = new ScenarioVoters(story, admin);
-        this.operator = new ScenarioOperator(story, admin);
-        this.balancer = new ScenarioBalancer(story, admin);
-        cluster.oracle().judgeClients(clients, SETTLE_NANOS);
+        this.clients = new ScenarioClients(context);
+        this.admin = new ScenarioAdmin(context, null);
+        this.voters = new ScenarioVoters(context, admin);
+        this.operator = new ScenarioOperator(context, admin);
+        this.balancer = new ScenarioBalancer(context, admin);
+        cluster.oracle().checkClients(clients, SETTLE_NANOS);
     }
 
     /** Starts a cluster, and waits until all its nodes serve. Closing the scenario closes the cluster. */
@@ -71,7 +71,7 @@ public final class Scenario implements AutoCloseable {
 
     /** The cluster, for actions that have no verb here. */
     public SimulatedCluster cluster() {
-        return story.cluster();
+        return context.cluster();
     }
 
     /** Creates a topic and waits for it. */
@@ -82,7 +82,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Requests a topic without waiting. */
     public TopicCreation beginTopic(String name, TopicOption... options) {
-        return new TopicCreation(story,
+        return new TopicCreation(context,
                 TopicOption.plan(name, Math.min(cluster().brokers().size(), DEFAULT_REPLICAS), options));
     }
 
@@ -101,27 +101,27 @@ public final class Scenario implements AutoCloseable {
 
     /** Creates a consumer. */
     public ScenarioConsumer consumer() {
-        return new ScenarioConsumer(story, null);
+        return new ScenarioConsumer(context, null);
     }
 
     /** Creates a consumer that only connects to this node. */
     public ScenarioConsumer consumerPinnedTo(SimulatedNode node) {
-        return new ScenarioConsumer(story, node);
+        return new ScenarioConsumer(context, node);
     }
 
     /** Commits an offset of a partition, such as {@code orders-0}, for a group without members. */
     public ScenarioCommit commit(String group, String partition, long offset) {
-        return new ScenarioCommit(story, null, group, partition, offset);
+        return new ScenarioCommit(context, null, group, partition, offset);
     }
 
     /** The same with a client that only connects to this node. */
     public ScenarioCommit commitPinnedTo(SimulatedNode node, String group, String partition, long offset) {
-        return new ScenarioCommit(story, node, group, partition, offset);
+        return new ScenarioCommit(context, node, group, partition, offset);
     }
 
     /** Fetches the committed offset of a partition with a client that only connects to this node. */
     public ScenarioOffsetFetch fetchOffsetPinnedTo(SimulatedNode node, String group, String partition) {
-        return new ScenarioOffsetFetch(story, node, group, partition);
+        return new ScenarioOffsetFetch(context, node, group, partition);
     }
 
     /**
@@ -140,12 +140,12 @@ public final class Scenario implements AutoCloseable {
 
     /** Starts an expectation about a node. */
     public NodeExpectations expect(SimulatedNode node) {
-        return new NodeExpectations(story, node);
+        return new NodeExpectations(context, node);
     }
 
     /** A node's copy of the metadata log. */
     public ScenarioMetadataLog metadataLogOf(SimulatedNode node) {
-        return new ScenarioMetadataLog(story, node);
+        return new ScenarioMetadataLog(context, node);
     }
 
     /**
@@ -205,19 +205,19 @@ public final class Scenario implements AutoCloseable {
 
     private SimulatedNode expectLeader(String name, String what, Predicate<PartitionImage> condition) {
         TopicPartition partition = ScenarioContext.partition(name);
-        cluster().awaitUntil(partition + " " + what, () -> story.image(partition) != null
-                && condition.test(story.image(partition)), () -> story.text(partition));
-        return node(story.requireImage(partition).leader());
+        cluster().awaitUntil(partition + " " + what, () -> context.image(partition) != null
+                && condition.test(context.image(partition)), () -> context.text(partition));
+        return node(context.requireImage(partition).leader());
     }
 
     /** Expects that a partition has no leader for this time. */
     public Scenario expectLeaderless(String name, long forMs) {
         TopicPartition partition = ScenarioContext.partition(name);
-        cluster().awaitUntil(partition + " has no leader", () -> !story.requireImage(partition).hasLeader(),
-                () -> story.text(partition));
+        cluster().awaitUntil(partition + " has no leader", () -> !context.requireImage(partition).hasLeader(),
+                () -> context.text(partition));
         cluster().assertHolds(Duration.ofMillis(forMs), partition + " has no leader",
-                () -> !story.requireImage(partition).hasLeader(),
-                () -> story.text(partition));
+                () -> !context.requireImage(partition).hasLeader(),
+                () -> context.text(partition));
         return this;
     }
 
@@ -225,7 +225,7 @@ public final class Scenario implements AutoCloseable {
     public List<SimulatedNode> followersOf(String name) {
         SimulatedNode leader = leaderOf(name);
         List<SimulatedNode> followers = new ArrayList<>();
-        for (int id : story.requireImage(ScenarioContext.partition(name)).replicas()) {
+        for (int id : context.requireImage(ScenarioContext.partition(name)).replicas()) {
             if (id != leader.id()) {
                 followers.add(node(id));
             }
@@ -238,7 +238,7 @@ public final class Scenario implements AutoCloseable {
         TopicPartition partition = ScenarioContext.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         cluster().awaitUntil("the ISR of " + partition + " is " + wanted,
-                () -> sorted(story.requireImage(partition).isr()).equals(wanted), () -> story.text(partition));
+                () -> sorted(context.requireImage(partition).isr()).equals(wanted), () -> context.text(partition));
         return this;
     }
 
@@ -247,7 +247,7 @@ public final class Scenario implements AutoCloseable {
         TopicPartition partition = ScenarioContext.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         cluster().awaitUntil("the ELR of " + partition + " is " + wanted,
-                () -> sorted(story.requireImage(partition).elr()).equals(wanted), () -> story.text(partition));
+                () -> sorted(context.requireImage(partition).elr()).equals(wanted), () -> context.text(partition));
         return this;
     }
 
@@ -309,7 +309,7 @@ public final class Scenario implements AutoCloseable {
             clients.rest();
             cluster().close();
         } finally {
-            story.close();
+            context.close();
         }
     }
 

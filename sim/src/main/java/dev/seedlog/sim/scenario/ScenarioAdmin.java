@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** Sends admin requests and waits for the results. */
 final class ScenarioAdmin {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final @Nullable SimulatedNode pinnedTo;
     private @Nullable CommandedAdmin admin;
 
     /** Creates a client that only connects to {@code pinnedTo}, unless that is null. */
-    ScenarioAdmin(ScenarioContext story, @Nullable SimulatedNode pinnedTo) {
-        this.story = story;
+    ScenarioAdmin(ScenarioContext context, @Nullable SimulatedNode pinnedTo) {
+        this.context = context;
         this.pinnedTo = pinnedTo;
     }
 
@@ -61,15 +61,15 @@ final class ScenarioAdmin {
 
     <T> Outcome<T> call(AdminCall<T> call) {
         if (admin == null) {
-            admin = new CommandedAdmin(story.workload(), ScenarioContext.calm());
-            var client = story.client("admin", admin);
+            admin = new CommandedAdmin(context.workload(), ScenarioContext.calm());
+            var client = context.client("admin", admin);
             if (pinnedTo != null) {
-                story.pin(client, pinnedTo);
+                context.pin(client, pinnedTo);
             }
         }
         Outcome<T> outcome = new Outcome<>();
         admin.call(call, outcome);
-        story.cluster().awaitUntil("a response to " + call.api(), () -> outcome.over, () -> "none");
+        context.cluster().awaitUntil("a response to " + call.api(), () -> outcome.over, () -> "none");
         return outcome;
     }
 
@@ -77,8 +77,8 @@ final class ScenarioAdmin {
     void have(String what, AdminCall<?> call) {
         Outcome<?> outcome = call(call);
         if (outcome.error() != ErrorCode.NONE) {
-            throw story.cluster().failure(what, outcome.error().name() + " " + outcome.message());
+            throw context.cluster().failure(what, outcome.error().name() + " " + outcome.message());
         }
-        story.cluster().note(what);
+        context.cluster().note(what);
     }
 }

@@ -17,11 +17,11 @@ import java.util.function.Predicate;
 
 /** Sends requests to the balancer, and watches its status. */
 public final class ScenarioBalancer {
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final ScenarioAdmin admin;
 
-    ScenarioBalancer(ScenarioContext story, ScenarioAdmin admin) {
-        this.story = story;
+    ScenarioBalancer(ScenarioContext context, ScenarioAdmin admin) {
+        this.context = context;
         this.admin = admin;
     }
 
@@ -55,7 +55,7 @@ public final class ScenarioBalancer {
     public String rejection(BalancerRequestField request) {
         ScenarioAdmin.Outcome<BalancerPlanField> outcome = admin.call(BalancerCalls.execute(request));
         if (outcome.error() == ErrorCode.NONE) {
-            throw story.cluster().failure("the balancer rejects " + request, "it has accepted it");
+            throw context.cluster().failure("the balancer rejects " + request, "it has accepted it");
         }
         return outcome.message();
     }
@@ -80,15 +80,15 @@ public final class ScenarioBalancer {
     /** Expects the balancer to reach all goals and leave no reassignment or throttle behind. */
     public ScenarioBalancer expectRest() {
         expect("the balancer is at rest", status -> status.state().equals(BalancerState.IDLE.name())
-                && BalancerImage.of(story.cluster().metadata()).throttles().isEmpty());
+                && BalancerImage.of(context.cluster().metadata()).throttles().isEmpty());
         return this;
     }
 
     private BalancerStatusField expect(String expected, Predicate<BalancerStatusField> condition) {
         List<BalancerStatusField> last = new ArrayList<>(List.of(status()));
-        story.cluster().awaitUntil(expected, () -> {
+        context.cluster().awaitUntil(expected, () -> {
             if (!condition.test(last.get(0))) {
-                story.cluster().runFor(Duration.ofMillis(100));
+                context.cluster().runFor(Duration.ofMillis(100));
                 last.set(0, status());
             }
             return condition.test(last.get(0));
@@ -100,7 +100,7 @@ public final class ScenarioBalancer {
         ScenarioAdmin.Outcome<T> outcome = admin.call(call);
         T result = outcome.result();
         if (result == null) {
-            throw story.cluster().failure("the balancer responds", outcome.error() + ": " + outcome.message());
+            throw context.cluster().failure("the balancer responds", outcome.error() + ": " + outcome.message());
         }
         return result;
     }

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** Tracks a scenario's producers, so that the final check can wait until all of their sends have completed. */
 final class ScenarioClients implements Clients {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final List<ScenarioProducer> producers = new ArrayList<>();
 
-    ScenarioClients(ScenarioContext story) {
-        this.story = story;
+    ScenarioClients(ScenarioContext context) {
+        this.context = context;
     }
 
     /** Creates a producer. It only connects to {@code pinnedTo}, unless that is null. */
     ScenarioProducer producer(@Nullable SimulatedNode pinnedTo) {
-        ScenarioProducer producer = new ScenarioProducer(story, pinnedTo);
+        ScenarioProducer producer = new ScenarioProducer(context, pinnedTo);
         producers.add(producer);
         return producer;
     }
@@ -43,7 +43,7 @@ final class ScenarioClients implements Clients {
 
     @Override
     public AuditorProgram auditor(boolean last) {
-        return new AuditorProgram(story.workload(), ScenarioContext.calm(), last);
+        return new AuditorProgram(context.workload(), ScenarioContext.calm(), last);
     }
 
     @Override

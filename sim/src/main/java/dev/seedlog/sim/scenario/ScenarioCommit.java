@@ -18,16 +18,16 @@ public final class ScenarioCommit {
             new ClientSettings("committer", 100 * ScenarioContext.SECOND, 50 * ScenarioContext.MILLI,
                     ScenarioContext.SECOND, Map.of());
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private String outcome = "no response";
 
-    ScenarioCommit(ScenarioContext story, @Nullable SimulatedNode pinnedTo, String group, String partition,
+    ScenarioCommit(ScenarioContext context, @Nullable SimulatedNode pinnedTo, String group, String partition,
             long offset) {
-        this.story = story;
-        CommandedAdmin admin = new CommandedAdmin(story.workload(), PATIENT);
-        var client = story.client("committer", admin);
+        this.context = context;
+        CommandedAdmin admin = new CommandedAdmin(context.workload(), PATIENT);
+        var client = context.client("committer", admin);
         if (pinnedTo != null) {
-            story.pin(client, pinnedTo);
+            context.pin(client, pinnedTo);
         }
         admin.call(GroupCalls.commitOffset(group, ScenarioContext.partition(partition), offset),
                 new AdminListener<Void>() {
@@ -41,18 +41,18 @@ public final class ScenarioCommit {
                         outcome = error.name();
                     }
                 });
-        story.cluster().note("offset " + offset + " of " + partition + " is committed for " + group);
+        context.cluster().note("offset " + offset + " of " + partition + " is committed for " + group);
     }
 
     /** Expects that it is acknowledged. */
     public ScenarioCommit expectAcked() {
-        story.cluster().awaitUntil("the offset is committed", () -> outcome.equals("acknowledged"), () -> outcome);
+        context.cluster().awaitUntil("the offset is committed", () -> outcome.equals("acknowledged"), () -> outcome);
         return this;
     }
 
     /** Expects that it is not acknowledged for this time. */
     public ScenarioCommit expectNoAck(long forMs) {
-        story.cluster().assertHolds(Duration.ofMillis(forMs), "the offset is not committed",
+        context.cluster().assertHolds(Duration.ofMillis(forMs), "the offset is not committed",
                 () -> !outcome.equals("acknowledged"),
                 () -> outcome);
         return this;

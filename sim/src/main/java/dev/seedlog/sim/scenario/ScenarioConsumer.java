@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** A consumer that reads all topics from start to end. */
 public final class ScenarioConsumer {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final @Nullable SimulatedNode pinnedTo;
 
-    ScenarioConsumer(ScenarioContext story, @Nullable SimulatedNode pinnedTo) {
-        this.story = story;
+    ScenarioConsumer(ScenarioContext context, @Nullable SimulatedNode pinnedTo) {
+        this.context = context;
         this.pinnedTo = pinnedTo;
     }
 
@@ -24,24 +24,24 @@ public final class ScenarioConsumer {
     public ScenarioConsumer expectReadsExactly(int records) {
         AuditorProgram reader = reader();
         String name = begin(reader);
-        story.cluster().awaitUntil(name + " reads everything to its end", reader::done,
+        context.cluster().awaitUntil(name + " reads everything to its end", reader::done,
                 () -> "it has read " + reader.records() + " records, and not all of " + reader.missing());
         if (reader.records() != records) {
-            throw story.cluster().failure(name + " reads exactly " + records + " records",
+            throw context.cluster().failure(name + " reads exactly " + records + " records",
                     "it has read " + reader.records());
         }
         return this;
     }
 
     private AuditorProgram reader() {
-        return new AuditorProgram(pinnedTo == null ? story.workload()
-                : story.workload(List.of(pinnedTo.address()), story.topics()), ScenarioContext.calm(), false);
+        return new AuditorProgram(pinnedTo == null ? context.workload()
+                : context.workload(List.of(pinnedTo.address()), context.topics()), ScenarioContext.calm(), false);
     }
 
     private String begin(AuditorProgram reader) {
-        SimNode machine = story.client("consumer", reader);
+        SimNode machine = context.client("consumer", reader);
         if (pinnedTo != null) {
-            story.pin(machine, pinnedTo);
+            context.pin(machine, pinnedTo);
         }
         return machine.name();
     }

@@ -13,49 +13,49 @@ import org.jspecify.annotations.Nullable;
 /** Scenario steps that inject faults into a node's metadata log and run operator tools on it. */
 public final class ScenarioMetadataLog {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final SimulatedNode node;
     private final MetadataFiles files;
 
-    ScenarioMetadataLog(ScenarioContext story, SimulatedNode node) {
-        this.story = story;
+    ScenarioMetadataLog(ScenarioContext context, SimulatedNode node) {
+        this.context = context;
         this.node = node;
         this.files = new MetadataFiles(node.machine().disk(), node.logDirs().get(0));
     }
 
     /** Flips a bit in the first batch of the log. */
-    public ScenarioMetadataLog damageFirstBatch() {
-        return damaged(files.damageSegment(random(), 1));
+    public ScenarioMetadataLog corruptFirstBatch() {
+        return corrupted(files.corruptSegment(random(), 1));
     }
 
     /** Flips a bit in the newest snapshot. */
-    public ScenarioMetadataLog damageSnapshot() {
-        return damaged(files.damageSnapshot(random()));
+    public ScenarioMetadataLog corruptSnapshot() {
+        return corrupted(files.corruptSnapshot(random()));
     }
 
     private RandomSource random() {
-        return story.cluster().world().random("metadata damage");
+        return context.cluster().world().random("metadata damage");
     }
 
-    private ScenarioMetadataLog damaged(@Nullable String name) {
+    private ScenarioMetadataLog corrupted(@Nullable String name) {
         if (name == null) {
-            throw story.cluster().failure(node + " has a metadata file to damage", "it has none");
+            throw context.cluster().failure(node + " has a metadata file to damage", "it has none");
         }
-        story.cluster().note(node + " has damage in its metadata file " + name);
+        context.cluster().note(node + " has damage in its metadata file " + name);
         return this;
     }
 
     /** Expects the node to detect corruption and quarantine its files. */
-    public ScenarioMetadataLog expectSetAside() {
-        story.cluster().awaitUntil(node + " sets its metadata log aside", () -> files.setAside() > 0,
+    public ScenarioMetadataLog expectQuarantined() {
+        context.cluster().awaitUntil(node + " sets its metadata log aside", () -> files.quarantine() > 0,
                 () -> "it has not");
         return this;
     }
 
     /** Expects the node to quarantine its files and fetch the entire log again. */
     public ScenarioMetadataLog expectRepaired() {
-        expectSetAside();
-        story.cluster().awaitUntil(node + " has repaired its metadata log", () -> !files.isUnderRepair(),
+        expectQuarantined();
+        context.cluster().awaitUntil(node + " has repaired its metadata log", () -> !files.isUnderRepair(),
                 () -> "it is under repair");
         return this;
     }
@@ -70,7 +70,7 @@ public final class ScenarioMetadataLog {
         List<String> paths = new ArrayList<>();
         for (SimulatedNode source : sources) {
             paths.add("/copy-of-" + source.id());
-            new ScenarioMetadataLog(story, source).files.copyTo(story.cluster().world(), machine,
+            new ScenarioMetadataLog(context, source).files.copyTo(context.cluster().world(), machine,
                     paths.get(paths.size() - 1));
         }
         return recover(paths);
@@ -79,13 +79,13 @@ public final class ScenarioMetadataLog {
     /** Runs {@code seedlog recover --execute} on the stopped node, with a backup that the operator brings to it. */
     ScenarioMetadataLog recoverFrom(MetadataBackup backup) {
         String path = "/backup-to-" + backup.endOffset();
-        backup.copyTo(story.cluster().world(), node.machine(), path);
+        backup.copyTo(context.cluster().world(), node.machine(), path);
         return recover(List.of(path));
     }
 
     /** Copies the log as it is now, for {@link Scenario#recoverQuorumFrom}. */
     public MetadataBackup backUp() {
-        story.cluster().note(node + " has a backup of its metadata");
+        context.cluster().note(node + " has a backup of its metadata");
         return files.backUp();
     }
 
@@ -96,10 +96,10 @@ public final class ScenarioMetadataLog {
 
     private ScenarioMetadataLog recover(List<String> paths) {
         SimNode machine = node.machine();
-        node.server().recover(new RecoverOptions(paths, null, true), story.cluster()::note);
-        new NodeExpectations(story, node).down();
+        node.server().recover(new RecoverOptions(paths, null, true), context.cluster()::note);
+        new NodeExpectations(context, node).down();
         if (machine.fatalReason() != null) {
-            throw story.cluster().failure(node + " is recovered", machine.fatalReason());
+            throw context.cluster().failure(node + " is recovered", machine.fatalReason());
         }
         return this;
     }

@@ -10,16 +10,16 @@ import dev.seedlog.wire.ErrorCode;
 /** An OffsetFetch request for one partition, without retries. */
 public final class ScenarioOffsetFetch {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final String what;
     private final ScenarioAdmin.Outcome<Long> outcome;
 
-    ScenarioOffsetFetch(ScenarioContext story, SimulatedNode pinnedTo, String group, String name) {
-        this.story = story;
+    ScenarioOffsetFetch(ScenarioContext context, SimulatedNode pinnedTo, String group, String name) {
+        this.context = context;
         this.what = "the committed offset of " + name + " for " + group;
         TopicPartition partition = ScenarioContext.partition(name);
-        this.outcome = new ScenarioAdmin(story, pinnedTo).call(GroupCalls.committedOffset(group, partition,
-                requireNonNull(story.image().topics().topic(partition.topic())).id()));
+        this.outcome = new ScenarioAdmin(context, pinnedTo).call(GroupCalls.committedOffset(group, partition,
+                requireNonNull(context.image().topics().topic(partition.topic())).id()));
     }
 
     /** Expects this offset. */
@@ -36,7 +36,7 @@ public final class ScenarioOffsetFetch {
         String seen = outcome.error() == ErrorCode.NONE ? requireNonNull(outcome.result()).toString()
                 : outcome.error().name();
         if (!seen.equals(expected)) {
-            throw story.cluster().failure(what + " is " + expected, seen);
+            throw context.cluster().failure(what + " is " + expected, seen);
         }
     }
 }

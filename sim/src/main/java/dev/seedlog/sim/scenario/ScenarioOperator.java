@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Reassigns partitions, throttles replication, and changes topics and settings. */
 public final class ScenarioOperator {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final ScenarioAdmin admin;
 
-    ScenarioOperator(ScenarioContext story, ScenarioAdmin admin) {
-        this.story = story;
+    ScenarioOperator(ScenarioContext context, ScenarioAdmin admin) {
+        this.context = context;
         this.admin = admin;
     }
 
@@ -60,7 +60,7 @@ public final class ScenarioOperator {
 
     /** Deletes the records of a partition before an offset. */
     public ScenarioOperator deleteBefore(String partition, long offset) {
-        Recorder recorder = story.recorder();
+        Recorder recorder = context.recorder();
         int key = requireNonNull(recorder.presentKey(ScenarioContext.partition(partition)));
         Invocation open = recorder.deletesRecords(key, offset);
         admin.have(partition + " begins at " + offset,
@@ -112,7 +112,7 @@ public final class ScenarioOperator {
     }
 
     private ScenarioOperator throttle(String topic, @Nullable String replicas, @Nullable String rate) {
-        for (SimulatedNode node : story.cluster().nodes()) {
+        for (SimulatedNode node : context.cluster().nodes()) {
             if (node.isBroker()) {
                 admin.have("node " + node.id() + " has the throttled rate " + rate, ConfigCalls.alterBroker(node.id(),
                         bothWays(".replication.throttled.rate", rate)));

@@ -30,15 +30,15 @@ public final class ScenarioProducer {
     /** The time for which nothing must happen. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final @Nullable SimulatedNode pinnedTo;
     private short acks = ALL;
     private @Nullable TopicPartition partition;
     private @Nullable CommandedProducer program;
     private String name = "a producer";
 
-    ScenarioProducer(ScenarioContext story, @Nullable SimulatedNode pinnedTo) {
-        this.story = story;
+    ScenarioProducer(ScenarioContext context, @Nullable SimulatedNode pinnedTo) {
+        this.context = context;
         this.pinnedTo = pinnedTo;
     }
 
@@ -63,14 +63,14 @@ public final class ScenarioProducer {
     /** Sends records without waiting. */
     public ScenarioProducer send(int records) {
         program().send(partition(), records);
-        story.cluster().note(name + " sends " + records + " records to " + partition());
+        context.cluster().note(name + " sends " + records + " records to " + partition());
         return this;
     }
 
     /** Sends a record repeatedly, until {@link #rest} or the end of the scenario. */
     public ScenarioProducer sendEvery(long intervalMs) {
         program().sendEvery(partition(), intervalMs * ScenarioContext.MILLI);
-        story.cluster().note(name + " sends a record every " + intervalMs + " ms to " + partition());
+        context.cluster().note(name + " sends a record every " + intervalMs + " ms to " + partition());
         return this;
     }
 
@@ -84,20 +84,21 @@ public final class ScenarioProducer {
 
     /** Expects that exactly this many records are acknowledged, and none fails. */
     public ScenarioProducer expectAcked(int records) {
-        story.cluster().awaitUntil(records + " records of " + name + " are acknowledged",
+        context.cluster().awaitUntil(records + " records of " + name + " are acknowledged",
                 () -> program().acked() >= records || lost() > 0, this::state);
         if (program().acked() != records || lost() > 0) {
-            throw story.cluster().failure("exactly " + records + " records of " + name + " are acknowledged", state());
+            throw context.cluster().failure("exactly " + records + " records of " + name + " are acknowledged",
+                    state());
         }
         return this;
     }
 
     /** Expects that all records are acknowledged. */
     public ScenarioProducer expectAllAcked() {
-        story.cluster().awaitUntil("all records of " + name + " are acknowledged", () -> pending() == 0 || lost() > 0,
+        context.cluster().awaitUntil("all records of " + name + " are acknowledged", () -> pending() == 0 || lost() > 0,
                 this::state);
         if (lost() > 0) {
-            throw story.cluster().failure("all records of " + name + " are acknowledged", state());
+            throw context.cluster().failure("all records of " + name + " are acknowledged", state());
         }
         return this;
     }
@@ -105,7 +106,7 @@ public final class ScenarioProducer {
     /** Expects that additional records are acknowledged. */
     public ScenarioProducer expectProgress(int records) {
         int now = program().acked();
-        story.cluster().awaitUntil(records + " more records of " + name + " are acknowledged",
+        context.cluster().awaitUntil(records + " more records of " + name + " are acknowledged",
                 () -> program().acked() >= now + records, this::state);
         return this;
     }
@@ -113,7 +114,7 @@ public final class ScenarioProducer {
     /** Expects that no pending record is acknowledged for five seconds. */
     public ScenarioProducer expectNoAck() {
         int now = program().acked();
-        story.cluster().assertHolds(SILENCE, "no record of " + name + " is acknowledged",
+        context.cluster().assertHolds(SILENCE, "no record of " + name + " is acknowledged",
                 () -> program().acked() == now,
                 this::state);
         return this;
@@ -138,7 +139,7 @@ public final class ScenarioProducer {
     }
 
     private TopicPartition partition() {
-        return partition == null ? story.firstPartition() : partition;
+        return partition == null ? context.firstPartition() : partition;
     }
 
     private CommandedProducer program() {
@@ -157,13 +158,13 @@ public final class ScenarioProducer {
         ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * ScenarioContext.MILLI,
                 50 * ScenarioContext.MILLI, ScenarioContext.SECOND, Map.of()) : ScenarioContext.calm();
         program = new CommandedProducer(
-                pinned ? story.workload(List.of(requireNonNull(pinnedTo).address()), story.topics())
-                        : story.workload(),
+                pinned ? context.workload(List.of(requireNonNull(pinnedTo).address()), context.topics())
+                        : context.workload(),
                 client, settings);
-        SimNode machine = story.client("producer", program);
+        SimNode machine = context.client("producer", program);
         name = machine.name();
         if (pinned) {
-            story.pin(machine, requireNonNull(pinnedTo));
+            context.pin(machine, requireNonNull(pinnedTo));
         }
     }
 

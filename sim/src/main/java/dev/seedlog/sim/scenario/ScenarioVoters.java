@@ -21,11 +21,11 @@ public final class ScenarioVoters {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int MAX_TRIES = 50;
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final ScenarioAdmin admin;
 
-    ScenarioVoters(ScenarioContext story, ScenarioAdmin admin) {
-        this.story = story;
+    ScenarioVoters(ScenarioContext context, ScenarioAdmin admin) {
+        this.context = context;
         this.admin = admin;
     }
 
@@ -35,9 +35,9 @@ public final class ScenarioVoters {
             if (outcome.error() == ErrorCode.NONE) {
                 return requireNonNull(outcome.result());
             }
-            story.cluster().runFor(PAUSE);
+            context.cluster().runFor(PAUSE);
         }
-        throw story.cluster().failure("a controller describes the quorum", "all requests failed");
+        throw context.cluster().failure("a controller describes the quorum", "all requests failed");
     }
 
     /** Adds a controller as a voter, with retries. */
@@ -47,14 +47,14 @@ public final class ScenarioVoters {
             Quorum quorum = quorum();
             Uuid directory = directory(quorum.observers(), node);
             if (directory == null && directory(quorum.voters(), node) != null) {
-                story.cluster().note(node + " votes");
+                context.cluster().note(node + " votes");
                 return this;
             }
             error = directory == null ? ErrorCode.VOTER_NOT_FOUND
                     : admin.call(addition(node, directory)).error();
-            story.cluster().runFor(PAUSE);
+            context.cluster().runFor(PAUSE);
         }
-        throw story.cluster().failure(node + " becomes a voter", error.name());
+        throw context.cluster().failure(node + " becomes a voter", error.name());
     }
 
     private static AdminCall<Void> addition(SimulatedNode node, Uuid directory) {
@@ -67,13 +67,13 @@ public final class ScenarioVoters {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             Uuid directory = directory(quorum().voters(), node);
             if (directory == null) {
-                story.cluster().note(node + " is no longer a voter");
+                context.cluster().note(node + " is no longer a voter");
                 return this;
             }
             error = admin.call(QuorumCalls.removeVoter(node.id(), directory)).error();
-            story.cluster().runFor(PAUSE);
+            context.cluster().runFor(PAUSE);
         }
-        throw story.cluster().failure(node + " is no longer a voter", error.name());
+        throw context.cluster().failure(node + " is no longer a voter", error.name());
     }
 
     /** Expects exactly these voters. */
@@ -81,7 +81,7 @@ public final class ScenarioVoters {
         List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         List<Integer> found = quorum().voters().stream().map(Replica::id).sorted().toList();
         if (!found.equals(wanted)) {
-            throw story.cluster().failure("the voters are " + wanted, "they are " + found);
+            throw context.cluster().failure("the voters are " + wanted, "they are " + found);
         }
         return this;
     }

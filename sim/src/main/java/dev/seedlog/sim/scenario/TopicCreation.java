@@ -14,41 +14,41 @@ import java.util.List;
 /** A CreateTopics request with retries. */
 public final class TopicCreation {
 
-    private final ScenarioContext story;
+    private final ScenarioContext context;
     private final TopicPlan plan;
     private final Workload workload;
 
-    TopicCreation(ScenarioContext story, TopicPlan plan) {
-        this.story = story;
+    TopicCreation(ScenarioContext context, TopicPlan plan) {
+        this.context = context;
         this.plan = plan;
-        this.workload = story.workload(story.cluster().brokerAddresses(), List.of(plan));
-        story.client("setup", new SetupProgram(workload, ScenarioContext.calm()));
-        story.cluster().note("topic " + plan.name() + " is asked for");
+        this.workload = context.workload(context.cluster().brokerAddresses(), List.of(plan));
+        context.client("setup", new SetupProgram(workload, ScenarioContext.calm()));
+        context.cluster().note("topic " + plan.name() + " is asked for");
     }
 
     /** Expects that the topic is created with all partitions, replicas and leaders. */
     public void expectCreated() {
-        story.cluster().awaitUntil("topic " + plan.name() + " is created", workload::topicsCreated,
+        context.cluster().awaitUntil("topic " + plan.name() + " is created", workload::topicsCreated,
                 () -> "no successful response");
-        story.cluster().awaitUntil("topic " + plan.name() + " is as it was asked for", this::complete, this::text);
-        TopicImage topic = requireNonNull(story.image().topics().topic(plan.name()));
-        story.recorder().withReplicas(plan.replicas());
+        context.cluster().awaitUntil("topic " + plan.name() + " is as it was asked for", this::complete, this::text);
+        TopicImage topic = requireNonNull(context.image().topics().topic(plan.name()));
+        context.recorder().withReplicas(plan.replicas());
         for (int i = 0; i < plan.partitions(); i++) {
-            story.recorder().key(new TopicPartition(plan.name(), i), topic.id());
+            context.recorder().key(new TopicPartition(plan.name(), i), topic.id());
         }
-        story.topics().add(plan);
+        context.topics().add(plan);
     }
 
     /** Expects no successful response for this time. */
     public TopicCreation expectNotCreated(long forMs) {
-        story.cluster().assertHolds(Duration.ofMillis(forMs),
+        context.cluster().assertHolds(Duration.ofMillis(forMs),
                 "no response reports topic " + plan.name() + " as created",
                 () -> !workload.topicsCreated(), () -> "a response did");
         return this;
     }
 
     private boolean complete() {
-        TopicImage topic = story.image().topics().topic(plan.name());
+        TopicImage topic = context.image().topics().topic(plan.name());
         if (topic == null || topic.partitionCount() != plan.partitions()) {
             return false;
         }
@@ -62,7 +62,7 @@ public final class TopicCreation {
     }
 
     private String text() {
-        TopicImage topic = story.image().topics().topic(plan.name());
+        TopicImage topic = context.image().topics().topic(plan.name());
         return topic == null ? "it does not exist" : topic.toString();
     }
 }

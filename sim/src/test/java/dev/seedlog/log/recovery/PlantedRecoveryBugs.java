@@ -14,7 +14,7 @@ public final class PlantedRecoveryBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.FieldValue("log") LogDraft log) {
+        static void exit(@Advice.FieldValue("log") RecoveringLog log) {
             if (log.logEndOffset > log.segments.active().baseOffset()) {
                 log.logEndOffset--;
             }

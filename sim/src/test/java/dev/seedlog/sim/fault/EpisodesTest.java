@@ -3,7 +3,7 @@ package dev.seedlog.sim.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.sim.cluster.IdleProgram;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;

@@ -14,9 +14,9 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.IdleProgram;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SimTopology;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.RunSettings;
+import dev.seedlog.sim.plan.SimTopology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.WireMessage;
@@ -130,15 +130,15 @@ class FaultBudgetTest {
     }
 
     @Test
-    void allowsNoOtherLossWhileALogIsDamaged() {
+    void allowsNoOtherLossWhileALogIsCorrupt() {
         FaultBudget budget = budget(false, 2);
-        budget.logDamaged(nodes.get(1));
+        budget.logCorrupt(nodes.get(1));
         assertFalse(budget.allowsLostDisk(nodes.get(0)));
         budget.logRepaired(nodes.get(1), true);
         assertFalse(budget.allowsLostDisk(nodes.get(0)), "it has not loaded the repaired log yet");
         register(2);
         assertTrue(budget.allowsLostDisk(nodes.get(0)));
         budget.diskLost(nodes.get(0));
-        assertFalse(budget.allowsDamagedLog(nodes.get(1)));
+        assertFalse(budget.allowsCorruptLog(nodes.get(1)));
     }
 }

@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.run.SeedRun;
 import java.util.List;

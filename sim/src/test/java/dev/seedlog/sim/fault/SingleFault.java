@@ -2,15 +2,15 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.draw.FaultDraw;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.FaultMix;
-import dev.seedlog.sim.draw.FaultTargets;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.draw.TierDraw;
+import dev.seedlog.sim.plan.FaultGenerator;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.FaultMix;
+import dev.seedlog.sim.plan.FaultTargets;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.RunSettings;
+import dev.seedlog.sim.plan.SimTopology;
+import dev.seedlog.sim.plan.TierGenerator;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.plan.ClusterAction;
@@ -42,22 +42,23 @@ public final class SingleFault {
     }
 
     private static Plan plan(long seed, FaultKind kind) {
-        Plan drawn = SwarmDraw.draw(seed);
-        if (kind != null && kind.isOfStore() && !drawn.settings().node().containsKey(RunSettings.STORE_URL)) {
-            drawn = TierDraw.applyTo(drawn, new SeededRandom(seed).fork("tiers"));
+        Plan generated = PlanGenerator.generate(seed);
+        if (kind != null && kind.isOfStore() && !generated.settings().node().containsKey(RunSettings.STORE_URL)) {
+            generated = TierGenerator.applyTo(generated, new SeededRandom(seed).fork("tiers"));
         }
         boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
-        WorkloadPlan work = withStaticVoters(drawn.workload());
-        Plan calm = new Plan(replicated ? cluster(kind) : SimTopology.SOLE, drawn.settings().withBeyondBudget(false),
-                replicated ? work.forReplicas() : work, List.of(), seed);
+        WorkloadPlan work = withStaticVoters(generated.workload());
+        Plan calm =
+                new Plan(replicated ? cluster(kind) : SimTopology.SOLE, generated.settings().withBeyondBudget(false),
+                        replicated ? work.forReplicas() : work, List.of(), seed);
         if (kind == null) {
             return calm;
         }
         long meanNanos = kind == FaultKind.CLIENT_PAUSE ? MEAN_NANOS / 4 : MEAN_NANOS;
         FaultMix mix = new FaultMix(kind.lasting() ? Map.of() : Map.of(kind, meanNanos),
                 kind.lasting() ? Map.of(kind, OFTEN_PERMILLE) : Map.of(), IN_TURN_PERMILLE, MAX_DOWN_NANOS);
-        FaultDraw draw = new FaultDraw(new SeededRandom(seed).fork("faults"), mix, FaultTargets.of(calm));
-        return calm.withFaults(draw.draw(calm.settings().durationNanos()));
+        FaultGenerator generate = new FaultGenerator(new SeededRandom(seed).fork("faults"), mix, FaultTargets.of(calm));
+        return calm.withFaults(generate.generate(calm.settings().durationNanos()));
     }
 
     private static boolean losesRecords(FaultKind kind) {
@@ -67,12 +68,13 @@ public final class SingleFault {
     /** Removes the changes of voters: they were drawn for another cluster, which may have had dynamic voters. */
     private static WorkloadPlan withStaticVoters(WorkloadPlan work) {
         List<ClusterPlan> operators = new ArrayList<>();
-        for (ClusterPlan drawn : work.clients(ClusterPlan.class)) {
-            List<ClusterAction> actions = new ArrayList<>(drawn.actions());
+        for (ClusterPlan generated : work.clients(ClusterPlan.class)) {
+            List<ClusterAction> actions = new ArrayList<>(generated.actions());
             actions.removeAll(EnumSet.of(ClusterAction.ADD_VOTER, ClusterAction.REMOVE_VOTER));
             if (!actions.isEmpty()) {
-                operators.add(new ClusterPlan(drawn.client(), drawn.meanPauseNanos(), actions, drawn.shape(),
-                        drawn.initialVersion()));
+                operators
+                        .add(new ClusterPlan(generated.client(), generated.meanPauseNanos(), actions, generated.shape(),
+                                generated.initialVersion()));
             }
         }
         return work.withOperators(operators);

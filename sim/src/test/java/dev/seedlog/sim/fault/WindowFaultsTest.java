@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.client.admin.TopicCalls;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.Window;
 import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.SeedRun;

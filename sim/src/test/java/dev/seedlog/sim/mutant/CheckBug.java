@@ -1,12 +1,12 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.replica.fetch.PlantedGrantBugs;
-import dev.seedlog.server.sasl.PlantedLoginBugs;
+import dev.seedlog.server.sasl.PlantedAuthenticationBugs;
 import dev.seedlog.server.service.PlantedAccessBugs;
-import dev.seedlog.sim.draw.BalancerDraw;
-import dev.seedlog.sim.draw.OptionalClient;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.BalancerGenerator;
+import dev.seedlog.sim.plan.OptionalClient;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
 
 /** Bugs that only one check finds, at least in some runs. */
@@ -110,11 +110,11 @@ enum CheckBug {
     SPACE_NEVER_MEASURED("reserve-taken", "full-disk",
             Bug.in("log.segment.DirectorySpace", "measure/0", PlantedBugs.Nothing.class)),
     /** A client stops when it receives a corrupt batch. */
-    DAMAGE_IS_FATAL("client-failed", "bit-rot",
-            Bug.in("client.fetch.FetchDecoder", "damaged/0", PlantedClientBugs.DamageIsFatal.class)),
+    CORRUPTION_IS_FATAL("client-failed", "bit-rot",
+            Bug.in("client.fetch.FetchDecoder", "corrupted/0", PlantedClientBugs.CorruptionIsFatal.class)),
     /** Random ids depend on the machine's real clock. */
-    MOMENT_OF_THE_MACHINE("nondeterminism", VerdictOfSeed.TWICE,
-            Bug.in("controller.call.RandomUuids", "draw/1", PlantedBugs.MomentOfTheMachine.class)),
+    HOST_CLOCK_USED("nondeterminism", VerdictOfSeed.TWICE,
+            Bug.in("controller.call.RandomUuids", "generate/1", PlantedBugs.MomentOfTheMachine.class)),
     /** A partition without a reassignment is listed as being reassigned. */
     RESTING_LISTED("wrong-reassignment", VerdictOfSeed.NONE,
             Bug.in("controller.partition.AlterPartitionReassignmentsHandler", "isMoving/1", PlantedBugs.Always.class)),
@@ -191,10 +191,10 @@ enum CheckBug {
             Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedBugs.Always.class)),
     /** A broker keeps the first password of a user that it has seen. */
     FORMER_PASSWORD_KEPT("wrong-password", VerdictOfSeed.ALL,
-            Bug.in("server.sasl.ScramCredentials", "ofUser/2", PlantedLoginBugs.FormerPasswordKept.class)),
+            Bug.in("server.sasl.ScramCredentials", "ofUser/2", PlantedAuthenticationBugs.FormerPasswordKept.class)),
     /** About half of all logins with the correct password are rejected. */
     HALF_OF_PROOFS_REJECTED("login-rejected", VerdictOfSeed.NONE,
-            Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedLoginBugs.HalfOfProofsRejected.class)),
+            Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedAuthenticationBugs.HalfOfProofsRejected.class)),
     /** A client gets a throttle time, but its connection is not muted. */
     THROTTLED_BUT_READ("quota-exceeded", VerdictOfSeed.NONE,
             Bug.in("server.connection.ClientConnection", "mute/1", PlantedBugs.Nothing.class)),
@@ -208,10 +208,11 @@ enum CheckBug {
             Bug.in("replica.leader.PartitionLeader", "endTransaction/1", PlantedTransactionBugs.EmptyCommits.class)),
     /** A transaction marker counts before it is committed. */
     MARKER_COUNTED_TOO_EARLY("wrong-stable-offset", VerdictOfSeed.NONE,
-            Bug.in("log.producer.ProducerStates", "onHighWatermark/1", PlantedTransactionBugs.AllCommitted.class)),
+            Bug.in("log.producer.ProducerStateManager", "onHighWatermark/1",
+                    PlantedTransactionBugs.AllCommitted.class)),
     /** The offsets of aborted transactions are committed. */
     ABORTED_OFFSETS_COMMITTED("unprocessed", "client-kill",
-            Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedTransactionBugs.AbortedToo.class)),
+            Bug.in("group.machine.GroupStateMachine", "transactionEnded/2", PlantedTransactionBugs.AbortedToo.class)),
     /** A load of a share partition keeps only its start offset. */
     STORED_RANGES_DROPPED("share-redelivered", VerdictOfSeed.ALL,
             Bug.in("server.share.SharePartition", "onLoaded/1", PlantedShareBugs.BatchesDropped.class)),
@@ -235,7 +236,7 @@ enum CheckBug {
             Bug.in("share.DeliveryRules", "failedState/0", PlantedShareBugs.Archived.class)),
     /** A share coordinator deletes the snapshots of its states. */
     SNAPSHOTS_PRUNED("deleted-too-early", VerdictOfSeed.NONE,
-            Bug.in("share.ShareMachine", "firstNeededOffset/1", PlantedShareBugs.NothingNeeded.class)),
+            Bug.in("share.ShareStateMachine", "firstNeededOffset/1", PlantedShareBugs.NothingNeeded.class)),
     /** A requested balance gives replicas to a broker that is being decommissioned. */
     BALANCED_ONTO_LEAVING("unsafe-move", VerdictOfSeed.ALL,
             Bug.in("controller.balance.ClusterSurvey", "availability/1", PlantedBalancerBugs.OpenInABalance.class)),
@@ -299,7 +300,7 @@ enum CheckBug {
 
     /** Whether a seed's run can show it. Only some clusters have replicas, queues, ACLs, or the balancer. */
     boolean mayShow(long seed) {
-        Plan plan = SwarmDraw.draw(seed);
+        Plan plan = PlanGenerator.generate(seed);
         return switch (this) {
             case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
             case FENCED_LATE -> !plan.topology().isSole();
@@ -308,7 +309,7 @@ enum CheckBug {
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
             case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,
-                    ELECTED_IN_MAINTENANCE, GOAL_NEVER_REMOVED -> BalancerDraw.isIn(plan.topology());
+                    ELECTED_IN_MAINTENANCE, GOAL_NEVER_REMOVED -> BalancerGenerator.isIn(plan.topology());
             default -> !bug.className().contains(".share.") || plan.workload().has(WorkerPlan.class);
         };
     }

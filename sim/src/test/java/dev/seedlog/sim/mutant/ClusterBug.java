@@ -3,12 +3,12 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.raft.PlantedRaftBugs;
 
 /**
- * Bugs that only do harm in clusters of several nodes, each with the test of {@code HardStoriesTest} that finds it.
+ * Bugs that only do harm in clusters of several nodes, each with the test of {@code HardScenariosTest} that finds it.
  * Without the bug the test passes.
  */
 enum ClusterBug {
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
-    CUT_TO_HIGH_WATERMARK(Bug.in("replica.follower.ReplicaFetchers", "follow/5",
+    TRUNCATED_TO_HIGH_WATERMARK(Bug.in("replica.follower.ReplicaFetcherPool", "follow/5",
             PlantedClusterBugs.CutToHighWatermark.class),
             "aFollowerWithAnOldHighWatermarkKeepsCommittedRecords"),
     /** A leader returns its log end offset for an epoch that it does not have (KIP-279). */
@@ -62,7 +62,7 @@ enum ClusterBug {
     THROTTLE_IGNORED(Bug.in("replica.throttle.ByteBudget", "isExceeded/0", PlantedClusterBugs.Never.class),
             "aThrottledReplicaCatchesUpAfterTheThrottleIsRemoved"),
     /** A coordinator acknowledges uncommitted records when it is replaced (KAFKA-20634). */
-    RESPONDS_WHEN_REPLACED(Bug.in("machine.MachineHost", "end/0", PlantedClusterBugs.RespondsAtTheEnd.class),
+    RESPONDS_WHEN_REPLACED(Bug.in("machine.StateMachineRunner", "end/0", PlantedClusterBugs.RespondsAtTheEnd.class),
             "aReplacedCoordinatorAcknowledgesNoLostCommit"),
     /** A coordinator returns offsets without proving that it was not replaced. */
     LEADERSHIP_ASSUMED(Bug.in("coordinator.CoordinatorPartition", "confirmation/1", PlantedBugs.NoneOfThem.class),
@@ -76,11 +76,11 @@ enum ClusterBug {
             "fetchesOfAFormerProcessDoNotReturnAReplicaToTheIsr");
 
     private final Bug bug;
-    private final String story;
+    private final String scenario;
 
-    ClusterBug(Bug bug, String story) {
+    ClusterBug(Bug bug, String scenario) {
         this.bug = bug;
-        this.story = story;
+        this.scenario = scenario;
     }
 
     /** The planted bug. */
@@ -88,8 +88,8 @@ enum ClusterBug {
         return bug;
     }
 
-    /** The method of {@code HardStoriesTest} that finds it. */
-    String story() {
-        return story;
+    /** The method of {@code HardScenariosTest} that finds it. */
+    String scenario() {
+        return scenario;
     }
 }

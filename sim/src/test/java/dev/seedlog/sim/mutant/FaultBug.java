@@ -1,6 +1,6 @@
 package dev.seedlog.sim.mutant;
 
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 
 /**
  * A bug for each kind of fault. It is found in runs with only this kind of fault, and not in runs without faults.
@@ -12,7 +12,7 @@ enum FaultBug {
     PAUSE(FaultKind.PAUSE, SingleFaultBug.DUPLICATE_REJECTED),
     CLIENT_PAUSE(FaultKind.CLIENT_PAUSE, SingleFaultBug.STRANGERS_COMMIT),
     CLOCK_DRIFT(FaultKind.CLOCK_DRIFT, SingleFaultBug.AHEAD_BY_A_MOMENT_REJECTED),
-    CLOCK_FORTH(FaultKind.CLOCK_FORTH, SingleFaultBug.HOUR_OLD_REJECTED),
+    CLOCK_FORWARD(FaultKind.CLOCK_FORWARD, SingleFaultBug.HOUR_OLD_REJECTED),
     CLOCK_BACK(FaultKind.CLOCK_BACK, SingleFaultBug.AHEAD_BY_AN_HOUR_REJECTED),
     CLOG(FaultKind.CLOG, SingleFaultBug.DUPLICATE_REJECTED),
     PARTITION(FaultKind.PARTITION, SingleFaultBug.DUPLICATE_REJECTED),
@@ -35,16 +35,16 @@ enum FaultBug {
     MISDIRECTED_WRITE(FaultKind.MISDIRECTED_WRITE, SingleFaultBug.CHECKSUM_UNCHECKED),
     LOST_DISK(FaultKind.LOST_DISK, SingleFaultBug.NEW_DIRECTORY_UNTOLD),
     CARELESS_OPERATOR(FaultKind.CARELESS_OPERATOR, SingleFaultBug.MISSING_SEGMENT_OVERLOOKED),
-    FAILOVER_CHAIN(FaultKind.FAILOVER_CHAIN, SingleFaultBug.CUT_TO_HIGH_WATERMARK),
+    FAILOVER_CHAIN(FaultKind.FAILOVER_CHAIN, SingleFaultBug.TRUNCATED_TO_HIGH_WATERMARK),
     ISOLATED_LEADER(FaultKind.ISOLATED_LEADER, SingleFaultBug.MIN_ISR_IGNORED),
     CONTROLLER_CHAIN(FaultKind.CONTROLLER_CHAIN, SingleFaultBug.UNFLUSHED_VOTE_GIVEN),
     BLACKOUT(FaultKind.BLACKOUT, SingleFaultBug.UNFLUSHED_METADATA_COUNTED),
-    RELAPSE(FaultKind.RELAPSE, SingleFaultBug.LEFTOVERS_BELIEVED),
+    POWER_CUT_AFTER_RESTART(FaultKind.POWER_CUT_AFTER_RESTART, SingleFaultBug.LEFTOVERS_BELIEVED),
     LOST_CHECKPOINTS(FaultKind.LOST_CHECKPOINTS, SingleFaultBug.DROPPED_WITHOUT_BEGINNING),
     STORE_OUTAGE(FaultKind.STORE_OUTAGE, SingleFaultBug.STORE_REQUEST_ABANDONED),
     SLOW_STORE(FaultKind.SLOW_STORE, SingleFaultBug.LATE_MANIFEST_WINS),
     BAD_STORE_READ(FaultKind.BAD_STORE_READ, SingleFaultBug.ONE_BAD_READ_BELIEVED),
-    DAMAGED_OBJECT(FaultKind.DAMAGED_OBJECT, SingleFaultBug.REBUILT_WITHOUT_INDEXES),
+    CORRUPT_OBJECT(FaultKind.CORRUPT_OBJECT, SingleFaultBug.REBUILT_WITHOUT_INDEXES),
     WRONG_STORE(FaultKind.WRONG_STORE, SingleFaultBug.EARLIER_STORE_BELIEVED);
 
     private final FaultKind kind;

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.mutant;
 
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.OptionalClient;
-import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.draw.Window;
-import dev.seedlog.sim.fault.DrawnFaults;
+import dev.seedlog.sim.fault.GeneratedFaults;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.OptionalClient;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.Window;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.LongPredicate;
  */
 enum Mutant {
     /** A retried batch that is already in the log gets an error instead of its first response. */
-    DUPLICATE_REJECTED(Bug.in("log.producer.ProducerStates", "prepare/3", PlantedBugs.DuplicateRejected.class),
+    DUPLICATE_REJECTED(Bug.in("log.producer.ProducerStateManager", "prepare/3", PlantedBugs.DuplicateRejected.class),
             new Trait(200, "duplicate")),
     /** Only the last batch of a producer is remembered, instead of the last five. */
     DUPLICATE_WINDOW_OF_ONE(Bug.in("log.producer.ProducerEntry", "find/2", PlantedBugs.WindowOfOne.class),
@@ -38,8 +38,8 @@ enum Mutant {
             new Trait(200, "no-progress", "lost-write", "corrupt")),
     /** The scrubber makes no passes, so damage stays in a replica that no reader needs. */
     NEVER_SCRUBBED(Bug.in("log.LogScrubber", "start/0", PlantedBugs.Nothing.class),
-            new Trait(seed -> SwarmDraw.draw(seed).topology().replicas() > 1
-                    && SwarmDraw.draw(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
+            new Trait(seed -> PlanGenerator.generate(seed).topology().replicas() > 1
+                    && PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
     /** A failed flush counts as successful. */
     FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
             new Trait(200, "replicas-differ", "lost-write", "no-progress", "node-failed")),
@@ -60,7 +60,7 @@ enum Mutant {
             new Trait(50, "no-progress")),
     /** Recovery takes the files of an interrupted swap for leftovers, although the replaced segments are gone. */
     SWAP_DISCARDED(Bug.in("log.recovery.LeftoverFiles", "completeSwaps/4", PlantedWindowBugs.SwapsDeleted.class),
-            new Trait(seed -> DrawnFaults.aimsAt(Window.COMPACTION, seed), 300, "replicas-differ", "lost-write",
+            new Trait(seed -> GeneratedFaults.aimsAt(Window.COMPACTION, seed), 300, "replicas-differ", "lost-write",
                     "no-progress")),
     /** The copy of a log for another log directory lacks the first batch of each read. */
     COPY_LACKS_BATCHES(Bug.in("log.PartitionLog", "appendAsFollower/3", PlantedBugs.BatchLeftOut.class),
@@ -79,16 +79,16 @@ enum Mutant {
             Trait.ofCompactedTransactions("wrong-compaction", "G1a", "lost-write", "int-poll-skip", "poll-skip",
                     "replicas-differ")),
     /** A member gets a partition that another one has not revoked. */
-    RELEASE_NOT_AWAITED(StoryBug.RELEASE_NOT_AWAITED.bug(), new Trait(100, "group-overlap", "no-progress")),
+    RELEASE_NOT_AWAITED(ScenarioBug.RELEASE_NOT_AWAITED.bug(), new Trait(100, "group-overlap", "no-progress")),
     /** A thread of a streams group gets a task that another one has not revoked. */
     TASK_RELEASE_NOT_AWAITED(Bug.in("group.streams.StreamsGroup", "isUnreleased/3", PlantedClusterBugs.Never.class),
-            new Trait(seed -> OptionalClient.of(SwarmDraw.draw(seed)).contains(OptionalClient.STREAMS), 100,
+            new Trait(seed -> OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.STREAMS), 100,
                     "group-overlap")),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
-    CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug(),
+    TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug(),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
     /** A past leader epoch is treated as if it had ended at its start, so followers truncate all of its records. */
-    EPOCH_END_TOO_EARLY(Bug.in("log.LeaderEpochs", "endOf/2", PlantedClusterBugs.EndsAtItsStart.class),
+    EPOCH_END_TOO_EARLY(Bug.in("log.LeaderEpochCache", "endOf/2", PlantedClusterBugs.EndsAtItsStart.class),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
     /** A broker that lost its disk stays eligible to lead. */
     LOST_DISK_OVERLOOKED(ClusterBug.LOST_DISK_OVERLOOKED.bug(),
@@ -137,12 +137,12 @@ enum Mutant {
 
         /** The seeds with a compound fault, in clusters that have enough nodes for it. */
         Trait(FaultKind shownBy, int maxSeeds, String... symptoms) {
-            this(seed -> DrawnFaults.mayHit(shownBy, seed), maxSeeds, symptoms);
+            this(seed -> GeneratedFaults.mayHit(shownBy, seed), maxSeeds, symptoms);
         }
 
         /** The seeds with a topic that is compacted while transactions are open. */
         private static Trait ofCompactedTransactions(String... symptoms) {
-            return new Trait(seed -> SwarmDraw.draw(seed).workload().topics().stream()
+            return new Trait(seed -> PlanGenerator.generate(seed).workload().topics().stream()
                     .anyMatch(topic -> topic.compacted() && topic.transactional()), 300, symptoms);
         }
 

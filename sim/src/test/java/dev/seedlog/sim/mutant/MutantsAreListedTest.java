@@ -9,8 +9,8 @@ import dev.seedlog.histories.partitionlog.Anomaly;
 import dev.seedlog.histories.register.RegisterChecker;
 import dev.seedlog.histories.share.ShareAnomaly;
 import dev.seedlog.histories.transaction.TransactionAnomaly;
-import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.oracle.ClusterOracle;
+import dev.seedlog.sim.plan.FaultKind;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -62,16 +62,16 @@ class MutantsAreListedTest {
     }
 
     @Test
-    void eachBugOfClustersIsListedWithItsStory() throws IOException {
+    void eachBugOfClustersIsListedWithItsScenario() throws IOException {
         List<String> planted = new ArrayList<>();
         for (ClusterBug bug : ClusterBug.values()) {
-            planted.add(bug + " " + bug.story());
+            planted.add(bug + " " + bug.scenario());
         }
         for (TransactionBug bug : TransactionBug.values()) {
-            planted.add(bug + " " + bug.story());
+            planted.add(bug + " " + bug.scenario());
         }
-        for (StoryBug bug : StoryBug.values()) {
-            planted.add(bug + " " + bug.story());
+        for (ScenarioBug bug : ScenarioBug.values()) {
+            planted.add(bug + " " + bug.scenario());
         }
         for (SweepBug bug : SweepBug.values()) {
             planted.add(bug + " " + SweepBug.STORY);

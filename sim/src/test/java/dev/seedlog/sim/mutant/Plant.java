@@ -1,13 +1,13 @@
 package dev.seedlog.sim.mutant;
 
-import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.page.RunRecording;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.replay.BadPlanException;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.PlanSize;
 import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.RunSummary;
 import dev.seedlog.sim.replay.Shrinker;
-import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.run.SeedRun;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class Plant {
         return Stream.of(named(Mutant.values(), Mutant::bug), named(CheckBug.values(), CheckBug::bug),
                 named(SharedCheckBug.values(), SharedCheckBug::bug),
                 named(SingleFaultBug.values(), SingleFaultBug::bug), named(ClusterBug.values(), ClusterBug::bug),
-                named(StoryBug.values(), StoryBug::bug), named(TransactionBug.values(), TransactionBug::bug))
+                named(ScenarioBug.values(), ScenarioBug::bug), named(TransactionBug.values(), TransactionBug::bug))
                 .flatMap(Function.identity());
     }
 
@@ -97,7 +97,7 @@ public final class Plant {
 
         private static void print(Run run) {
             PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-            Story.print(out, run);
+            RunSummary.print(out, run);
             out.flush();
         }
     }

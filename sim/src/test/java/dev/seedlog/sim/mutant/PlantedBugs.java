@@ -194,8 +194,8 @@ final class PlantedBugs {
         }
     }
 
-    static final class RoomForAll {
-        private RoomForAll() {
+    static final class SpaceForAll {
+        private SpaceForAll() {
         }
 
         @Advice.OnMethodExit(onThrowable = DiskException.class)

@@ -74,13 +74,13 @@ final class PlantedClientBugs {
         }
     }
 
-    static final class DamageIsFatal {
-        private DamageIsFatal() {
+    static final class CorruptionIsFatal {
+        private CorruptionIsFatal() {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return boolean damaged) {
-            if (damaged) {
+        static void exit(@Advice.Return boolean corrupted) {
+            if (corrupted) {
                 throw new IllegalStateException("the response is damaged");
             }
         }

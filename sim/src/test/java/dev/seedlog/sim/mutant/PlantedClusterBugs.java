@@ -2,7 +2,7 @@ package dev.seedlog.sim.mutant;
 
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.EpochEntry;
-import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.CommitQueue;
 import dev.seedlog.replica.fetch.FetchReader;
@@ -143,7 +143,7 @@ final class PlantedClusterBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.This LeaderEpochs epochs, @Advice.Argument(0) int asked,
+        static void exit(@Advice.This LeaderEpochCache epochs, @Advice.Argument(0) int asked,
                 @Advice.Return(readOnly = false) EpochEnd end) {
             if (asked < epochs.latestEpoch()) {
                 for (EpochEntry entry : epochs.entries()) {

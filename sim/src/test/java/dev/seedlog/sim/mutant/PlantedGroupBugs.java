@@ -6,7 +6,7 @@ import dev.seedlog.group.modern.OwnerCounts;
 import dev.seedlog.machine.CommitQueue;
 import net.bytebuddy.asm.Advice;
 
-/** The code of the {@link StoryBug}s of groups. */
+/** The code of the {@link ScenarioBug}s of groups. */
 final class PlantedGroupBugs {
 
     private PlantedGroupBugs() {

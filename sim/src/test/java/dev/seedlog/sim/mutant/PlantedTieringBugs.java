@@ -10,7 +10,7 @@ import dev.seedlog.tier.bucket.PartitionManifest;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 
-/** The code of the {@link StoryBug}s of tiered storage. */
+/** The code of the {@link ScenarioBug}s of tiered storage. */
 final class PlantedTieringBugs {
     private PlantedTieringBugs() {
     }
@@ -69,7 +69,7 @@ final class PlantedTieringBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.Return(readOnly = false) PartitionManifest read) {
             read = new PartitionManifest(read.topic(), read.partition(), 0, read.sequence(), read.isDisabled(),
-                    read.setAsideBelow(), read.segments());
+                    read.quarantinedBelow(), read.segments());
         }
     }
 

@@ -2,8 +2,8 @@ package dev.seedlog.sim.mutant;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.SingleFault;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
@@ -29,7 +29,8 @@ class ReportMutantTest {
 
     private static void assertReports(CheckBug bug, Predicate<WorkloadPlan> isSuitable, String regex) {
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug(), ReportOfSeed.class);
-        String report = LongStream.rangeClosed(1, 100).filter(seed -> isSuitable.test(SwarmDraw.draw(seed).workload()))
+        String report = LongStream.rangeClosed(1, 100)
+                .filter(seed -> isSuitable.test(PlanGenerator.generate(seed).workload()))
                 .mapToObj(seed -> world.apply(VerdictOfSeed.NONE, seed)).filter(text -> !text.isEmpty()).findFirst()
                 .orElseThrow();
         assertTrue(Pattern.compile(regex, Pattern.DOTALL).matcher(report).find(), report);

@@ -15,10 +15,11 @@ final class ScenarioTrials {
     static Stream<Trial> all() {
         return Stream.of(
                 Stream.of(ClusterBug.values()).map(bug -> trial(bug.name(), List.of(bug.bug()),
-                        "sim.scenario.HardStoriesTest", bug.story(), "ClusterFailure")),
+                        "sim.scenario.HardScenariosTest", bug.scenario(), "ClusterFailure")),
                 Stream.of(TransactionBug.values()).map(bug -> trial(bug, bug.bug())),
-                Stream.of(StoryBug.values())
-                        .map(bug -> trial(bug.name(), List.of(bug.bug()), bug.testClass(), bug.story(), "Assertion")),
+                Stream.of(ScenarioBug.values())
+                        .map(bug -> trial(bug.name(), List.of(bug.bug()), bug.testClass(), bug.scenario(),
+                                "Assertion")),
                 Stream.of(SweepBug.values()).map(bug -> trial(bug.name(), bug.parts(), "sim.sweep.SweepTest",
                         SweepBug.STORY, "Assertion")))
                 .flatMap(Function.identity());
@@ -26,13 +27,13 @@ final class ScenarioTrials {
 
     /** The trial of a transaction bug, with any bug planted in its place. */
     static Trial trial(TransactionBug bug, Bug planted) {
-        return trial(bug.name(), List.of(planted), "sim.client.KnownTransactionBugsTest", bug.story(), bug.check());
+        return trial(bug.name(), List.of(planted), "sim.client.KnownTransactionBugsTest", bug.scenario(), bug.check());
     }
 
-    private static Trial trial(String name, List<Bug> parts, String testClass, String story, String failure) {
-        return new Trial("scenarios", name, story, () -> {
-            String verdict = MutantWorld.with(parts, VerdictOfStory.class)
-                    .apply("dev.seedlog." + testClass + "#" + story, 0L);
+    private static Trial trial(String name, List<Bug> parts, String testClass, String scenario, String failure) {
+        return new Trial("scenarios", name, scenario, () -> {
+            String verdict = MutantWorld.with(parts, VerdictOfScenario.class)
+                    .apply("dev.seedlog." + testClass + "#" + scenario, 0L);
             assertTrue(verdict.contains(failure),
                     verdict.isEmpty() ? "the scenario passes" : "it fails without '" + failure + "': " + verdict);
             return "the scenario fails";

@@ -1,8 +1,8 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.histories.lists.ListAnomaly;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import java.util.Set;
 
@@ -27,13 +27,14 @@ enum SharedCheckBug {
     TOLD_FIVE_IN_FRONT("G0-realtime", VerdictOfSeed.NONE,
             Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.FiveInFront.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
-    CUT_TO_HIGH_WATERMARK("replicas-differ", "failover-chain", ClusterBug.CUT_TO_HIGH_WATERMARK.bug()),
+    TRUNCATED_TO_HIGH_WATERMARK("replicas-differ", "failover-chain", ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug()),
     /** A lagging follower gets the record after the one that it fetches. */
     LAGGARD_MISSES_ONE("replica-gap", VerdictOfSeed.ALL,
             Bug.in("replica.leader.PartitionLeader", "readForFollower/3", PlantedClusterBugs.LaggardMissesOne.class)),
     /** The offsets of committed transactions are dropped. */
     COMMITTED_OFFSETS_DROPPED("consumed-twice", "client-kill",
-            Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedTransactionBugs.CommittedDropped.class)),
+            Bug.in("group.machine.GroupStateMachine", "transactionEnded/2",
+                    PlantedTransactionBugs.CommittedDropped.class)),
     /** The offsets of committed transactions are dropped, so their records are consumed again. */
     INPUT_READ_AGAIN("processed-twice", "client-kill", COMMITTED_OFFSETS_DROPPED.bug()),
     /** Consumers take some committed batches for aborted ones. */
@@ -72,7 +73,7 @@ enum SharedCheckBug {
 
     /** Whether a seed's run can show it. Only some have nodes that imitate Kafka, or clients that append to lists. */
     boolean mayShow(long seed) {
-        Plan plan = SwarmDraw.draw(seed);
+        Plan plan = PlanGenerator.generate(seed);
         if (this == LAGGARD_MISSES_ONE) {
             return plan.topology().isMixed();
         }

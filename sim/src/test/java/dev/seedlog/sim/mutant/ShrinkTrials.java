@@ -3,8 +3,8 @@ package dev.seedlog.sim.mutant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.property.ClusterPropertiesTest;
 import dev.seedlog.sim.property.FixedTries;
 import dev.seedlog.sim.replay.PlanFile;
@@ -43,7 +43,7 @@ final class ShrinkTrials {
     public static final class ShrunkSeed implements BiFunction<String, Long, String> {
         @Override
         public String apply(String faults, Long seed) {
-            Plan plan = SwarmDraw.draw(seed);
+            Plan plan = PlanGenerator.generate(seed);
             Run run = new Run(plan, SeedRun.run(plan));
             return run.firstViolation().isEmpty() ? ""
                     : PlanFile.of(new Shrinker(run, SeedRun::run, (best, runs) -> true).shrink()).text();

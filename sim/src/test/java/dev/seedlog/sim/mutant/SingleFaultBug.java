@@ -44,11 +44,11 @@ enum SingleFaultBug {
     /** A failed write counts as successful. */
     WRITE_ERROR_SWALLOWED(Bug.in("log.segment.Segment", "write/3", PlantedBugs.WrittenAllTheSame.class)),
     /** A write to a full disk counts as successful. */
-    FULL_DISK_SWALLOWED(Bug.in("log.segment.Segment", "write/3", PlantedBugs.RoomForAll.class)),
+    FULL_DISK_SWALLOWED(Bug.in("log.segment.Segment", "write/3", PlantedBugs.SpaceForAll.class)),
     /** A failed flush counts as successful. */
     FLUSH_ERROR_SWALLOWED(Mutant.FLUSH_ERROR_SWALLOWED.bug()),
     /** A request that is rejected because of a full queue gets an error that is not retriable. */
-    FULL_QUEUE_FATAL(Bug.in("machine.MachineRejections", "full/0", PlantedBugs.UnknownError.class)),
+    FULL_QUEUE_FATAL(Bug.in("machine.StateMachineErrors", "full/0", PlantedBugs.UnknownError.class)),
     /** A broker does not report the new log directory of a replica. */
     NEW_DIRECTORY_UNTOLD(Bug.in("replica.DirectoryAssignments", "assign/2", PlantedBugs.Nothing.class)),
     /** Recovery does not notice a segment that has vanished from the middle of a log. */
@@ -60,13 +60,13 @@ enum SingleFaultBug {
     /** A manifest is put without a condition, so a late put replaces a newer one. */
     LATE_MANIFEST_WINS(Bug.in("tier.ManifestOwner", "put/2", PlantedTieringBugs.Unconditional.class)),
     /** An object counts as damaged after one damaged response. */
-    ONE_BAD_READ_BELIEVED(Bug.in("tier.DamagedReads", "confirms/1", PlantedBugs.Always.class)),
+    ONE_BAD_READ_BELIEVED(Bug.in("tier.CorruptReads", "confirms/1", PlantedBugs.Always.class)),
     /** A rebuilt manifest lists none of the uploaded segments. */
     REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentSearch", "add/1", PlantedBugs.Nothing.class)),
     /** A store that lacks the cluster's last stamp counts as its own. */
     EARLIER_STORE_BELIEVED(Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.NeverBehind.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
-    CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug()),
+    TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */
     MIN_ISR_IGNORED(ClusterBug.MIN_ISR_IGNORED.bug()),
     /** A vote is sent before it is durable. */

@@ -14,7 +14,7 @@ enum TransactionBug {
             "aVerifiedBatchIsNotAppendedAfterTheMarkerOfItsTransaction",
             "the batch after the marker is rejected"),
     /** A marker that is written already is rejected because of its epoch (KAFKA-19999). */
-    REPEATED_MARKER_REJECTED(Bug.in("log.producer.ProducerStates", "checkRaisedEpoch/2",
+    REPEATED_MARKER_REJECTED(Bug.in("log.producer.ProducerStateManager", "checkRaisedEpoch/2",
             PlantedTransactionBugs.RepeatedRejected.class), "aMarkerWhoseResponseWasLostIsAcceptedAgain",
             "the repeated marker is accepted"),
     /** The marker of a transaction voids the verification of the next one (KAFKA-18575). */
@@ -22,7 +22,7 @@ enum TransactionBug {
             PlantedTransactionBugs.AlwaysVoid.class), "aTransactionBeginsWhileTheMarkersOfTheLastOneAreWritten",
             "both transactions are visible"),
     /** A group coordinator acknowledges a marker without applying the offsets of the transaction (KAFKA-17507). */
-    OFFSETS_STAY_PENDING(Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedBugs.Nothing.class),
+    OFFSETS_STAY_PENDING(Bug.in("group.machine.GroupStateMachine", "transactionEnded/2", PlantedBugs.Nothing.class),
             "theOffsetsOfATransactionAreKnownWhenItsMarkerGetsAResponse",
             "the marker commits the offset"),
     /** A takeover during a transaction uses up an epoch too many (KAFKA-19367). */
@@ -34,7 +34,7 @@ enum TransactionBug {
             "theLastEpochOfAProducerIdIsFollowedByAnotherId",
             "the producer id is new"),
     /** The state of a producer expires as if it had no markers (KAFKA-9144). */
-    MARKERS_DO_NOT_COUNT(Bug.in("log.producer.ProducerStates", "prepareMarker/3",
+    MARKERS_DO_NOT_COUNT(Bug.in("log.producer.ProducerStateManager", "prepareMarker/3",
             PlantedProducerBugs.IdleTimeKept.class), "aProducerIsRememberedForItsWholeTimeAfterAMarker",
             "the producer is still known"),
     /** A transaction may begin with any sequence number (KAFKA-18202). */
@@ -42,11 +42,11 @@ enum TransactionBug {
             PlantedTransactionBugs.NoRejection.class), "aTransactionBeginsWithTheFirstSequenceNumber",
             "a later first sequence is rejected"),
     /** An unknown idempotent producer has to begin with sequence number 0. */
-    UNKNOWN_PRODUCER_REJECTED(Bug.in("log.producer.ProducerStates", "rejectionOf/3",
+    UNKNOWN_PRODUCER_REJECTED(Bug.in("log.producer.ProducerStateManager", "rejectionOf/3",
             PlantedTransactionBugs.UnknownRejected.class), "anIdempotentProducerThatIsUnknownContinuesWithItsSequence",
             "the unknown producer is accepted"),
     /** A new coordinator does not load transactions that have only begun. */
-    BEGINNING_FORGOTTEN(Bug.in("machine.MachineHost", "replay/2", PlantedTransactionBugs.OngoingForgotten.class),
+    BEGINNING_FORGOTTEN(Bug.in("machine.StateMachineRunner", "replay/2", PlantedTransactionBugs.OngoingForgotten.class),
             "aCoordinatorThatTakesOverKnowsThePartitionsOfTheTransaction",
             "the records from before the restart are visible"),
     /** A marker ends the open transaction of its producer id, whatever its epoch is. */
@@ -58,7 +58,7 @@ enum TransactionBug {
             "aCommitThatIsRepeatedSucceedsAgain",
             "the repeated commit succeeds"),
     /** The last stable offset is one too high. */
-    STABLE_ONE_TOO_FAR(Bug.in("log.producer.ProducerStates", "firstUnstableOffset/0",
+    STABLE_ONE_TOO_FAR(Bug.in("log.producer.ProducerStateManager", "firstUnstableOffset/0",
             PlantedTransactionBugs.OneTooFar.class), "theLastStableOffsetIsTheFirstOfAllOpenTransactions",
             "the first open record is not stable"),
     /** A delayed fetch returns the aborted transactions that it found before it waited. */
@@ -75,12 +75,12 @@ enum TransactionBug {
             "the aborted sequence is rejected");
 
     private final Bug bug;
-    private final String story;
+    private final String scenario;
     private final String check;
 
-    TransactionBug(Bug bug, String story, String check) {
+    TransactionBug(Bug bug, String scenario, String check) {
         this.bug = bug;
-        this.story = story;
+        this.scenario = scenario;
         this.check = check;
     }
 
@@ -90,8 +90,8 @@ enum TransactionBug {
     }
 
     /** The method of {@code KnownTransactionBugsTest} that finds it. */
-    String story() {
-        return story;
+    String scenario() {
+        return scenario;
     }
 
     /** The message of the assertion or the wait that must fail first in that method. */

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.mutant;
 
-import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.fault.SingleFault;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.report.Violation;

@@ -85,7 +85,7 @@ class ConvergenceCheckTest {
         cluster.node(1).start();
         cluster.world().in(createdAfterSeconds * SECOND,
                 () -> cluster.world().node("setup").start(1, new SetupProgram(workload, CALM)));
-        cluster.oracle().judgeClients(new Waiting(), 2 * SECOND);
+        cluster.oracle().checkClients(new Waiting(), 2 * SECOND);
         cluster.oracle().awaitClients();
         List<Violation> found = cluster.oracle().violations();
         assertEquals(List.of("no-progress"), found.stream().map(Violation::kind).toList());

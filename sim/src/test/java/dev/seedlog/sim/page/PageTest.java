@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Subject;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.RecordEvent;
@@ -114,7 +114,7 @@ class PageTest {
     @Test
     @Tag("slow")
     void aRecordedRunKeepsItsHashAndHasMarksOfAllKinds() throws IOException {
-        Plan plan = SwarmDraw.draw(2);
+        Plan plan = PlanGenerator.generate(2);
 
         writeAndRead(RunRecording.pageOf("seed 2", new Run(plan, SeedRun.run(plan))));
 

@@ -9,15 +9,15 @@ import dev.seedlog.histories.edn.HistoryReader;
 import dev.seedlog.histories.edn.HistoryWriter;
 import dev.seedlog.histories.register.RegisterChecker;
 import dev.seedlog.sim.cluster.SeedlogNodes;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SimTopology;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.RunSettings;
+import dev.seedlog.sim.plan.SimTopology;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.PlanSize;
 import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.RunSummary;
 import dev.seedlog.sim.replay.Shrinker;
-import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals.Count;
 import dev.seedlog.sim.report.Verdict;
@@ -105,17 +105,17 @@ public class ClusterPropertiesTest extends PlanArbitraries {
     private static SeedResult run(Plan plan, RunOptions options) {
         SeedResult result = SeedRun.run(plan, new SeedlogNodes(), options);
         if (result.verdict() != Verdict.OK) {
-            throw new AssertionError(shrunkStory(new Run(plan, result)));
+            throw new AssertionError(shrunkSummary(new Run(plan, result)));
         }
         return result;
     }
 
-    private static String shrunkStory(Run failed) {
+    private static String shrunkSummary(Run failed) {
         Run shrunk = new Shrinker(failed, SeedRun::run, (best, runs) -> true).shrink();
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         out.println(shrunk.result().verdict().word() + " with " + PlanSize.of(shrunk.plan()) + ":");
-        Story.print(out, shrunk);
+        RunSummary.print(out, shrunk);
         Path file = Path.of("target", "property-" + shrunk.result().trace().hex() + ".edn").toAbsolutePath();
         try {
             PlanFile.of(shrunk).write(file);

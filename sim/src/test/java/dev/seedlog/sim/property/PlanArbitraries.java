@@ -6,17 +6,17 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.FaultDraw;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.FaultMix;
-import dev.seedlog.sim.draw.FaultTargets;
-import dev.seedlog.sim.draw.PlanDefaults;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.Target;
-import dev.seedlog.sim.draw.TransactionDraw;
-import dev.seedlog.sim.draw.WorkloadDraw;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.FaultGenerator;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.FaultMix;
+import dev.seedlog.sim.plan.FaultTargets;
+import dev.seedlog.sim.plan.PlanDefaults;
+import dev.seedlog.sim.plan.RunSettings;
+import dev.seedlog.sim.plan.SimTopology;
+import dev.seedlog.sim.plan.Target;
+import dev.seedlog.sim.plan.TransactionGenerator;
+import dev.seedlog.sim.plan.WorkloadGenerator;
 import dev.seedlog.sim.workload.plan.AdminAction;
 import dev.seedlog.sim.workload.plan.AdminPlan;
 import dev.seedlog.sim.workload.plan.ClientPlan;
@@ -81,14 +81,14 @@ abstract class PlanArbitraries {
     /** Producers and consumers without a group. */
     @Provide
     Arbitrary<WorkloadPlan> records() {
-        return drawn(random -> workload(random)
+        return generated(random -> workload(random)
                 .retainClients(client -> client instanceof ProducerPlan || client instanceof ConsumerPlan));
     }
 
     /** Producers and the members of one or two groups. */
     @Provide
     Arbitrary<WorkloadPlan> groups() {
-        return drawn(random -> workload(random)
+        return generated(random -> workload(random)
                 .retainClients(client -> client instanceof ProducerPlan || client instanceof MemberPlan))
                 .filter(workload -> workload.has(MemberPlan.class));
     }
@@ -96,13 +96,13 @@ abstract class PlanArbitraries {
     /** Transactional writers and a reader of committed records; often also a pipeline and list-append clients. */
     @Provide
     Arbitrary<WorkloadPlan> transactions() {
-        return drawn(random -> new TransactionDraw(random, DURATION_NANOS, "").draw());
+        return generated(random -> new TransactionGenerator(random, DURATION_NANOS, "").generate());
     }
 
     /** Administrators that add partitions, and write and read a topic configuration as a register. */
     @Provide
     Arbitrary<WorkloadPlan> administrators() {
-        return drawn(random -> new WorkloadPlan(workload(random).topics().subList(0, 1),
+        return generated(random -> new WorkloadPlan(workload(random).topics().subList(0, 1),
                 IntStream.range(0, 2 + random.nextInt(3)).mapToObj(PlanArbitraries::admin).toList()));
     }
 
@@ -114,7 +114,7 @@ abstract class PlanArbitraries {
     }
 
     private static WorkloadPlan workload(RandomSource random) {
-        return new WorkloadDraw(random, DURATION_NANOS, BATCHES, "").draw().forReplicas();
+        return new WorkloadGenerator(random, DURATION_NANOS, BATCHES, "").generate().forReplicas();
     }
 
     /** Faults at the leader of a partition, and at any node. */
@@ -150,7 +150,8 @@ abstract class PlanArbitraries {
         List<Target> clients = Stream.of(clientIds).<Target>map(Target.Client::new).toList();
         FaultTargets targets = new FaultTargets(nodes, nodes, role instanceof Target.Leader ? List.of(role) : List.of(),
                 List.of(new Target.MetadataLog(2)), clients, clients);
-        return drawn(random -> new FaultDraw(random.fork("faults"), mix(random), targets).draw(DURATION_NANOS));
+        return generated(
+                random -> new FaultGenerator(random.fork("faults"), mix(random), targets).generate(DURATION_NANOS));
     }
 
     /** Kills and a few other kinds, more often than in a seed, because the run is shorter. */
@@ -168,7 +169,7 @@ abstract class PlanArbitraries {
         return new FaultMix(meanNanos, permille, 300, Nanos.ofSeconds(3));
     }
 
-    private static <T> Arbitrary<T> drawn(Function<RandomSource, T> draw) {
-        return Arbitraries.randomValue(random -> draw.apply(new SeededRandom(random.nextLong())));
+    private static <T> Arbitrary<T> generated(Function<RandomSource, T> generate) {
+        return Arbitraries.randomValue(random -> generate.apply(new SeededRandom(random.nextLong())));
     }
 }

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.PlanDefaults;
-import dev.seedlog.sim.draw.SimplerPlans;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanDefaults;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.SimplerPlans;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.run.SeedRun;
@@ -42,9 +42,9 @@ class PlanFileTest {
             """;
 
     @Test
-    void eachDrawnPlanIsReadAsItWasWritten() {
+    void eachGeneratedPlanIsReadAsItWasWritten() {
         for (long seed = 1; seed <= 100; seed++) {
-            Plan plan = SwarmDraw.draw(seed);
+            Plan plan = PlanGenerator.generate(seed);
 
             assertEquals(plan, PlanFile.parse(ScriptedRuns.fileOf(plan).text()).plan(), "seed " + seed);
         }
@@ -52,7 +52,7 @@ class PlanFileTest {
 
     @Test
     void aPlanFromAFileRunsWithTheSameHash(@TempDir Path dir) throws IOException {
-        Plan plan = SimplerPlans.endingAt(SwarmDraw.draw(3), 5 * SECOND);
+        Plan plan = SimplerPlans.endingAt(PlanGenerator.generate(3), 5 * SECOND);
         PlanFile.of(new Run(plan, SeedRun.run(plan))).write(dir.resolve("plan.edn"));
 
         PlanFile read = PlanFile.read(dir.resolve("plan.edn"));
@@ -64,9 +64,9 @@ class PlanFileTest {
     void aLinkIsWrittenThrough(@TempDir Path dir) throws IOException {
         Path link = Files.createSymbolicLink(dir.resolve("link.edn"), dir.resolve("plan.edn"));
 
-        ScriptedRuns.fileOf(SwarmDraw.draw(3)).write(link);
+        ScriptedRuns.fileOf(PlanGenerator.generate(3)).write(link);
 
-        assertEquals(SwarmDraw.draw(3), PlanFile.read(dir.resolve("plan.edn")).plan());
+        assertEquals(PlanGenerator.generate(3), PlanFile.read(dir.resolve("plan.edn")).plan());
     }
 
     @Test
@@ -97,7 +97,7 @@ class PlanFileTest {
     /** A file without a key is what a build wrote before that component existed. */
     @Test
     void aSavedPlanSurvivesNewComponents() {
-        Plan plan = SwarmDraw.draw(7);
+        Plan plan = PlanGenerator.generate(7);
         String text = ScriptedRuns.fileOf(plan).text();
 
         for (String key : List.of(":gapless false", ":buggify-permille 0", ":replicas -1", ":read-committed false")) {
@@ -161,7 +161,8 @@ class PlanFileTest {
     @Test
     void theJavaScenarioOfAPlanCompiles(@TempDir Path dir) throws IOException {
         Path source = dir.resolve("FoundTest.java");
-        Files.writeString(source, JavaScenario.of(ScriptedRuns.run(SwarmDraw.draw(7), "lost-write"), "FoundTest"));
+        Files.writeString(source,
+                JavaScenario.of(ScriptedRuns.run(PlanGenerator.generate(7), "lost-write"), "FoundTest"));
 
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
     }

@@ -22,18 +22,18 @@ class RegressionPlansTest {
     private static final Path FOLDER = Path.of("../specs/regressions");
     private static final int NOISE_SEEDS = 3;
 
-    static List<Path> mended() throws IOException {
+    static List<Path> repaired() throws IOException {
         return plansIn(FOLDER);
     }
 
     @ParameterizedTest
     @MethodSource("mended")
-    void aMendedPlanPasses(Path file) throws IOException {
+    void aFixedPlanPasses(Path file) throws IOException {
         Run run = Replay.of(PlanFile.read(file), SeedRun::run, NOISE_SEEDS).run();
 
-        StringWriter story = new StringWriter();
-        Story.print(new PrintWriter(story), run);
-        assertEquals(Verdict.OK, run.result().verdict(), file + " fails again:\n" + story);
+        StringWriter narrative = new StringWriter();
+        RunSummary.print(new PrintWriter(narrative), run);
+        assertEquals(Verdict.OK, run.result().verdict(), file + " fails again:\n" + narrative);
     }
 
     @Test

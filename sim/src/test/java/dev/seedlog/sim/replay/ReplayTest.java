@@ -3,8 +3,8 @@ package dev.seedlog.sim.replay;
 import static dev.seedlog.sim.replay.ScriptedRuns.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.report.SeedResult;
 import java.util.List;
 import java.util.function.Function;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ReplayTest {
 
     private static final String LOST = "lost-write";
-    private static final PlanFile FAILED = PlanFile.of(ScriptedRuns.run(SwarmDraw.draw(7), LOST));
+    private static final PlanFile FAILED = PlanFile.of(ScriptedRuns.run(PlanGenerator.generate(7), LOST));
 
     /** Replays with changed code, whose runs have other hashes. */
     private static String afterAChange(Function<Plan, List<String>> kinds) {

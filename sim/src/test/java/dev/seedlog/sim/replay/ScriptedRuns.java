@@ -1,6 +1,6 @@
 package dev.seedlog.sim.replay;
 
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;

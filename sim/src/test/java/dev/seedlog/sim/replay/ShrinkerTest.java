@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.PlanCheck;
-import dev.seedlog.sim.draw.SimplerPlans;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanCheck;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.SimplerPlans;
 import dev.seedlog.sim.run.SeedRun;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
 
     private static final String LOST = "lost-write";
-    private static final Plan LARGE = LongStream.iterate(1, seed -> seed + 1).mapToObj(SwarmDraw::draw)
+    private static final Plan LARGE = LongStream.iterate(1, seed -> seed + 1).mapToObj(PlanGenerator::generate)
             .filter(plan -> plan.topology().members().size() > 4 && plan.topology().replicas() == 3
                     && plan.has(FaultKind.KILL) && plan.has(FaultKind.PARTITION))
             .findFirst().orElseThrow();
@@ -43,7 +43,7 @@ class ShrinkerTest {
 
     @Test
     void removesEachOptionalClientByItself() {
-        Plan crowded = LongStream.iterate(1, seed -> seed + 1).mapToObj(SwarmDraw::draw)
+        Plan crowded = LongStream.iterate(1, seed -> seed + 1).mapToObj(PlanGenerator::generate)
                 .filter(plan -> plan.clientIds().containsAll(List.of("guest", "passwords", "stubborn"))).findFirst()
                 .orElseThrow();
 
@@ -72,7 +72,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void doesNotSlipToAnotherKindOfViolation() {
+    void doesNotSwitchToAnotherKindOfViolation() {
         Run shrunk = new Shrinker(run(LARGE, LOST),
                 plan -> NEEDS.test(plan) ? result(plan, "duplicate", LOST) : result(plan, "duplicate"),
                 (best, runs) -> true).shrink();
@@ -100,7 +100,7 @@ class ShrinkerTest {
     @Test
     void eachSimplerPlanCanBeReadFromAFile() {
         for (long seed = 1; seed <= 30; seed++) {
-            for (Plan simpler : SimplerPlans.of(SwarmDraw.draw(seed))) {
+            for (Plan simpler : SimplerPlans.of(PlanGenerator.generate(seed))) {
                 assertEquals(Optional.empty(), new PlanCheck(simpler).problem(), "seed " + seed);
             }
         }
@@ -112,7 +112,7 @@ class ShrinkerTest {
     void correctCodePassesSimplerPlans() {
         for (long seed = 1; seed <= Integer.getInteger("seedlog.simpler.seeds", 30); seed++) {
             Random random = new Random(seed);
-            Plan plan = SimplerPlans.endingAt(SwarmDraw.draw(seed), (1 + random.nextInt(25)) * 1_000_000_000L);
+            Plan plan = SimplerPlans.endingAt(PlanGenerator.generate(seed), (1 + random.nextInt(25)) * 1_000_000_000L);
             plan = SimplerPlans.withoutClients(plan,
                     plan.clientIds().stream().filter(id -> random.nextBoolean()).toList());
             for (int steps = random.nextInt(6); steps > 0 && !SimplerPlans.of(plan).isEmpty(); steps--) {

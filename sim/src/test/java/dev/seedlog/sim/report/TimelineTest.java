@@ -16,7 +16,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataChange;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.txn.TransactionState;
 import dev.seedlog.wire.Api;
 import java.util.List;
@@ -32,8 +32,8 @@ class TimelineTest {
     private static final TopicPartition A1 = new TopicPartition("a", 1);
     private static final TopicPartition OFFSETS = new TopicPartition("__consumer_offsets", 0);
     private static final Subject GROUP = Subject.group("g");
-    private static final Event KILLED = new MachineEvent.Killed();
-    private static final Event STARTED = new MachineEvent.Started();
+    private static final Event KILLED = new HostEvent.Killed();
+    private static final Event STARTED = new HostEvent.Started();
     private static final String LEADS = "became leader: epoch 0, log from 0 to 9, high watermark 9";
 
     private final Timeline timeline = new Timeline(Map.of(1, "node-1", 2, "node-2"));
@@ -55,7 +55,7 @@ class TimelineTest {
     }
 
     private static Event cutFrom(String peer, long durationMs) {
-        return new MachineEvent.LinkFault(MachineEvent.LinkFault.Effect.CUT_WITH, List.of(peer), durationMs);
+        return new HostEvent.LinkFault(HostEvent.LinkFault.Effect.CUT_WITH, List.of(peer), durationMs);
     }
 
     private static Event denied(Api api, AclOperation operation) {
@@ -87,11 +87,11 @@ class TimelineTest {
         at(0, "node-1", KILLED);
         at(1, "node-1", leads(A0, 9));
         at(2, "node-2", leads(A1, 3));
-        at(3, "node-1", new MachineEvent.FileChanged("/data/a-0/0.log", "is lost"));
-        at(3, "node-1", new MachineEvent.FileChanged("/data/a-1/0.log", "is lost"));
+        at(3, "node-1", new HostEvent.FileChanged("/data/a-0/0.log", "is lost"));
+        at(3, "node-1", new HostEvent.FileChanged("/data/a-1/0.log", "is lost"));
         at(4, "node-2", KILLED);
         at(4, "node-1", denied(Api.FETCH, AclOperation.READ));
-        at(5, "node-1", new MachineEvent.LostPower());
+        at(5, "node-1", new HostEvent.LostPower());
         at(6, "node-1", cutFrom("client-1", 0));
         at(7, "node-1", cutFrom("node-2", 0));
         at(9, "node-1", STARTED);
@@ -141,9 +141,9 @@ class TimelineTest {
         at(5, "node-1", new RecordEvent.OffsetCommitted(GROUP, A0, 5, null));
         at(6, "node-1", new RecordEvent.OffsetCommitted(GROUP, A1, 7, null));
         at(7, "node-2", KILLED);
-        at(8, "reader-1", new MachineEvent.Paused());
-        at(8, "reader-2", new MachineEvent.Paused());
-        at(9, "node-1", new MachineEvent.LostPower());
+        at(8, "reader-1", new HostEvent.Paused());
+        at(8, "reader-2", new HostEvent.Paused());
+        at(9, "node-1", new HostEvent.LostPower());
         at(10, "node-2", leads(OFFSETS, 9));
         at(11, "node-1", STARTED);
 
@@ -235,7 +235,7 @@ class TimelineTest {
     void theExitOfANodeIsExplainedByAllThatItDid() {
         at(1, "node-1", leads(A0, 9));
         at(1, "node-2", leads(A1, 9));
-        at(2, "node-1", new MachineEvent.Exited(5, "no disk"));
+        at(2, "node-1", new HostEvent.Exited(5, "no disk"));
 
         assertEquals(List.of("a-0: " + LEADS, "exited: status 5 (no disk)"),
                 texts(explain(Scope.of(Subject.node("node-1")), 2, 2)));
@@ -258,7 +258,7 @@ class TimelineTest {
     @Test
     void combinesSimilarEventsWithACount() {
         for (String name : List.of("0.index", "0.timeindex", "20.index")) {
-            at(1, "node-1", new MachineEvent.FileChanged("/data/" + name, "is lost"));
+            at(1, "node-1", new HostEvent.FileChanged("/data/" + name, "is lost"));
         }
 
         assertEquals(List.of(new Line(SECOND, "node-1", "/data/0.index is lost, and others", 3)),

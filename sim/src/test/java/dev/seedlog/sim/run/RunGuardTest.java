@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.sim.cluster.NodeFactory;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
@@ -70,7 +70,7 @@ class RunGuardTest {
         };
 
         SeedResult result = new RunGuard(1, RunGuard.MAX_CPU_TIME)
-                .run(1, () -> SeedRun.run(SwarmDraw.draw(1), greedy, RunOptions.USUAL));
+                .run(1, () -> SeedRun.run(PlanGenerator.generate(1), greedy, RunOptions.USUAL));
 
         assertEquals(List.of("out-of-memory"), kinds(result));
     }

@@ -20,10 +20,10 @@ import dev.seedlog.histories.edn.HistoryWriter;
 import dev.seedlog.sim.cluster.LyingFlushes;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RunSettings;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.RunSettings;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.report.Violation;
@@ -76,7 +76,7 @@ class SeedRunTest {
     }
 
     @Test
-    void aWrittenHistoryIsJudgedAsItsRunWas() throws IOException {
+    void aWrittenHistoryIsCheckedAsItsRunWas() throws IOException {
         List<Op> history = history(3);
         HistoryChecker checker = new HistoryChecker();
         assertEquals(history.size(), HistoryReader.read(new ByteArrayInputStream(written(history)), checker));
@@ -145,7 +145,7 @@ class SeedRunTest {
         NodeFactory node = new SeedlogNodes();
         for (int seed = 1; seed <= SEEDS; seed++) {
             NodeFactory changed = (settings, observer) -> change.apply(node.create(flushed(settings), observer));
-            SeedResult result = SeedRun.run(withFlushedAcks(SwarmDraw.draw(seed)), changed,
+            SeedResult result = SeedRun.run(withFlushedAcks(PlanGenerator.generate(seed)), changed,
                     RunOptions.USUAL);
             if (result.violations().stream().map(Violation::kind).anyMatch(kind::equals)) {
                 assertEquals(Verdict.VIOLATED, result.verdict());
@@ -158,8 +158,8 @@ class SeedRunTest {
         throw new AssertionError("no seed shows " + kind);
     }
 
-    private static Plan withFlushedAcks(Plan drawn) {
-        return drawn.withSettings(drawn.settings().with(Map.of(RunSettings.FLUSHED_ACKS, "true")));
+    private static Plan withFlushedAcks(Plan generated) {
+        return generated.withSettings(generated.settings().with(Map.of(RunSettings.FLUSHED_ACKS, "true")));
     }
 
     private static Map<String, String> flushed(Map<String, String> settings) {

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.scenario;
 
 import static dev.seedlog.sim.driver.ClusterDriver.simulated;
-import static dev.seedlog.sim.scenario.BalancerStoriesTest.fill;
-import static dev.seedlog.sim.scenario.BalancerStoriesTest.on;
-import static dev.seedlog.sim.scenario.BalancerStoriesTest.topic;
+import static dev.seedlog.sim.scenario.BalancerScenariosTest.fill;
+import static dev.seedlog.sim.scenario.BalancerScenariosTest.on;
+import static dev.seedlog.sim.scenario.BalancerScenariosTest.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -124,7 +124,7 @@ class ReplicaRemovalTest {
             t.consumer().expectReadsExactly(RECORDS);
             t.cluster().awaitUntil(() -> !BalancerImage.of(t.cluster().metadata()).hasWork());
             if (removal == Removal.DECOMMISSION) {
-                BalancerStoriesTest.expectRemoved(t, 2);
+                BalancerScenariosTest.expectRemoved(t, 2);
             }
         }
     }

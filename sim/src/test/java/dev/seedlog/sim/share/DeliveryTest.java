@@ -207,13 +207,13 @@ class DeliveryTest {
     }
 
     @Test
-    void aDamagedHeaderSkipsNoRecord() {
+    void aCorruptHeaderSkipsNoRecord() {
         q = WorkQueue.simple().produce(2);
         String segment = q.leader().logDirs().get(0) + "/jobs-0/00000000000000000000.log";
         long attributesPosition = q.leader().disk().size(segment) + 22;
         q.produce(2);
         int controlBit = 0x20;
-        Runnable mend = q.leader().disk().media().rot(segment, attributesPosition, controlBit);
+        Runnable repair = q.leader().disk().media().rot(segment, attributesPosition, controlBit);
         q.cluster.allowDataLoss().allowUnavailable(WorkQueue.TOPIC);
         Worker a = q.worker("a");
 
@@ -221,7 +221,7 @@ class DeliveryTest {
         assertEquals("KAFKA_STORAGE_ERROR", a.beginFetch(batch(0, 1, ACCEPT)).receive());
         assertEquals(List.of("2 lag 2"), q.offsets());
         assertEquals(1, q.leader().metric(TOPIC_METRIC + "FailedShareFetchRequestsPerSec"));
-        mend.run();
+        repair.run();
     }
 
     @Test

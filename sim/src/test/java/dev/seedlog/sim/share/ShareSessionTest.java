@@ -134,7 +134,7 @@ class ShareSessionTest {
 
     @Test
     void anotherUserGainsNothingFromAMemberId() {
-        q = WorkQueue.withLogins().produce(2);
+        q = WorkQueue.withSasl().produce(2);
         Worker a = q.worker("a");
         assertEquals("0-1", a.fetch());
 

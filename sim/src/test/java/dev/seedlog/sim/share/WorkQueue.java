@@ -96,11 +96,11 @@ final class WorkQueue implements AutoCloseable {
     }
 
     /** Like {@link #simple}, with the users {@code admin} and {@code other}. Requests are those of the first. */
-    static WorkQueue withLogins() {
+    static WorkQueue withSasl() {
         SimulatedCluster.Builder builder = builder(1,
                 "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
                 "sasl.enabled.mechanisms", "PLAIN", "sasl.mechanism.controller.protocol", "PLAIN",
-                "sasl.mechanism.inter.broker.protocol", "PLAIN").loginAs(login("admin"));
+                "sasl.mechanism.inter.broker.protocol", "PLAIN").authenticateAs(authentication("admin"));
         for (String listener : List.of("plaintext", "controller")) {
             builder.config("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
                     + ".plain.PlainLoginModule required username=admin password=x user_admin=x user_other=x;");
@@ -108,7 +108,7 @@ final class WorkQueue implements AutoCloseable {
         return new WorkQueue(builder.start()).create(1).startAt(0);
     }
 
-    static SaslCredentials login(String user) {
+    static SaslCredentials authentication(String user) {
         return new SaslCredentials(SaslMechanism.PLAIN, user, "x", new SeededRandom(1));
     }
 

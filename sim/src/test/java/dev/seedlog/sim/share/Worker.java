@@ -71,7 +71,7 @@ final class Worker {
 
     /** Sends the following requests on a new connection of a user. */
     Worker as(String user) {
-        connection = queue.cluster.connect(broker.address(), WorkQueue.login(user));
+        connection = queue.cluster.connect(broker.address(), WorkQueue.authentication(user));
         return this;
     }
 

@@ -21,12 +21,12 @@ import java.util.TreeMap;
 record SweepAudit(SweptCluster swept) {
 
     /** Checks the disks of the whole nodes, and all that the damaged one serves as the leader. */
-    void checkAll(SimulatedNode damaged) {
-        swept.cluster.controllers().stream().filter(node -> node != damaged).forEach(this::checkDisk);
+    void checkAll(SimulatedNode corrupted) {
+        swept.cluster.controllers().stream().filter(node -> node != corrupted).forEach(this::checkDisk);
         for (String topic : swept.committed.keySet().stream().sorted().toList()) {
-            swept.cluster.awaitLeader(topic, 0, damaged.id());
+            swept.cluster.awaitLeader(topic, 0, corrupted.id());
             long endOffset = swept.client.offsetOf(topic, RecordCalls.LATEST, true);
-            try (WireClient connection = damaged.connect()) {
+            try (WireClient connection = corrupted.connect()) {
                 checkServed(connection, topic, endOffset);
             }
         }

@@ -73,7 +73,7 @@ class BadObjectSweepTest {
     void oneBadObjectCostsAtMostItsOwnSegment(String url, FileFault fault, State state) {
         Map<String, byte[]> earlier = new TreeMap<>();
         try (var t = prepare(earlier)) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             if (state != State.RUNNING) {
                 t.cluster.brokers().forEach(state == State.STOPPED ? SimulatedNode::stop : SimulatedNode::kill);
             }
@@ -87,7 +87,7 @@ class BadObjectSweepTest {
                 // The location seems to belong to another cluster. Nothing is written until an operator corrects that.
                 t.expectReadsFrom(0);
                 t.store.write(url, original);
-            } else if (url.contains("/" + BucketLayout.STAMPS) && t.health("StoreCheckFailing") > 0) {
+            } else if (url.contains("/" + BucketLayout.FENCING_TOKENS) && t.health("StoreCheckFailing") > 0) {
                 t.adopt();
             }
             assertTrue(t.cluster.call(PlacementCalls.reassign(PARTITION, List.of(3))).isOk());

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BadStoreTest {
     @ParameterizedTest
     @EnumSource(names = {"REJECTION", "IGNORED_CONDITION", "FULL"})
-    void aStoreThatFailsItsCheckGetsNoRecordsUntilItIsMended(StoreFault fault) {
+    void aStoreThatFailsItsCheckGetsNoRecordsUntilItIsFixed(StoreFault fault) {
         try (var t = TieredTopic.cluster(1)) {
             t.fail(fault);
             t.cluster.node(1).restart().awaitServing();
@@ -105,7 +105,7 @@ class BadStoreTest {
     @Test
     void aTopicWhoseObjectsAreLostContinuesAfterTieringWasTurnedOffAndOn() {
         try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDataLoss().allowDamagedObjects(NAME);
+            t.cluster.allowDataLoss().allowCorruptObjects(NAME);
             t.produce(15).awaitLocalStart(10).urls("").forEach(t.store::delete);
             t.runFor(12_000);
             assertEquals(List.of(), t.urls(""));
@@ -115,7 +115,7 @@ class BadStoreTest {
     }
 
     @Test
-    void anOnlyReplicaServesTheUploadOfASegmentThatItsDiskHasDamaged() {
+    void aSingleReplicaServesTheUploadOfALocallyCorruptSegment() {
         try (var t = TieredTopic.cluster(1, "seedlog.scrub.pause.ms", "1000").create("local.retention.bytes", "-2")) {
             SimulatedNode leader = t.produce(45).awaitUploaded(40).leader();
             leader.disk().media().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000010.log", 490, 1);
@@ -124,11 +124,11 @@ class BadStoreTest {
     }
 
     /** The ways in which an object goes bad. */
-    enum Damage {
+    enum Corruption {
         DELETED, CUT, FLIPPED, REPLACED;
 
         void apply(TieredTopic t, String url, String otherUrl) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             switch (this) {
                 case DELETED -> t.store.delete(url);
                 case CUT -> t.store.truncate(url, 20);
@@ -140,13 +140,13 @@ class BadStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBadObjectFailsItsReadersAndNoOthers(Damage damage) {
+    void aBadObjectFailsItsReadersAndNoOthers(Corruption corruption) {
         for (String suffix : List.of(".log", ".index")) {
             try (var t = TieredTopic.on(1)) {
                 t.produce(35).awaitLocalStart(30);
                 String url = t.urls(suffix).get(0);
                 byte[] original = t.store.read(url);
-                damage.apply(t, url, t.urls(suffix).get(1));
+                corruption.apply(t, url, t.urls(suffix).get(1));
                 assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), t.fetch(t.leader(), 0).errorCode());
                 assertTrue(t.metric("RemoteFetchErrorsPerSec") >= 3);
                 assertEquals(1, t.health("FailingPartitionCount"));
@@ -158,7 +158,7 @@ class BadStoreTest {
     }
 
     @Test
-    void aReadThatWasDamagedOnItsWayIsRepeated() {
+    void aReadThatWasCorruptOnItsWayIsRepeated() {
         try (var t = TieredTopic.on(1)) {
             t.produce(15).awaitLocalStart(10).fail(StoreFault.FLIPPED_BIT).where(url -> url.endsWith(".log")).atMost(2);
             assertEquals(2 * BATCH_BYTES, t.fetch(t.leader(), 0).records().sizeBytes());
@@ -168,11 +168,11 @@ class BadStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBadObjectIsUploadedAgainBeforeItsLocalRecordsAreDeleted(Damage damage) {
+    void aBadObjectIsUploadedAgainBeforeItsLocalRecordsAreDeleted(Corruption corruption) {
         try (var t = TieredTopic.cluster(2, "seedlog.remote.sweep.interval.ms", "3600000")
                 .create(new int[] {1, 2}, "local.retention.bytes", "-2")) {
             t.produce(35).awaitUploaded(30);
-            damage.apply(t, t.urls(".log").get(1), t.urls(".log").get(0));
+            corruption.apply(t, t.urls(".log").get(1), t.urls(".log").get(0));
             t.alter("local.retention.bytes", "1").awaitLocalStart(30).expectReadsFrom(0);
             t.awaitOnlyListedObjects();
         }
@@ -182,7 +182,7 @@ class BadStoreTest {
     void theSweepFindsAMissingObjectAtItsInterval() {
         try (var t = TieredTopic.on(1, "local.retention.bytes", "-2")) {
             t.produce(35).awaitUploaded(30);
-            Damage.DELETED.apply(t, t.urls(".index").get(1), "");
+            Corruption.DELETED.apply(t, t.urls(".index").get(1), "");
             t.runFor(6_000);
             assertEquals(3, t.urls(".index").size());
         }
@@ -190,14 +190,14 @@ class BadStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBadManifestIsRebuiltFromTheIndexes(Damage damage) {
+    void aBadManifestIsRebuiltFromTheIndexes(Corruption corruption) {
         try (var t = TieredTopic.on(2)) {
             t.cluster.allowDeleteRecords(NAME);
             t.produce(15).cluster.call(RecordCalls.deleteBefore(PARTITION, 5));
             t.produce(20).awaitLocalStart(30);
             RemoteSegments before = t.manifest().segments();
             t.cluster.brokers().forEach(SimulatedNode::stop);
-            damage.apply(t, t.url("manifest"), t.urls(".index").get(0));
+            corruption.apply(t, t.url("manifest"), t.urls(".index").get(0));
             t.cluster.brokers().forEach(SimulatedNode::start);
             t.cluster.awaitServing();
             t.expectReadsFrom(5);
@@ -208,7 +208,7 @@ class BadStoreTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FLIPPED_BIT", "SHORT_READ"})
-    void readsThatAreDamagedOnTheirWayForAWhileLoseNoSegment(StoreFault fault) {
+    void readsThatAreCorruptOnTheirWayForAWhileLoseNoSegment(StoreFault fault) {
         try (var t = TieredTopic.on(1)) {
             t.produce(35).awaitLocalStart(30).fail(fault);
             t.runFor(10_000);
@@ -231,7 +231,7 @@ class BadStoreTest {
     @Test
     void anOldVersionOfTheManifestLosesNoSegment() {
         try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             byte[] old = t.produce(15).awaitUploaded(10).manifest().encode();
             t.produce(20).awaitLocalStart(30).store.write(t.url("manifest"), old);
             t.awaitUploaded(30).leader().restart().awaitServing();
@@ -242,7 +242,7 @@ class BadStoreTest {
     @Test
     void objectsBeforeAGapAreServedWhenTheManifestIsRebuilt() {
         try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             Map<String, byte[]> second = t.produce(35).awaitLocalStart(30).backUp(t.urls(".log").get(1));
             second.keySet().forEach(t.store::delete);
             t.store.delete(t.url("manifest"));
@@ -259,7 +259,7 @@ class BadStoreTest {
     @Test
     void aManifestOfANewerReleaseIsNeitherBelievedNorReplaced() {
         try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             byte[] original = t.produce(15).awaitLocalStart(10).manifest().encode();
             ByteBuffer newer = ByteBuffer.wrap(original.clone()).putShort(8, (short) 2);
             newer.putInt(4, new Crc32c().compute(new UnsafeBuffer(newer.array()), 8, original.length - 8));
@@ -324,11 +324,11 @@ class BadStoreTest {
     }
 
     @Test
-    void aNewReplicaNeedsTheStoreIfItsLeaderLacksTheSnapshotAndSkipsADamagedIndex() {
+    void aNewReplicaNeedsTheStoreIfItsLeaderLacksTheSnapshotAndSkipsACorruptIndex() {
         try (var t = TieredTopic.cluster(2).create("local.retention.bytes", "1100")) {
             t.produce(35).awaitLocalStart(20).awaitUploaded(30);
             t.leader().disk().lose(t.leader().server().directoryOf(PARTITION) + "/00000000000000000020.snapshot");
-            Damage.FLIPPED.apply(t, t.urls(".index").get(1), "");
+            Corruption.FLIPPED.apply(t, t.urls(".index").get(1), "");
             t.fail(StoreFault.OUTAGE);
             assertTrue(t.cluster.call(PlacementCalls.reassign(PARTITION, List.of(1, 2))).isOk());
             t.runFor(5_000);

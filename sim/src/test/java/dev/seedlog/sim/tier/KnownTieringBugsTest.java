@@ -276,7 +276,7 @@ class KnownTieringBugsTest {
     }
 
     @Test
-    void aDamagedBatchIsNotUploaded() {
+    void aCorruptBatchIsNotUploaded() {
         try (var t = TieredTopic.on(2)) {
             t.fail(StoreFault.OUTAGE);
             t.produce(15);

@@ -64,12 +64,12 @@ class LeaderCatchUpTest {
 
             assertEquals(50, t.produce(Batches.at(t.nowMs())));
             t.expectReadsFrom(0);
-            assertEquals(0, t.setAsideBatches(t.leader()));
+            assertEquals(0, t.quarantinedBatches(t.leader()));
         }
     }
 
     @Test
-    void aBackupThatPassesForAKillKeepsItsUnverifiedRecordsAside() {
+    void anUndetectedRestoreKeepsUnverifiedRecordsInQuarantine() {
         try (var t = TieredTopic.on(1, "local.retention.bytes", "-2")) {
             t.cluster.allowDataLoss();
             Runnable restore = t.produce(5).leader().disk().backUp(t.leader().logDirs().get(0));
@@ -80,7 +80,7 @@ class LeaderCatchUpTest {
 
             assertEquals(30, t.produce(Batches.at(t.nowMs())));
             t.expectReadsFrom(0);
-            assertEquals(5, t.setAsideBatches(broker));
+            assertEquals(5, t.quarantinedBatches(broker));
         }
     }
 }

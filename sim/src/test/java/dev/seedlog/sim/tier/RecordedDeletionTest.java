@@ -74,7 +74,7 @@ class RecordedDeletionTest {
     @Test
     void objectsThatReturnBeforeAnAssumedStartAreTakenBack() {
         try (var t = TieredTopic.on(2)) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             Map<String, byte[]> first = t.produce(35).awaitLocalStart(30).backUp(t.urls(".log").get(0));
             first.keySet().forEach(t.store::delete);
             t.store.delete(t.url("manifest"));

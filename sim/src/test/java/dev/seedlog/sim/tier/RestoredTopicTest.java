@@ -56,7 +56,7 @@ class RestoredTopicTest {
             writeFirstManifest(t, loseTopic(t));
             List<String> ofSource = t.store.urls(SOURCE);
             t.produce(15).alter("retention.bytes", "2400").awaitOffset(EARLIEST, 20);
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             t.store.delete(t.url(BucketLayout.MANIFEST));
             t.awaitUploaded(40).expectReadsFrom(20);
             assertTrue(t.cluster.call(TopicCalls.delete(NAME)).isOk());

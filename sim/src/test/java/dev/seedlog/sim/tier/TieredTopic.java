@@ -94,9 +94,9 @@ final class TieredTopic implements AutoCloseable {
     }
 
     /** Starts a broker that tiers without a stamp until the faults are cleared, as an earlier release has done. */
-    static TieredTopic withoutStamp() {
+    static TieredTopic withoutFencingToken() {
         TieredTopic t = cluster(1, "remote.log.storage.system.enable", "false");
-        t.fail(StoreFault.FULL).where(url -> url.contains(BucketLayout.STAMPS));
+        t.fail(StoreFault.FULL).where(url -> url.contains(BucketLayout.FENCING_TOKENS));
         t.cluster.nodes().forEach(node -> node.config("remote.log.storage.system.enable", "true").restart());
         t.cluster.awaitServing();
         t.cluster.call(FeatureCalls.update(SupportedFeatures.SEEDLOG, (short) 1, FeatureCalls.Change.UPGRADE));
@@ -296,7 +296,7 @@ final class TieredTopic implements AutoCloseable {
     }
 
     /** The number of batches in the files that a broker has set aside. */
-    long setAsideBatches(SimulatedNode broker) {
+    long quarantinedBatches(SimulatedNode broker) {
         String directory = broker.server().directoryOf(PARTITION);
         return broker.disk().names(directory, false).stream().filter(LogFileNames::isStraySegment)
                 .mapToLong(name -> broker.disk().size(directory + "/" + name)).sum() / BATCH_BYTES;
@@ -352,7 +352,7 @@ final class TieredTopic implements AutoCloseable {
 
     /** Replaces the objects below a prefix with a backup, and returns those that were there. */
     Map<String, byte[]> restore(String prefix, Map<String, byte[]> backup) {
-        cluster.allowDamagedObjects(NAME);
+        cluster.allowCorruptObjects(NAME);
         Map<String, byte[]> replaced = backUp(prefix);
         replaced.keySet().forEach(store::delete);
         backup.forEach(store::write);

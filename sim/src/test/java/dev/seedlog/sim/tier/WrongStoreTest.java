@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
-import dev.seedlog.metadata.StoreStamp;
+import dev.seedlog.metadata.FencingToken;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.SimObjectStore;
 import dev.seedlog.simworld.StoreFault;
@@ -171,10 +171,10 @@ class WrongStoreTest {
     @Test
     void aCopyThatAppearsBetweenTwoChecksTakesNoLocalSegment() {
         try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDamagedObjects(NAME);
+            t.cluster.allowCorruptObjects(NAME);
             SimObjectStore earlier = t.produce(15).awaitLocalStart(10).store.copy();
-            long stamps = t.hits("tier.store.stamped");
-            t.cluster.awaitUntil(() -> t.hits("tier.store.stamped") > stamps);
+            long tokens = t.hits("tier.store.stamped");
+            t.cluster.awaitUntil(() -> t.hits("tier.store.stamped") > tokens);
             t.runFor(500);
 
             t.store.mount(t.leader().host(), earlier);
@@ -188,7 +188,7 @@ class WrongStoreTest {
 
     @Test
     void aClusterWithoutAStampAdoptsOnlyAStoreThatMatchesItsLogs() {
-        try (var t = TieredTopic.withoutStamp()) {
+        try (var t = TieredTopic.withoutFencingToken()) {
             SimulatedNode broker = t.create().produce(15).awaitLocalStart(10).leader();
             copyElsewhere(t);
             t.produce(10).awaitLocalStart(20).leader().stop();
@@ -205,7 +205,7 @@ class WrongStoreTest {
     /** Seed 488159510866: the check waited for the manifest, and its rebuild for the check. */
     @Test
     void aStoreWithoutAStampIsRecognizedByItsSegmentsIfAManifestIsLost() {
-        try (var t = TieredTopic.withoutStamp()) {
+        try (var t = TieredTopic.withoutFencingToken()) {
             SimulatedNode broker = t.create().produce(15).awaitLocalStart(10).leader().stop();
             t.store.delete(t.url(BucketLayout.MANIFEST));
             broker.start().awaitServing();
@@ -231,7 +231,7 @@ class WrongStoreTest {
     void aCloneDeletesNothingInTheStoreOfItsOriginal() {
         try (var t = TieredTopic.on(1)) {
             t.produce(25).awaitLocalStart(20);
-            t.store.write(LOCATION + "/" + BucketLayout.STAMPS + new StoreStamp(100, 1), new byte[1]);
+            t.store.write(LOCATION + "/" + BucketLayout.FENCING_TOKENS + new FencingToken(100, 1), new byte[1]);
 
             expectUnchanged(t, LOCATION, () -> assertTrue(t.cluster.call(TopicCalls.delete(NAME)).isOk()));
             assertTrue(t.status(t.cluster.node(1)).problem().contains("this cluster is a clone"));
@@ -239,7 +239,7 @@ class WrongStoreTest {
     }
 
     @Test
-    void aFollowerSetsAsideTheRecordsThatTheStoreLacks() {
+    void aFollowerQuarantinesTheRecordsThatTheStoreLacks() {
         try (var t = TieredTopic.on(2)) {
             Map<String, byte[]> backup = t.produce(15).awaitLocalStart(10).backUp(t.url(""));
             SimulatedNode follower = t.cluster.node(2).stop();
@@ -247,7 +247,7 @@ class WrongStoreTest {
 
             follower.start();
             t.cluster.awaitIsr(NAME, 0, List.of(1, 2));
-            assertEquals(5, t.setAsideBatches(follower));
+            assertEquals(5, t.quarantinedBatches(follower));
             t.copyMissing(lost);
         }
     }
@@ -266,7 +266,7 @@ class WrongStoreTest {
             follower.kill().start().awaitServing();
             t.runFor(3_000);
 
-            assertEquals(0, t.setAsideBatches(follower));
+            assertEquals(0, t.quarantinedBatches(follower));
             t.cluster.brokers().forEach(broker -> t.store.unmount(broker.host()));
             t.expectReadsFrom(0);
         }

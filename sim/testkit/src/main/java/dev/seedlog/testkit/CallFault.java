@@ -2,8 +2,8 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.draw.Durations;
-import dev.seedlog.sim.draw.FaultDraw;
+import dev.seedlog.sim.plan.Durations;
+import dev.seedlog.sim.plan.FaultGenerator;
 import dev.seedlog.testkit.Supervisor.Effect;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +19,11 @@ record CallFault(String words, Runnable action) {
     private static final int MAX_DELAY_MS = 40_000;
 
     /** Generates a fault that starts now, or returns empty if no victim has made or received a call yet. */
-    static Optional<CallFault> draw(SimulatedRun run, List<Supervisor> victims, long deadlineNanos,
+    static Optional<CallFault> generate(SimulatedRun run, List<Supervisor> victims, long deadlineNanos,
             RandomSource random) {
         List<Supervisor> all = run.processes(Supervisor.Role.APPLICATION).toList();
         List<CallFault> choices = new ArrayList<>();
-        long nanos = Nanos.ofMillis(FaultDraw.mostlyShortMs(random, MAX_DELAY_MS));
+        long nanos = Nanos.ofMillis(FaultGenerator.mostlyShortMs(random, MAX_DELAY_MS));
         for (Supervisor caller : all) {
             for (Supervisor callee : all) {
                 if (caller.calls().callees().contains(callee.name())

@@ -35,7 +35,7 @@ final class ClusterGuarantees {
     }
 
     /** Returns a finished run's failure: the oracle's first violation if there is one, otherwise the test's failure. */
-    Outcome.@Nullable Failure judge(Outcome.@Nullable Failure ofTest) {
+    Outcome.@Nullable Failure evaluate(Outcome.@Nullable Failure ofTest) {
         List<Violation> violations = cluster.oracle().violations();
         if (violations.isEmpty()) {
             return ofTest;

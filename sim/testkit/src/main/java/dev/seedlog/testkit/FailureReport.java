@@ -66,10 +66,10 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
         } else if (failed.plan().isShrunk()) {
             text.append("\n  It fails without any random fault.");
         }
-        List<Line> story = new Highlights(failed.journal(), failure.text()).lines();
-        if (!story.isEmpty()) {
+        List<Line> narrative = new Highlights(failed.journal(), failure.text()).lines();
+        if (!narrative.isEmpty()) {
             text.append("\n  what happened, in short:");
-            aligned(story).forEach(line -> text.append("\n  ").append(cut(line, MAX_LINE_CHARACTERS)));
+            aligned(narrative).forEach(line -> text.append("\n  ").append(cut(line, MAX_LINE_CHARACTERS)));
         }
         stallsOf(failed).forEach(line -> text.append("\n  ").append(line));
         text.append(howToRepeat(failed)).append(writeLog(failed));

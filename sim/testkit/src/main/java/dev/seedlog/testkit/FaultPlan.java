@@ -16,7 +16,7 @@ public final class FaultPlan {
     /** The numbers of the injected faults, from 1; null for all. */
     private final @Nullable List<Integer> kept;
     /** The number of generated faults, which is known only after a run. jqwik uses it to shrink the plan. */
-    private volatile int drawnCount;
+    private volatile int generatedCount;
 
     private FaultPlan(long seed, @Nullable List<Integer> kept) {
         this.seed = seed;
@@ -43,13 +43,13 @@ public final class FaultPlan {
 
     /** Records that a run has generated a fault, and returns whether to inject it. */
     boolean admits(int number) {
-        drawnCount = Math.max(drawnCount, number);
+        generatedCount = Math.max(generatedCount, number);
         return kept == null || kept.contains(number);
     }
 
     /** The numbers of the injected faults, after a run. */
     List<Integer> numbers() {
-        return kept != null ? kept : IntStream.rangeClosed(1, drawnCount).boxed().toList();
+        return kept != null ? kept : IntStream.rangeClosed(1, generatedCount).boxed().toList();
     }
 
     FaultPlan without(List<Integer> removed) {

@@ -1,6 +1,6 @@
 package dev.seedlog.testkit;
 
-import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -58,7 +58,7 @@ final class JdbcProxy implements InvocationHandler {
             text.setParameter(index, name.equals("setNull") ? null : arguments[1]);
         }
         Callable<@Nullable Object> original = () -> callTarget(method, arguments);
-        Object result = Baton.isScheduled() ? route(name, first, original) : original.call();
+        Object result = ScheduledThread.isScheduled() ? route(name, first, original) : original.call();
         return result == null ? null : wrap(result, method.getReturnType(), first instanceof String sql ? sql : "");
     }
 

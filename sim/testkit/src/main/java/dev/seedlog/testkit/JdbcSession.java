@@ -2,8 +2,8 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.simjvm.ServerThread;
-import dev.seedlog.simjvm.hook.Baton;
 import dev.seedlog.simjvm.hook.HookedProcess;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import dev.seedlog.testkit.Journal.Kind;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.sql.Connection;
@@ -50,7 +50,7 @@ final class JdbcSession {
     }
 
     static HookedProcess callingProcess() {
-        return Objects.requireNonNull(Baton.current()).process();
+        return Objects.requireNonNull(ScheduledThread.current()).process();
     }
 
     Supervisor client() {

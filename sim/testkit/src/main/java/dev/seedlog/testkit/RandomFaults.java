@@ -3,13 +3,13 @@ package dev.seedlog.testkit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.sim.draw.Durations;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.FaultDraw;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.FaultMix;
-import dev.seedlog.sim.draw.FaultTargets;
-import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.plan.Durations;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.FaultGenerator;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.FaultMix;
+import dev.seedlog.sim.plan.FaultTargets;
+import dev.seedlog.sim.plan.Target;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.testkit.Supervisor.Effect;
 import java.util.ArrayList;
@@ -42,9 +42,9 @@ final class RandomFaults {
     private static final int LONG_OUTAGE_ODDS = 8;
 
     /** A generated fault's description, and the action that schedules the fault. */
-    private record Drawn(long atNanos, Supplier<String> words, Runnable schedule) {
+    private record GeneratedItem(long atNanos, Supplier<String> words, Runnable schedule) {
 
-        Drawn(long atNanos, String words, Runnable schedule) {
+        GeneratedItem(long atNanos, String words, Runnable schedule) {
             this(atNanos, () -> words, schedule);
         }
     }
@@ -53,7 +53,7 @@ final class RandomFaults {
     private final FaultPlan plan;
     private final List<Supplier<String>> injected = new ArrayList<>();
     private int periods;
-    private int drawnCount;
+    private int generatedCount;
 
     RandomFaults(SimulatedRun run, FaultPlan plan) {
         this.run = run;
@@ -67,26 +67,26 @@ final class RandomFaults {
 
     void inject(long durationNanos, List<Supervisor> victims) {
         RandomSource random = new SeededRandom(plan.seed()).fork("faults " + periods++);
-        List<Drawn> faults = new ArrayList<>(ofCluster(durationNanos, random.fork("cluster")));
+        List<GeneratedItem> faults = new ArrayList<>(ofCluster(durationNanos, random.fork("cluster")));
         int maxCount = 2 + (int) (2 * durationNanos / MEAN_GAP_NANOS);
         for (int left = victims.isEmpty() ? 0 : 1 + random.nextInt(maxCount); left > 0; left--) {
             faults.add(ofProcess(victims.get(random.nextInt(victims.size())), durationNanos, random));
         }
-        faults.sort(Comparator.comparingLong(Drawn::atNanos));
+        faults.sort(Comparator.comparingLong(GeneratedItem::atNanos));
         RandomSource ofDeployment = random.fork("deployment");
         if (!victims.isEmpty() && ofDeployment.nextInt(2) == 0) {
             faults.add(ofDeployment(victims, durationNanos, ofDeployment));
         }
         run.onFault(durationNanos);
-        for (Drawn fault : faults) {
-            if (plan.admits(++drawnCount)) {
-                int number = drawnCount;
+        for (GeneratedItem fault : faults) {
+            if (plan.admits(++generatedCount)) {
+                int number = generatedCount;
                 injected.add(() -> number + ". " + fault.words.get());
                 fault.schedule.run();
             }
         }
         for (int i = 0; i < maxCount && !victims.isEmpty(); i++) {
-            scheduleOfCalls(++drawnCount, durationNanos, victims, random.fork("calls " + i));
+            scheduleOfCalls(++generatedCount, durationNanos, victims, random.fork("calls " + i));
         }
     }
 
@@ -96,17 +96,17 @@ final class RandomFaults {
      */
     private void scheduleOfCalls(int number, long durationNanos, List<Supervisor> victims, RandomSource random) {
         long deadlineNanos = run.world().nowNanos() + durationNanos;
-        run.world().in(drawDelayNanos(durationNanos, random), () -> CallFault
-                .draw(run, victims, deadlineNanos, random).filter(fault -> plan.admits(number)).ifPresent(fault -> {
+        run.world().in(generateDelayNanos(durationNanos, random), () -> CallFault
+                .generate(run, victims, deadlineNanos, random).filter(fault -> plan.admits(number)).ifPresent(fault -> {
                     String words = number + ". " + fault.words() + ", from " + Report.seconds(run.world().nowNanos());
                     injected.add(() -> words);
                     fault.action().run();
                 }));
     }
 
-    private Drawn ofDeployment(List<Supervisor> victims, long durationNanos, RandomSource random) {
+    private GeneratedItem ofDeployment(List<Supervisor> victims, long durationNanos, RandomSource random) {
         Deployments deployments = new Deployments(run);
-        long delayNanos = drawDelayNanos(durationNanos, random);
+        long delayNanos = generateDelayNanos(durationNanos, random);
         long nanos = Nanos.ofMillis(1 + random.nextInt(MAX_DOWN_MS));
         String duration = Durations.text(nanos);
         List<Choice> choices = new ArrayList<>();
@@ -122,27 +122,29 @@ final class RandomFaults {
             }
         }
         Choice choice = choices.get(random.nextInt(choices.size()));
-        return new Drawn(delayNanos, choice.words + " at " + Report.seconds(run.world().nowNanos() + delayNanos),
+        return new GeneratedItem(delayNanos,
+                choice.words + " at " + Report.seconds(run.world().nowNanos() + delayNanos),
                 () -> run.world().in(delayNanos, choice.effect.action()));
     }
 
-    private static long drawDelayNanos(long durationNanos, RandomSource random) {
+    private static long generateDelayNanos(long durationNanos, RandomSource random) {
         return Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos)));
     }
 
-    private List<Drawn> ofCluster(long durationNanos, RandomSource random) {
+    private List<GeneratedItem> ofCluster(long durationNanos, RandomSource random) {
         List<Target> nodes = run.cluster().nodes().stream().<Target>map(node -> new Target.Node(node.id())).toList();
         boolean hasLinks = nodes.size() > 1 || run.processes(Supervisor.Role.APPLICATION).findAny().isPresent();
         Map<FaultKind, Long> gaps = new EnumMap<>(FaultKind.class);
         Stream.concat(OF_BROKERS.stream(), hasLinks ? OF_LINKS.stream() : Stream.empty())
                 .filter(kind -> random.nextInt(3) == 0)
                 .forEach(kind -> gaps.put(kind, Math.min(durationNanos, MEAN_GAP_NANOS)));
-        FaultDraw draw = new FaultDraw(random, new FaultMix(gaps, Map.of(), 0, Nanos.ofMillis(MAX_DOWN_MS)),
-                new FaultTargets(nodes, nodes, List.of(), List.of(), List.of(), List.of()));
+        FaultGenerator generate =
+                new FaultGenerator(random, new FaultMix(gaps, Map.of(), 0, Nanos.ofMillis(MAX_DOWN_MS)),
+                        new FaultTargets(nodes, nodes, List.of(), List.of(), List.of(), List.of()));
         int nowMs = Math.toIntExact(Nanos.toMillis(run.world().nowNanos()));
-        return draw.draw(durationNanos).stream().map(Fault.Scheduled.class::cast).map(relative -> {
+        return generate.generate(durationNanos).stream().map(Fault.Scheduled.class::cast).map(relative -> {
             Fault.Scheduled fault = relative.at(nowMs + relative.atMs());
-            return new Drawn(Nanos.ofMillis(relative.atMs()), fault.toString(), () -> {
+            return new GeneratedItem(Nanos.ofMillis(relative.atMs()), fault.toString(), () -> {
                 run.onFault(Nanos.ofMillis(relative.atMs() + fault.durationMs()));
                 run.cluster().inject(fault);
             });
@@ -153,21 +155,21 @@ final class RandomFaults {
      * Generates a fault for an application process. Most of these faults wait for a {@link Moment}, because the window
      * between a write and its commit is too short to hit by chance.
      */
-    private Drawn ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
-        long delayNanos = drawDelayNanos(durationNanos, random);
+    private GeneratedItem ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
+        long delayNanos = generateDelayNanos(durationNanos, random);
         long deadlineNanos = run.world().nowNanos() + durationNanos;
         Choice choice = choose(victim, random);
         String time = Report.seconds(run.world().nowNanos() + delayNanos);
         boolean needsResponse = choice.effect == Effect.LOST_RESPONSE;
         if (!needsResponse && random.nextInt(4) == 0) {
-            return new Drawn(delayNanos, choice.words + " at " + time,
+            return new GeneratedItem(delayNanos, choice.words + " at " + time,
                     () -> run.world().in(delayNanos, choice.effect.action()));
         }
         List<Moment> moments =
                 needsResponse ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : OF_CLIENTS;
         Moment moment = moments.get(random.nextInt(moments.size()));
         RandomMoment when = new RandomMoment(moment);
-        return new Drawn(delayNanos, () -> choice.words + " " + when.words() + ", from " + time,
+        return new GeneratedItem(delayNanos, () -> choice.words + " " + when.words() + ", from " + time,
                 () -> run.world().in(delayNanos, () -> {
                     if (run.databases().isUsedBy(victim)) {
                         when.includeDatabase(new SeededRandom(plan.seed()).fork("SQL " + delayNanos), needsResponse);
@@ -186,7 +188,7 @@ final class RandomFaults {
 
     private static Choice choose(Supervisor victim, RandomSource random) {
         String name = victim.name();
-        long shortNanos = Nanos.ofMillis(FaultDraw.mostlyShortMs(random, MAX_DOWN_MS));
+        long shortNanos = Nanos.ofMillis(FaultGenerator.mostlyShortMs(random, MAX_DOWN_MS));
         LongSupplier pastSession = () -> Nanos.ofMillis(victim.sessionTimeoutMs() + MAX_DOWN_MS / 2) + shortNanos;
         long outageNanos = random.nextInt(LONG_OUTAGE_ODDS) == 0 ? Nanos.ofMillis(LONG_OUTAGE_MS) : shortNanos;
         Choice crash = new Choice("crash " + name, new Effect(() -> victim.crash(shortNanos), true));

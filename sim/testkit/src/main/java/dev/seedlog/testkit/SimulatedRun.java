@@ -5,17 +5,17 @@ import dev.seedlog.base.config.GroupConfigKey;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.oracle.EventRate;
 import dev.seedlog.sim.page.RunRecording;
+import dev.seedlog.sim.plan.Durations;
 import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Timeline;
 import dev.seedlog.simjvm.SimulatedJvm;
-import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.testkit.Journal.Kind;
@@ -108,7 +108,7 @@ final class SimulatedRun implements DriverAccess {
                 requireScriptedFaults();
                 hasPassed = true;
             }));
-            failure = guarantees.judge(failure);
+            failure = guarantees.evaluate(failure);
             if (recording != null) {
                 recording.focusOn(Stream.concat(processes(Role.APPLICATION), processes(Role.TEST)).map(Supervisor::name)
                         .toList());
@@ -138,10 +138,10 @@ final class SimulatedRun implements DriverAccess {
     private void onEvent(TimedEvent timed) {
         Supervisor process = processes.get(timed.node());
         boolean isOfApplication = process != null && process.role() == Role.APPLICATION;
-        boolean isOfMachine = timed.event() instanceof MachineEvent
+        boolean isOfMachine = timed.event() instanceof HostEvent
                 && (isOfApplication || cluster.servers().named(timed.node()).isPresent());
         journal.add(timed, isOfMachine || isRebalance(timed.event()) ? Kind.TURNING_POINT : Kind.DETAIL);
-        if (process != null && isOfApplication && timed.event() instanceof MachineEvent.Exited exited) {
+        if (process != null && isOfApplication && timed.event() instanceof HostEvent.Exited exited) {
             process.onExited(exited.reason());
         }
     }

@@ -19,7 +19,7 @@ class HighlightsTest {
             new Journal(() -> 0, new CommittedRecords(() -> MetadataImage.EMPTY, () -> 0), new MemberNames(), null);
 
     @Test
-    void aLongLoopOfRetriesLeavesRoomForItsEnd() {
+    void aLongLoopOfRetriesLeavesSpaceForItsEnd() {
         assertEquals(List.of(RETRY, RETRY, SUCCESS), highlightsAfter(50));
     }
 

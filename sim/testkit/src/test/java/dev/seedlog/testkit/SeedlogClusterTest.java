@@ -124,7 +124,8 @@ class SeedlogClusterTest {
             }
             if (security.hasSasl()) {
                 Map<String, Object> config = cluster.clientConfig();
-                config.compute("sasl.jaas.config", (name, login) -> login.toString().replace("secret", "guess"));
+                config.compute("sasl.jaas.config",
+                        (name, authentication) -> authentication.toString().replace("secret", "guess"));
                 assertDenied(SaslAuthenticationException.class, config);
             }
         }

@@ -63,7 +63,7 @@ public abstract class SingleNodeTest {
     }
 
     @AfterEach
-    final void judgeCluster() {
+    final void checkCluster() {
         cluster.close();
     }
 

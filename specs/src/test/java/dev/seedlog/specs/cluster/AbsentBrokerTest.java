@@ -61,7 +61,7 @@ class AbsentBrokerTest {
     }
 
     @Test
-    void aSetAsideLogStaysUntilItsTopicIsDeleted() {
+    void aQuarantinedLogStaysUntilItsTopicIsDeleted() {
         cluster.call(PlacementCalls.reassign(ORDERS, List.of(1)));
         absent.start();
         cluster.runFor(DELETION);

@@ -118,7 +118,7 @@ class DiskReserveTest {
         cluster.runFor(MEASURED);
         assertEquals(List.of("/data"),
                 cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(cluster.leaderOf("big", 0).address()))).value()
-                        .directoriesShortOfRoom());
+                        .directoriesLowOnSpace());
         assertEquals(other.acknowledged(), other.awaitAllRead());
 
         cluster.node(1).restart();
@@ -141,7 +141,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aFollowerWithoutRoomStillAppliesDeletions() {
+    void aFollowerWithoutSpaceStillAppliesDeletions() {
         start(3);
         cluster.allowDeleteRecords("big");
         TopicClient big = topic("big");
@@ -154,7 +154,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aLeaderHandsOverToAReplicaWithRoom() {
+    void aLeaderHandsOverToAReplicaWithSpace() {
         start(4);
         TopicClient orders = topic("orders");
         leaveFree(2, RESERVE_BYTES - 1);
@@ -253,7 +253,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aNewReplicaWaitsForRoom() {
+    void aNewReplicaWaitsForSpace() {
         start(2);
         write(TopicClient.create(cluster, TopicSpec.named("big").replicas(1).configs(Map.of("retention.ms", "-1"))),
                 4 * RESERVE_BYTES);
@@ -267,7 +267,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aMoveWaitsForRoom() {
+    void aMoveWaitsForSpace() {
         start(ClusterDriver.simulated(1).config("log.dirs", "/data,/more"));
         cluster.call(ConfigCalls.alterBroker(1, Map.of("replica.alter.log.dirs.io.max.bytes.per.second", "50000")));
         TopicClient big = topic("big");
@@ -284,7 +284,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aRepairWaitsForRoomForASecondCopy() {
+    void aRepairWaitsForSpaceForASecondCopy() {
         start(3);
         disk(3).setCapacity(2 * DISK_BYTES);
         write(topic("big"), 120 * RECORD_BYTES);

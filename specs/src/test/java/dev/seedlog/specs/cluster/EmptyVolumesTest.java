@@ -134,7 +134,7 @@ class EmptyVolumesTest {
     }
 
     @Test
-    void aWipedMajorityFoundsNoSecondCluster() {
+    void aWipedMajorityBootstrapsNoSecondCluster() {
         start(ClusterDriver.simulated(5).brokers(3));
         createTopic();
         SimulatedNode survivor = cluster.node(1).kill();
@@ -147,7 +147,7 @@ class EmptyVolumesTest {
     }
 
     @Test
-    void theOnlyVoterFoundsNoSecondClusterBesideItsBrokers() {
+    void theOnlyVoterBootstrapsNoSecondClusterBesideItsBrokers() {
         start(ClusterDriver.simulated(6).controllers(1).brokers(1));
         createTopic();
         SimulatedNode wiped = cluster.node(1).loseDisk().start();

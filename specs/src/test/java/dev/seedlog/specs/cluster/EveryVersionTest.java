@@ -75,7 +75,7 @@ class EveryVersionTest {
                 .config("group.initial.rebalance.delay.ms", "0").config("offsets.topic.num.partitions", "2")
                 .config("transaction.state.log.num.partitions", "2")
                 .config("share.coordinator.state.topic.num.partitions", "2").shards(2)
-                .loginAs(new SaslCredentials(SaslMechanism.PLAIN, ADMIN, "x", new SeededRandom(1)));
+                .authenticateAs(new SaslCredentials(SaslMechanism.PLAIN, ADMIN, "x", new SeededRandom(1)));
         for (String listener : List.of("plaintext", "controller")) {
             builder.config("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
                     + ".plain.PlainLoginModule required username=admin password=x user_admin=x;");

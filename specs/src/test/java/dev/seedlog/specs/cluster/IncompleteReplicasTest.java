@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IncompleteReplicasTest {
 
     private static final String LOG = "/data/orders-0";
-    private static final String SET_ASIDE = "kafka.server:type=ReplicaManager,name=SetAsideCommittedRecords";
+    private static final String QUARANTINED = "kafka.server:type=ReplicaManager,name=SetAsideCommittedRecords";
     private static final int NO_LEADER = -1;
 
     @AutoClose
@@ -119,7 +119,7 @@ class IncompleteReplicasTest {
     }
 
     @Test
-    void aFollowerSetsCommittedRecordsAsideAndFollows() {
+    void aFollowerQuarantinesCommittedRecordsAndFollows() {
         cluster.allowDataLoss();
         TopicClient topic = filledTopic(Map.of("unclean.leader.election.enable", "true"), 1, 2);
         cluster.node(2).stop();
@@ -129,7 +129,7 @@ class IncompleteReplicasTest {
         start(2);
         start(1);
         cluster.awaitIsr("orders", 0, List.of(1, 2));
-        assertEquals(3, cluster.node(1).metric(SET_ASIDE));
+        assertEquals(3, cluster.node(1).metric(QUARANTINED));
         assertEquals(sizeBytes, bytesOf(1, ".log") + bytesOf(1, "-stray"));
     }
 
@@ -262,7 +262,7 @@ class IncompleteReplicasTest {
         topic.produceAll(1, 1);
         start(2);
         cluster.awaitIsr("orders", 0, List.of(1, 2));
-        assertEquals(10, cluster.node(2).metric(SET_ASIDE));
+        assertEquals(10, cluster.node(2).metric(QUARANTINED));
     }
 
     @ParameterizedTest

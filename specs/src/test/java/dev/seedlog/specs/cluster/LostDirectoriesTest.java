@@ -70,7 +70,7 @@ class LostDirectoriesTest {
     }
 
     /** Damages flushed records of a log, with which broker 1 must start. */
-    private void damageLogOfOrders() {
+    private void corruptLogOfOrders() {
         String log = (isInOther(1, "orders") ? OTHER : "/data") + "/orders-0";
         // The recovery point is after the records by then.
         cluster.runFor(Duration.ofSeconds(70));
@@ -281,10 +281,10 @@ class LostDirectoriesTest {
     }
 
     @Test
-    void aRecreatedTopicDoesNotNeedTheDamagedLog() {
+    void aRecreatedTopicDoesNotNeedTheCorruptLog() {
         cluster = twoBrokers(1).config("log.flush.interval.messages", "1").start();
         filledTopics("orders");
-        damageLogOfOrders();
+        corruptLogOfOrders();
         DeleteTopicsResponse deleted = cluster.node(2).call(Api.DELETE_TOPICS, 5,
                 DeleteTopicsRequest.builder().topicNames(List.of("orders")).timeoutMs(30_000).build(),
                 DeleteTopicsResponse::read);

@@ -130,7 +130,7 @@ class MixedClusterTest {
     }
 
     @Test
-    void aDamagedReplicaLeadsIfKafkasControllerElectsIt() {
+    void aCorruptReplicaLeadsIfKafkasControllerElectsIt() {
         startWithKafkaOn(CONTROLLER, 1);
         topic = TopicClient.create(cluster, TopicSpec.named("wide").replicas(1, 2, 3));
         topic.produceAll(1, 10);

@@ -127,7 +127,7 @@ class OtherHistoryTest {
     }
 
     @Test
-    void aHealthyQuorumIgnoresAControllerThatFoundsTheClusterAgain() {
+    void aHealthyQuorumIgnoresAControllerThatBootstrapsTheClusterAgain() {
         cluster = ClusterDriver.simulated(9).controllers(3).brokers(1).dynamicVoters().start();
         VoterAdmin voters = new VoterAdmin(cluster);
         HostPort leader = cluster.node(1).controllerAddress();
@@ -145,7 +145,7 @@ class OtherHistoryTest {
     }
 
     @Test
-    void aFirstControllerWithoutItsDiskFoundsNoCluster() {
+    void aFirstControllerWithoutItsDiskBootstrapsNoCluster() {
         cluster = ClusterDriver.simulated(10).config("controller.quorum.bootstrap.servers", "broker:9093").build();
         SimulatedNode first = cluster.node(1).start().awaitExit().retire();
 
@@ -154,7 +154,7 @@ class OtherHistoryTest {
     }
 
     @Test
-    void aClusterThatHasFoundedItselfIsJoinedOnlyWithQuorumSettings() {
+    void aClusterThatHasBootstrappedItselfIsJoinedOnlyWithQuorumSettings() {
         cluster = ClusterDriver.simulated(11).roles("broker,controller", "broker")
                 .config("controller.quorum.voters", null).build();
         cluster.node(1).start().awaitServing();

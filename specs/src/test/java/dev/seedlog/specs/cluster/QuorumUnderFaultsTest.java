@@ -59,7 +59,7 @@ class QuorumUnderFaultsTest {
         int acknowledged = 0;
         for (long seed = FIRST; seed < FIRST + (roles == CHANGING ? 2 * SEEDS : SEEDS); seed++) {
             SimulatedCluster.Builder builder =
-                    ClusterDriver.simulated(seed).options(SimOptions.drawn(new SeededRandom(seed)))
+                    ClusterDriver.simulated(seed).options(SimOptions.generated(new SeededRandom(seed)))
                             .roles(ROLES.get(roles).toArray(String[]::new));
             try (SimulatedCluster cluster = (roles == CHANGING ? builder.dynamicVoters() : builder).build()) {
                 acknowledged += new Run(cluster, roles == CHANGING).run();

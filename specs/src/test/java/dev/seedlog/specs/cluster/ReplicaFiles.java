@@ -72,14 +72,14 @@ record ReplicaFiles(SimDisk disk, String directory) {
 
     /** Whether no segment has damaged bytes. */
     boolean isWhole() {
-        return ReplicaLog.segments(disk, directory).stream().noneMatch(name -> disk.isDamaged(directory + "/" + name));
+        return ReplicaLog.segments(disk, directory).stream().noneMatch(name -> disk.isCorrupt(directory + "/" + name));
     }
 
     List<String> names() {
         return disk.names(directory, false);
     }
 
-    long setAsideBytes() {
+    long quarantinedBytes() {
         return names().stream().filter(name -> name.endsWith(LogFileNames.STRAY))
                 .mapToLong(name -> disk.size(directory + "/" + name)).sum();
     }

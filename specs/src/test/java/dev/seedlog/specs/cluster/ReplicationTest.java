@@ -231,7 +231,7 @@ class ReplicationTest {
     void killsPowerCutsAndPartitionsLoseNothing(long seed) {
         SeededRandom random = new SeededRandom(seed);
         boolean flushedAcks = random.nextInt(2) == 0;
-        try (SimulatedCluster cluster = threeBrokers(seed, SimOptions.drawn(random), 1 + random.nextInt(3),
+        try (SimulatedCluster cluster = threeBrokers(seed, SimOptions.generated(random), 1 + random.nextInt(3),
                 "seedlog.fsync.acks", String.valueOf(flushedAcks),
                 "replica.lag.time.max.ms", String.valueOf(2_000 + 1_000 * random.nextInt(10)),
                 "leader.imbalance.check.interval.seconds", String.valueOf(2 + random.nextInt(20)),

@@ -63,19 +63,19 @@ class TokenClusterTest {
         provider.start();
         String url = "https://localhost:" + provider.getAddress().getPort() + "/token";
         System.setProperty(ALLOWED_URLS, url);
-        Map<String, String> login = Map.of("sasl.oauthbearer.token.endpoint.url", url, "sasl.jaas.config",
+        Map<String, String> authentication = Map.of("sasl.oauthbearer.token.endpoint.url", url, "sasl.jaas.config",
                 "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId=node"
                         + " clientSecret=secret ssl.truststore.type=PEM ssl.truststore.location=\""
                         + Files.writeString(folder.resolve("authority.pem"), certificates.authority()) + "\";");
         Map<String, String> settings = new HashMap<>(certificates.settings(certificates.node()));
-        settings.putAll(login);
+        settings.putAll(authentication);
         settings.putAll(Map.of("listener.security.protocol.map", "PLAINTEXT:SASL_SSL,CONTROLLER:SASL_SSL",
                 "sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.mechanism.inter.broker.protocol", "OAUTHBEARER",
                 "sasl.mechanism.controller.protocol", "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url",
                 keys.toUri().toString(), "min.insync.replicas", "3"));
         try (RealCluster cluster = ClusterDriver.real().brokers(3).configs(settings).start()) {
             Map<String, Object> client = new HashMap<>(certificates.settings(certificates.client()));
-            client.putAll(login);
+            client.putAll(authentication);
             client.putAll(Map.of("bootstrap.servers", cluster.bootstrapServers(), "security.protocol", "SASL_SSL",
                     "sasl.mechanism", "OAUTHBEARER", "acks", "all", "sasl.login.callback.handler.class",
                     "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler"));

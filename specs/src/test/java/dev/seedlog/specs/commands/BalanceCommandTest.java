@@ -11,7 +11,7 @@ import dev.seedlog.sim.driver.TopicSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The commands of the balancer against a real cluster. {@code BalancerStoriesTest} has its behaviour. */
+/** The commands of the balancer against a real cluster. {@code BalancerScenariosTest} has its behaviour. */
 class BalanceCommandTest {
     private static RealCluster.Builder cluster() {
         return ClusterDriver.real().config("seedlog.balancer.max.disk.percent", "100")

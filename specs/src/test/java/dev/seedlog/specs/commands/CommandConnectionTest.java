@@ -36,7 +36,7 @@ class CommandConnectionTest {
     @TempDir
     private Path folder;
 
-    private static Map<String, String> login(String mechanism, String user, String password) {
+    private static Map<String, String> authentication(String mechanism, String user, String password) {
         Map<String, String> properties = new TreeMap<>();
         properties.put("security.protocol", "SASL_PLAINTEXT");
         properties.put("sasl.mechanism", mechanism);
@@ -108,7 +108,7 @@ class CommandConnectionTest {
 
     @Test
     @Tag("slow")
-    void usersLogInAndAreToldWhatTheyMayNotDo() {
+    void usersAuthenticateAndAreToldWhatTheyMayNotDo() {
         try (ClusterDriver cluster = ClusterDriver.real().configs(Map.of(
                 "listeners", "SASL_PLAINTEXT://localhost:0,PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
                 "listener.security.protocol.map",
@@ -117,14 +117,14 @@ class CommandConnectionTest {
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", PLAIN + "user_admin=\"secret\";",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:admin;User:ANONYMOUS")).start()) {
-            Map<String, String> admin = login("PLAIN", "admin", "secret");
-            Map<String, String> bob = login("SCRAM-SHA-512", "bob", "of bob");
+            Map<String, String> admin = authentication("PLAIN", "admin", "secret");
+            Map<String, String> bob = authentication("SCRAM-SHA-512", "bob", "of bob");
             with(cluster, admin).run("topic create orders").succeeds();
             with(cluster, Map.of()).run("topic list").fails(ExitStatus.NO_PROGRESS, "if it requires a SASL login");
-            with(cluster, login("SCRAM-SHA-256", "bob", "x")).run("topic list").fails(ExitStatus.FAILURE,
+            with(cluster, authentication("SCRAM-SHA-256", "bob", "x")).run("topic list").fails(ExitStatus.FAILURE,
                     "the server offers");
             for (String command : List.of("topic list", "produce orders", "consume orders")) {
-                assertFalse(with(cluster, login("PLAIN", "admin", "wrong one")).run(command)
+                assertFalse(with(cluster, authentication("PLAIN", "admin", "wrong one")).run(command)
                         .fails(ExitStatus.FAILURE, "with PLAIN as admin failed").err().contains("wrong one"));
             }
             with(cluster, admin).input("of bob\n").run("user create bob -m SCRAM-SHA-512").succeeds();

@@ -113,15 +113,15 @@ class StatusCommandTest {
     }
 
     @Test
-    void aBrokerWhoseLoginIsRejectedSaysSoUntilItSucceeds() {
+    void aBrokerWhoseAuthenticationIsRejectedSaysSoUntilItSucceeds() {
         String key = "listener.name.internal.plain.sasl.jaas.config";
-        String login = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"broker\""
+        String authentication = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"broker\""
                 + " password=\"%s\" user_broker=\"right\";";
         try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(2).configs(Map.of(
                 "listeners", "PLAINTEXT://localhost:0,INTERNAL://localhost:0,CONTROLLER://localhost:0",
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,INTERNAL:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "inter.broker.listener.name", "INTERNAL", "sasl.enabled.mechanisms", "PLAIN",
-                "sasl.mechanism.inter.broker.protocol", "PLAIN", key, login.formatted("wrong"))).start()) {
+                "sasl.mechanism.inter.broker.protocol", "PLAIN", key, authentication.formatted("wrong"))).start()) {
             int leader = cluster.brokers().get(0).id();
             int follower = cluster.brokers().get(1).id();
             cluster.createTopic(TopicSpec.named("orders").replicas(leader, follower));
@@ -130,7 +130,10 @@ class StatusCommandTest {
                     "PROBLEMS broker " + follower + " cannot log in at \\S+:\\d+.*",
                     follower + " \\S+:\\d+ SASL_AUTHENTICATION_FAILED: .*");
 
-            CommandRun.of(cluster, "config set --broker %d '%s=%s'".formatted(follower, key, login.formatted("right")))
+            CommandRun
+                    .of(cluster,
+                            "config set --broker %d '%s=%s'".formatted(follower, key,
+                                    authentication.formatted("right")))
                     .succeeds();
             cluster.awaitUntil(() -> CommandRun.of(cluster, "status").status() == ExitStatus.OK);
         }

@@ -41,7 +41,7 @@ class UserCommandTest {
     private Path admin;
 
     @BeforeEach
-    void writeLogin() throws IOException {
+    void writeAuthentication() throws IOException {
         admin = Files.write(folder.resolve("admin"), List.of("security.protocol=SASL_PLAINTEXT", "sasl.mechanism=PLAIN",
                 "sasl.jaas.config=" + PLAIN + "username=\"admin\" password=\"top-secret\";"));
     }
@@ -55,12 +55,12 @@ class UserCommandTest {
         return CommandRun.against(cluster.bootstrapServers()).variable("SEEDLOG_COMMAND_CONFIG", properties.toString());
     }
 
-    private void awaitLogin(Path properties, int status) {
+    private void awaitAuthentication(Path properties, int status) {
         cluster.awaitUntil(() -> as(properties).run("user list").status() == status);
     }
 
     @Test
-    void aUserLogsInWithItsFileUntilItsPasswordIsChangedOrDeleted() throws Exception {
+    void aUserAuthenticatesWithItsFileUntilItsPasswordIsChangedOrDeleted() throws Exception {
         Path first = folder.resolve("first");
         assertEquals("""
                 USER  MECHANISM      ITERATIONS
@@ -70,7 +70,7 @@ class UserCommandTest {
                 .run("user create bob -m SCRAM-SHA-512,SCRAM-SHA-256 --write-config " + first).succeeds());
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(first)));
         assertFalse(Files.readString(first).contains("top-secret"));
-        awaitLogin(first, ExitStatus.OK);
+        awaitAuthentication(first, ExitStatus.OK);
         Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(first)) {
             properties.load(in);
@@ -82,11 +82,11 @@ class UserCommandTest {
 
         Path second = folder.resolve("second");
         as(admin).run("user update bob --random-password --write-config " + second).succeeds();
-        awaitLogin(first, ExitStatus.FAILURE);
+        awaitAuthentication(first, ExitStatus.FAILURE);
         as(second).run("user list").succeeds();
         as(admin).run("user delete bbo").fails(ExitStatus.FAILURE, "no SCRAM user 'bbo'; did you mean 'bob'?");
         as(admin).run("user delete bob").succeeds();
-        awaitLogin(second, ExitStatus.FAILURE);
+        awaitAuthentication(second, ExitStatus.FAILURE);
         assertEquals("[]\n", as(admin).run("user list --json").succeeds());
     }
 

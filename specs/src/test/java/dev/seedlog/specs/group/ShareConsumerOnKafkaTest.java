@@ -122,7 +122,7 @@ class ShareConsumerOnKafkaTest {
         } finally {
             kafka.close();
         }
-        judge();
+        evaluate();
     }
 
     private static void work(AcquiredRecord record, long value, ShardEnv env) {
@@ -281,7 +281,7 @@ class ShareConsumerOnKafkaTest {
         }
     }
 
-    private void judge() {
+    private void evaluate() {
         history.finish();
         HistoryChecker checker = new HistoryChecker();
         ops.forEach(checker::accept);

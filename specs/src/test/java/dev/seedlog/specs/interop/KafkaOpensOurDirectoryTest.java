@@ -29,10 +29,10 @@ class KafkaOpensOurDirectoryTest {
         // Kafka must load the identity of the store, and from a snapshot the tombstone of the story's deleted topic.
         directory.set("seedlog.remote.storage.url", folder.resolve("store").toString())
                 .set("metadata.log.max.snapshot.interval.ms", dynamicVoters ? "500" : "3600000");
-        DataDirectoryStory story = new DataDirectoryStory(directory.bootstrap());
+        DataDirectoryScenario scenario = new DataDirectoryScenario(directory.bootstrap());
         try (ForkedJvm seedlog = directory.startSeedlog()) {
-            story.begin();
-            story.check();
+            scenario.begin();
+            scenario.check();
             if (cleanly) {
                 assertEquals(0, seedlog.terminate(), seedlog.output());
             } else {
@@ -40,13 +40,13 @@ class KafkaOpensOurDirectoryTest {
             }
         }
         try (ForkedJvm kafka = directory.startKafka()) {
-            story.check();
-            story.nextChapter();
-            story.check();
+            scenario.check();
+            scenario.nextChapter();
+            scenario.check();
             kafka.kill();
         }
         try (ForkedJvm seedlog = directory.startSeedlog()) {
-            story.check();
+            scenario.check();
             assertEquals(0, seedlog.terminate(), seedlog.output());
         }
     }

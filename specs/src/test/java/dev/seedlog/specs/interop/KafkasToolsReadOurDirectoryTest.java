@@ -27,7 +27,7 @@ class KafkasToolsReadOurDirectoryTest {
         DataDirectory directory = new DataDirectory(folder)
                 .set("metadata.log.max.record.bytes.between.snapshots", "2000");
         try (ForkedJvm seedlog = directory.startSeedlog()) {
-            new DataDirectoryStory(directory.bootstrap()).begin();
+            new DataDirectoryScenario(directory.bootstrap()).begin();
             assertEquals(0, seedlog.terminate(), seedlog.output());
         }
         int partitions = 0;

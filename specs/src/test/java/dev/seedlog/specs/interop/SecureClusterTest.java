@@ -36,20 +36,20 @@ class SecureClusterTest {
     void aClusterThatRanWithoutSecurityReplicatesWithIt() throws Exception {
         int port = NodePorts.free().client();
         run(port);
-        assertEquals("PLAIN as node", run(port, "--secure").sasl().brokerLogin().toString());
+        assertEquals("PLAIN as node", run(port, "--secure").sasl().brokerAuthentication().toString());
     }
 
     @Test
-    void nodesLogInToEachOtherOverTls() throws Exception {
+    void nodesAuthenticateToEachOtherOverTls() throws Exception {
         NodeConfig node = run(NodePorts.free().client(), "--secure",
                 "-o", "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512",
                 "-o", "listener.name.brokers.sasl.enabled.mechanisms=SCRAM-SHA-512",
                 "-o", "listener.name.brokers.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram"
                         + ".ScramLoginModule required username=\"node\" password=\"secret\";");
         assertEquals(SecurityProtocol.SASL_SSL, node.interBrokerProtocol());
-        assertEquals("SCRAM-SHA-512 as node", node.sasl().brokerLogin().toString());
+        assertEquals("SCRAM-SHA-512 as node", node.sasl().brokerAuthentication().toString());
         assertEquals(SecurityProtocol.SASL_SSL, node.controllerProtocol());
-        assertEquals("PLAIN as node", node.sasl().controllerLogin().toString());
+        assertEquals("PLAIN as node", node.sasl().controllerAuthentication().toString());
     }
 
     /** Starts and stops two nodes, and returns the configuration of the first. A secure cluster gets a record. */

@@ -37,33 +37,33 @@ class WeOpenKafkasDirectoryTest {
             directory.staticVoters();
         }
         directory.formatByKafka(options);
-        DataDirectoryStory story = new DataDirectoryStory(directory.bootstrap());
-        SecurityStory security = new SecurityStory(directory.bootstrap());
+        DataDirectoryScenario scenario = new DataDirectoryScenario(directory.bootstrap());
+        SecurityScenario security = new SecurityScenario(directory.bootstrap());
         try (ForkedJvm kafka = directory.startKafka()) {
             security.begin();
             security.check();
-            story.begin();
+            scenario.begin();
             directory.awaitLine("log-start-offset-checkpoint", "in-lz4 0 7");
             end(kafka, cleanly);
         }
         long snapshotsBefore = directory.snapshots();
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             security.check();
-            story.check();
-            story.nextChapter();
-            story.check();
+            scenario.check();
+            scenario.nextChapter();
+            scenario.check();
             assertEquals(0, seedlog.terminate(), seedlog.output());
         }
         assertTrue(directory.snapshots() > snapshotsBefore, "Seedlog wrote no snapshot");
         try (ForkedJvm kafka = directory.startKafka()) {
-            story.check();
+            scenario.check();
             security.check();
         }
     }
 
     /** The metadata has a directory of its own, as on a controller. Kafka leaves our checkpoints there. */
     @Test
-    void kafkaKeepsALogThatWasSetAsideAndASecondMoveRaisesNoAlarm() throws Exception {
+    void kafkaKeepsALogThatWasQuarantinedAndASecondMoveRaisesNoAlarm() throws Exception {
         DataDirectory directory = new DataDirectory(folder).set("metadata.log.dir", folder.resolve("meta").toString());
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             CommandRun.against(directory.bootstrap()).run("topic create a.b").succeeds();
@@ -74,12 +74,12 @@ class WeOpenKafkasDirectoryTest {
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             seedlog.terminate();
         }
-        var setAside = directory.contents();
-        setAside.keySet().removeIf(name -> !name.contains("-stray"));
+        var quarantine = directory.contents();
+        quarantine.keySet().removeIf(name -> !name.contains("-stray"));
         try (ForkedJvm kafka = directory.startKafka()) {
             kafka.terminate();
         }
-        assertTrue(!setAside.isEmpty() && directory.contents().entrySet().containsAll(setAside.entrySet()));
+        assertTrue(!quarantine.isEmpty() && directory.contents().entrySet().containsAll(quarantine.entrySet()));
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             seedlog.terminate();
             assertEquals(List.of(), seedlog.output().lines()

@@ -118,7 +118,7 @@ class SingleVoterTest {
     }
 
     @Test
-    void recoversALogWithADamagedTopicId() {
+    void recoversALogWithACorruptTopicId() {
         start(oneVoter(6, false));
         node.kill().disk().media().corrupt(MetadataLogs.DIRECTORY + "/partition.metadata", 0, 0xFF);
         node.start().awaitServing();

@@ -51,7 +51,7 @@ class ValidatorMatchesKafkaTest {
     Arbitrary<ValidationRules> rules() {
         Arbitrary<Long> window = Arbitraries.of(0L, 10_000_000_000L, Samples.NOW, Long.MAX_VALUE);
         Arbitrary<CompressionPolicy> policy = Arbitraries.of(Compression.class).map(CompressionPolicy::of)
-                .injectNull(0.6).map(drawn -> drawn == null ? CompressionPolicy.PRODUCER : drawn);
+                .injectNull(0.6).map(generated -> generated == null ? CompressionPolicy.PRODUCER : generated);
         return Combinators.combine(Arbitraries.of(true, false), Arbitraries.of(TimestampType.class), window, window,
                 policy)
                 .as((keys, type, before, after, compression) -> new ValidationRules(keys, Integer.MAX_VALUE, type,

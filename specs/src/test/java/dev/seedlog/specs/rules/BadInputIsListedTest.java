@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BadInputIsListedTest {
 
     private static final Path TABLE = Project.ROOT.resolve("specs/BAD_INPUT.md");
-    private static final List<String> ONLY_ABOUT_BAD_INPUT = List.of("BadInputTest", "DamagedDirectoryTest",
+    private static final List<String> ONLY_ABOUT_BAD_INPUT = List.of("BadInputTest", "CorruptDirectoryTest",
             "RejectionsTest");
     private static final Pattern METHOD = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
     private static final Pattern CHECK = Pattern.compile("`(ci/[\\w.-]+): ([^`]+)`");

@@ -149,7 +149,7 @@ class BrokenRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sim.draw, sim.fault", "log, log.recovery", "replica.leader, replica.fetch"})
+    @CsvSource({"sim.plan, sim.fault", "log, log.recovery", "replica.leader, replica.fetch"})
     void aRingOfPackagesIsRejected(String first, String second) {
         snippets.writeClass("dev.seedlog." + first + ".First", "dev.seedlog." + second + ".Second next;");
         snippets.writeClass("dev.seedlog." + second + ".Second", "dev.seedlog." + first + ".First next;");

@@ -28,7 +28,7 @@ class RarePathsAreListedTest {
 
     private final String document = read(Project.ROOT.resolve("specs/FAULTS.md"));
     private final String known =
-            read(Project.ROOT.resolve("sim/src/main/resources/dev/seedlog/sim/draw/rare-paths.txt"));
+            read(Project.ROOT.resolve("sim/src/main/resources/dev/seedlog/sim/plan/rare-paths.txt"));
 
     @Test
     void theFlushedPathsAreThoseOfTheSources() throws IOException {

@@ -40,7 +40,7 @@ public final class SampleRequests {
      * @param served what the node serves
      * @param known names, numbers, ids and bytes (as arrays) that the node knows; two of three values are among them
      */
-    public static List<Sample> draw(ApiVersionsResponse served, List<Object> known, Random random) {
+    public static List<Sample> generate(ApiVersionsResponse served, List<Object> known, Random random) {
         SampleRequests samples = new SampleRequests(known, random);
         List<Sample> all = new ArrayList<>();
         JqwikSession.start();
@@ -50,7 +50,7 @@ public final class SampleRequests {
                 if (message.name().equals(api.apiName() + "Request")) {
                     int lowest = Math.max(each.minVersion(), message.versions().from());
                     for (int version = lowest; version <= each.maxVersion(); version++) {
-                        samples.draw(api, message, version, all);
+                        samples.generate(api, message, version, all);
                     }
                 }
             }
@@ -59,7 +59,7 @@ public final class SampleRequests {
         return all;
     }
 
-    private void draw(Api api, MessageSchema message, int version, List<Sample> all) {
+    private void generate(Api api, MessageSchema message, int version, List<Sample> all) {
         RandomGenerator<Map<String, Object>> values = TreeArbitraries.of(message, version).generator(1000);
         for (int i = 0; i < PER_VERSION; i++) {
             Map<?, ?> tree = (Map<?, ?>) withKnownValues(values.next(random).value());

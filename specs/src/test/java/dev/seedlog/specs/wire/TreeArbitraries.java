@@ -50,10 +50,10 @@ final class TreeArbitraries {
             names.add(Trees.UNKNOWN);
             values.add(unknownTags().asGeneric());
         }
-        return Combinators.combine(values).as(drawn -> {
+        return Combinators.combine(values).as(generated -> {
             Map<String, Object> tree = new LinkedHashMap<>();
             for (int i = 0; i < names.size(); i++) {
-                tree.put(names.get(i), drawn.get(i));
+                tree.put(names.get(i), generated.get(i));
             }
             return tree;
         });

@@ -71,10 +71,10 @@ class WireHostileBytesTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("messages")
-    void damagedBytesAreReadOrRejectedWithinBoundedMemory(MessageSchema message) {
+    void corruptBytesAreReadOrRejectedWithinBoundedMemory(MessageSchema message) {
         forSomeValues(message, (bytes, version, random) -> {
             for (int i = 0; i < 40; i++) {
-                readWithinBounds(message, Damage.damaged(bytes, random), version);
+                readWithinBounds(message, Corruption.corrupted(bytes, random), version);
             }
             byte[] noise = new byte[random.nextInt(400)];
             random.nextBytes(noise);

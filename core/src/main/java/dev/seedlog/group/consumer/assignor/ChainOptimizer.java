@@ -22,8 +22,8 @@ final class ChainOptimizer {
     /** The largest budget. It also bounds the length of a chain, so no sum of lower costs reaches a higher one. */
     static final int MAX_STEPS = 1 << 19;
 
-    private static final long REMOTE_COST = 1;
-    private static final long MOVE_COST = 2 * REMOTE_COST * MAX_STEPS;
+    private static final long CROSS_RACK_COST = 1;
+    private static final long MOVE_COST = 2 * CROSS_RACK_COST * MAX_STEPS;
     private static final long LOAD_COST = 2 * MOVE_COST * MAX_STEPS;
 
     private final GroupIndex group;
@@ -109,12 +109,12 @@ final class ChainOptimizer {
     /** Extends the chain that ends at an owner to all subscribers of its partition. */
     private void offer(int partition, int owner) {
         budget.spend(1);
-        long cost = costs[owner] - remoteCost(partition, owner);
+        long cost = costs[owner] - crossRackCost(partition, owner);
         int previous = ownership.previousOwner(partition);
         if (previous == owner) {
             cost += MOVE_COST;
         } else if (previous != GroupIndex.NONE) {
-            relax(previous, partition, cost - MOVE_COST + remoteCost(partition, previous));
+            relax(previous, partition, cost - MOVE_COST + crossRackCost(partition, previous));
         }
         int topic = group.topicOf(partition);
         if (racks == null && cost >= topicCosts[topic]) {
@@ -123,13 +123,13 @@ final class ChainOptimizer {
         topicCosts[topic] = cost;
         for (int cohort : group.cohortsOf(topic)) {
             for (Pool pool : poolsByCohort.get(cohort)) {
-                relax(pool, partition, cost + remoteCost(partition, pool.members.getInt(0)));
+                relax(pool, partition, cost + crossRackCost(partition, pool.members.getInt(0)));
             }
         }
     }
 
-    private long remoteCost(int partition, int member) {
-        return racks == null || racks.isLocal(partition, member) ? 0 : REMOTE_COST;
+    private long crossRackCost(int partition, int member) {
+        return racks == null || racks.isLocal(partition, member) ? 0 : CROSS_RACK_COST;
     }
 
     private void relax(Pool pool, int partition, long cost) {

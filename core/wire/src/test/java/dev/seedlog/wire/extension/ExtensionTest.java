@@ -30,7 +30,7 @@ class ExtensionTest {
     void theLayoutsAreThoseOfEarlierReleases() {
         assertEncoded(10_000, "000000000000002a", new GapsField(42));
         assertEncoded(10_000, "", new OtherShardField());
-        assertEncoded(10_000, "2f61", new ShortageField("/a"));
+        assertEncoded(10_000, "2f61", new FollowerLowOnSpaceField("/a"));
         assertEncoded(10_000, "0102", new ProducersField(BufferSlice.of(new byte[] {1, 2})));
         assertEncoded(10_000, ID_HEX + "00000001" + ID_HEX, HISTORY);
         assertEncoded(10_001, ID_HEX + "0000000000000007", EPOCHS);

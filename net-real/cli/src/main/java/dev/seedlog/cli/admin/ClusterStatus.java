@@ -96,7 +96,7 @@ public final class ClusterStatus {
 
         probes.forEach((id, probe) -> noteSoftware(id, probe, sizeOf(details.get(id)) != null));
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
-        report.table("REJECTED LOGINS", rejectedLogins(details));
+        report.table("REJECTED LOGINS", authenticationFailures(details));
         addShortages(details);
         addStore(details);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
@@ -172,14 +172,15 @@ public final class ClusterStatus {
 
     /** Null if the broker is down, is not Seedlog, or the user may not describe the cluster. */
     private static @Nullable Cell sizeOf(@Nullable Pending<BrokerDetails> call) {
-        return call == null || call.error() != ErrorCode.NONE || call.get().setAsideBytes().isEmpty() ? null
-                : Cell.ofBytes(call.get().setAsideBytes().getAsLong());
+        return call == null || call.error() != ErrorCode.NONE || call.get().quarantinedBytes().isEmpty() ? null
+                : Cell.ofBytes(call.get().quarantinedBytes().getAsLong());
     }
 
-    private Table rejectedLogins(Map<Integer, Pending<BrokerDetails>> details) {
+    private Table authenticationFailures(Map<Integer, Pending<BrokerDetails>> details) {
         Table table = new Table("BROKER", "AT", "REASON");
         details.forEach((id, call) -> {
-            Map<String, String> reasons = call.error() == ErrorCode.NONE ? call.get().rejectedLogins() : Map.of();
+            Map<String, String> reasons =
+                    call.error() == ErrorCode.NONE ? call.get().authenticationFailures() : Map.of();
             reasons.forEach((address, reason) -> table.add(id, address, reason));
             if (!reasons.isEmpty()) {
                 problems.add("broker " + id + " cannot log in at " + String.join(", ", reasons.keySet()));
@@ -191,7 +192,7 @@ public final class ClusterStatus {
     private void addShortages(Map<Integer, Pending<BrokerDetails>> details) {
         details.forEach((id, call) -> {
             if (call.error() == ErrorCode.NONE) {
-                call.get().directoriesShortOfRoom()
+                call.get().directoriesLowOnSpace()
                         .forEach(path -> problems.add("broker " + id + " is short of room in " + path));
             }
         });

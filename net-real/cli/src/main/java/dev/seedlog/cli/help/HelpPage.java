@@ -138,11 +138,11 @@ public final class HelpPage {
     /** Appends text after a prefix, and indents continuation lines by the length of the prefix. */
     private void wrap(String prefix, String text) {
         String start = prefix;
-        int room = WIDTH - prefix.length();
+        int headroom = WIDTH - prefix.length();
         for (String paragraph : text.split("\n", -1)) {
             String rest = paragraph;
             do {
-                int end = paragraph.startsWith(" ") ? rest.length() : endOfLine(rest, room);
+                int end = paragraph.startsWith(" ") ? rest.length() : endOfLine(rest, headroom);
                 page.append((start + rest.substring(0, end)).stripTrailing()).append('\n');
                 rest = rest.substring(end).stripLeading();
                 start = " ".repeat(prefix.length());
@@ -151,10 +151,10 @@ public final class HelpPage {
     }
 
     /** The end of the last word that fits, or of the first word if none does. */
-    private static int endOfLine(String text, int room) {
+    private static int endOfLine(String text, int headroom) {
         String padded = text + " ";
         // An exit status stays with its meaning.
-        int blank = STATUS.matcher(padded).replaceAll("$1_").lastIndexOf(' ', room);
+        int blank = STATUS.matcher(padded).replaceAll("$1_").lastIndexOf(' ', headroom);
         return blank > 0 ? blank : padded.indexOf(' ');
     }
 }

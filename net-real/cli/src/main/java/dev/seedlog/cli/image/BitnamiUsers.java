@@ -106,12 +106,13 @@ final class BitnamiUsers {
         Map<String, String> own = ofControllers ? read(CONTROLLER) : ofBrokers ? read(BROKER) : Map.of();
         Map<String, String> users = ofControllers ? new LinkedHashMap<>() : read(CLIENTS);
         users.putAll(own);
-        List<String> ofOwnLogin = ofControllers ? settings.list(SASL_MECHANISM_CONTROLLER_PROTOCOL)
+        List<String> ofOwnAuthentication = ofControllers ? settings.list(SASL_MECHANISM_CONTROLLER_PROTOCOL)
                 : ofBrokers ? settings.list(SASL_MECHANISM_INTER_BROKER_PROTOCOL) : List.of();
         for (SaslMechanism mechanism : known(mechanismsOf(listener).stream()).toList()) {
-            boolean lacksOwnLogin = own.isEmpty() && ofOwnLogin.contains(mechanism.mechanismName());
+            boolean isMissingOwnAuthentication =
+                    own.isEmpty() && ofOwnAuthentication.contains(mechanism.mechanismName());
             boolean isPlain = mechanism == SaslMechanism.PLAIN;
-            if (isPlain ? !users.isEmpty() : mechanism.isScram() && !lacksOwnLogin) {
+            if (isPlain ? !users.isEmpty() : mechanism.isScram() && !isMissingOwnAuthentication) {
                 String key = mechanism.mechanismName().toLowerCase(Locale.ROOT) + "." + SASL_JAAS_CONFIG;
                 settings.addDefault(new ConfigEntry(ImageListeners.keyOf(listener, key),
                         loginModule(mechanism, own, isPlain ? users : Map.of()), SOURCE));

@@ -1,8 +1,8 @@
 package dev.seedlog.cli.main;
 
 import dev.seedlog.cli.ClusterCommand;
+import dev.seedlog.cli.DiscardCorruptCommand;
 import dev.seedlog.cli.FormatCommand;
-import dev.seedlog.cli.GiveUpCommand;
 import dev.seedlog.cli.InfoCommand;
 import dev.seedlog.cli.RandomUuidCommand;
 import dev.seedlog.cli.RecoverCommand;
@@ -64,7 +64,7 @@ public final class Main {
         commands.put("info", InfoCommand::new);
         commands.put("random-uuid", RandomUuidCommand::new);
         commands.put("recover", RecoverCommand::new);
-        commands.put("give-up", GiveUpCommand::new);
+        commands.put("give-up", DiscardCorruptCommand::new);
         return commands;
     }
 }

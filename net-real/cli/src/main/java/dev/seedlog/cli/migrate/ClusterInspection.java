@@ -16,28 +16,30 @@ import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
-import dev.seedlog.node.MoveCheck;
-import dev.seedlog.node.MoveFindings;
-import dev.seedlog.node.MoveFindings.Kind;
+import dev.seedlog.node.MigrationCheck;
+import dev.seedlog.node.MigrationFindings;
+import dev.seedlog.node.MigrationFindings.Kind;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import java.util.List;
 
-/** Fetches a running cluster's health status and the metadata needed for the migration check ({@link MoveCheck}). */
+/**
+ * Fetches a running cluster's health status and the metadata needed for the migration check ({@link MigrationCheck}).
+ */
 final class ClusterInspection {
 
     private final ClientSession session;
-    private final MoveFindings findings;
+    private final MigrationFindings findings;
     private MetadataImage image = MetadataImage.EMPTY;
 
-    ClusterInspection(ClientSession session, MoveFindings findings) {
+    ClusterInspection(ClientSession session, MigrationFindings findings) {
         this.session = session;
         this.findings = findings;
     }
 
-    void run(MoveCheck check) {
+    void run(MigrationCheck check) {
         session.call("describe the features", FeatureCalls.finalized()).forEach(
                 (name, level) -> apply(ImageSnapshot.feature(name, level)));
         for (MetadataResponseTopic topic : session.call("describe the topics", MetadataCalls.describe(null)).topics()) {

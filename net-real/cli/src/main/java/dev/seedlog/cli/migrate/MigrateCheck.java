@@ -8,9 +8,9 @@ import dev.seedlog.cli.client.ConnectionOptions;
 import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.TerminalCommand;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.node.MoveCheck;
-import dev.seedlog.node.MoveFindings;
-import dev.seedlog.node.MoveFindings.Kind;
+import dev.seedlog.node.MigrationCheck;
+import dev.seedlog.node.MigrationFindings;
+import dev.seedlog.node.MigrationFindings.Kind;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs the migration check ({@link MoveCheck}) and prints the findings. */
+/** Runs the migration check ({@link MigrationCheck}) and prints the findings. */
 @Command(name = "check", description = {"Lists what would stop or change a move from Kafka, or back to it.",
     "It reads a node's configuration and directories as a start does, and changes nothing; the node may be running."
             + " Only with -b or --command-config does it ask a cluster, which must be healthy."},
@@ -47,11 +47,12 @@ final class MigrateCheck extends TerminalCommand {
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
-    private final MoveFindings findings = new MoveFindings();
+    private final MigrationFindings findings = new MigrationFindings();
 
     @Override
     protected void run() {
-        MoveCheck check = back ? MoveCheck.toKafka(findings) : MoveCheck.toSeedlog(findings, heapBytes());
+        MigrationCheck check =
+                back ? MigrationCheck.toKafka(findings) : MigrationCheck.toSeedlog(findings, heapBytes());
         ObjectDescription report = new ObjectDescription().field("MOVE TO", back ? "Kafka" : "Seedlog");
         if (node.isGiven() || !connection.isGiven()) {
             checkNode(check, report);
@@ -72,10 +73,10 @@ final class MigrateCheck extends TerminalCommand {
         }
     }
 
-    private void checkNode(MoveCheck check, ObjectDescription report) {
+    private void checkNode(MigrationCheck check, ObjectDescription report) {
         // Settings that only Seedlog rejects or ignores do not matter to Kafka.
         NodeInspection inspection =
-                new NodeInspection(node, terminal().environment(), findings, back ? new MoveFindings() : findings);
+                new NodeInspection(node, terminal().environment(), findings, back ? new MigrationFindings() : findings);
         try {
             inspection.run(check, connection.isGiven() ? Kind.NOT_CHECKED : Kind.OBSTACLE);
         } catch (IOException e) {

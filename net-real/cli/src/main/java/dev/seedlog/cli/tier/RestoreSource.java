@@ -66,7 +66,7 @@ record RestoreSource(TopicDescription topic, List<Partition> partitions) {
         if (partition.isTurnedOff()) {
             throw CommandFailure.failed(partition.objects().url() + "/" + BucketLayout.MANIFEST
                     + ": tiered storage was turned off, which has deleted the uploaded records");
-        } else if (!read.failedWith(StoreError.Kind.NOT_FOUND) && !read.failedWith(StoreError.Kind.DAMAGED)) {
+        } else if (!read.failedWith(StoreError.Kind.NOT_FOUND) && !read.failedWith(StoreError.Kind.CORRUPT)) {
             return read.get();
         } else if (rebuilds) {
             return new PartitionManifest(topic, partition.number(), 0, 0, false, 0, partition.rebuild());

@@ -92,7 +92,7 @@ final class StoreSession implements AutoCloseable {
                 }
                 await(new CompletableFuture<Boolean>().completeOnTimeout(true, BACKOFF_MS * attempt,
                         TimeUnit.MILLISECONDS));
-            } else if (attempt == MAX_ATTEMPTS || !result.failedWith(StoreError.Kind.DAMAGED)) {
+            } else if (attempt == MAX_ATTEMPTS || !result.failedWith(StoreError.Kind.CORRUPT)) {
                 return result;
             }
         }

@@ -62,7 +62,7 @@ record StoredPartition(Bucket bucket, int number, PartitionObjects objects, Resu
                 .flatMap(key -> Stream.ofNullable(SegmentName.ofKey(key))).toList();
         for (Result<RemoteSegments> index : bucket.session.map(names,
                 name -> bucket.session.<RemoteSegments>call(done -> objects.describe(name, done)))) {
-            if (!index.failedWith(StoreError.Kind.NOT_FOUND) && !index.failedWith(StoreError.Kind.DAMAGED)) {
+            if (!index.failedWith(StoreError.Kind.NOT_FOUND) && !index.failedWith(StoreError.Kind.CORRUPT)) {
                 chain.add(index.get());
             }
         }

@@ -100,9 +100,9 @@ final class TierDescribe extends TerminalCommand {
         List<SegmentName> unlisted = partition.list().stream()
                 .flatMap(object -> Stream.ofNullable(SegmentName.ofKey(object.key())))
                 .filter(name -> !segments.lists(name)).toList();
-        long setAside = unlisted.stream().filter(manifest::setsAside).count();
+        long quarantine = unlisted.stream().filter(manifest::quarantines).count();
         table.add(partition.number(), segments.startOffset(), segments.endOffset(), segments.all().size(),
                 StoredPartition.size(segments.all()), manifest.leaderEpoch(),
-                StoredPartition.newestRecord(segments.all()), unlisted.size() - setAside, setAside);
+                StoredPartition.newestRecord(segments.all()), unlisted.size() - quarantine, quarantine);
     }
 }

@@ -137,11 +137,11 @@ class PartitionCheckTest {
     }
 
     @Test
-    void aDamagedReadIsRepeated() {
+    void aCorruptReadIsRepeated() {
         AtomicInteger reads = new AtomicInteger();
         assertEquals("intact", session.<String>call(done -> {
             if (reads.incrementAndGet() == 1) {
-                done.onFailure(new StoreError(StoreError.Kind.DAMAGED, "url", "a bit has flipped"));
+                done.onFailure(new StoreError(StoreError.Kind.CORRUPT, "url", "a bit has flipped"));
             } else {
                 done.onSuccess("intact");
             }

@@ -13,7 +13,7 @@ final class Interval {
     Interval(RandomSource random, long meanNanos) {
         this.random = random;
         this.meanNanos = meanNanos;
-        this.endNanos = System.nanoTime() + drawNanos();
+        this.endNanos = System.nanoTime() + generateNanos();
     }
 
     /** Whether the interval has elapsed. If so, the next one begins. */
@@ -21,16 +21,16 @@ final class Interval {
         if (meanNanos == 0 || System.nanoTime() - endNanos < 0) {
             return false;
         }
-        endNanos = System.nanoTime() + drawNanos();
+        endNanos = System.nanoTime() + generateNanos();
         return true;
     }
 
     /** Sleeps for one interval. */
     void sleep() throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(drawNanos());
+        TimeUnit.NANOSECONDS.sleep(generateNanos());
     }
 
-    private long drawNanos() {
+    private long generateNanos() {
         return meanNanos / 1_000 * (100 + random.nextInt(1_800));
     }
 }

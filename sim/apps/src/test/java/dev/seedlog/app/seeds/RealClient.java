@@ -63,7 +63,7 @@ abstract class RealClient implements Substitutes.Program {
         return null;
     }
 
-    static <T> T drawOne(RandomSource random, List<T> choices) {
+    static <T> T generateOne(RandomSource random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.group.GroupProtocol;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.OptionalClient;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SimplerPlans;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.OptionalClient;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.SimplerPlans;
 import dev.seedlog.sim.replay.OpenSeeds;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.Replay;
 import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.RunSummary;
 import dev.seedlog.sim.replay.Shrinker;
-import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
@@ -59,13 +59,14 @@ class RealClientSeedsTest {
     @ValueSource(booleans = {true, false})
     void aSeedWithEveryKindOfClientPassesAndRepeats(boolean isClassic) throws IOException {
         assumeTrue(isClassic || ClientBuilder.hasConsumerProtocol());
-        Plan plan = Stream.iterate(1L, seed -> seed + 1).map(SwarmDraw::draw)
-                .filter(drawn -> drawn.workload().has(WorkerPlan.class) != isClassic)
-                .filter(drawn -> drawn.topology().isSole() && OptionalClient.of(drawn).isEmpty())
-                .filter(drawn -> drawn.faults().stream().noneMatch(RealClientSeedsTest::fencesTheBroker))
+        Plan plan = Stream.iterate(1L, seed -> seed + 1).map(PlanGenerator::generate)
+                .filter(generated -> generated.workload().has(WorkerPlan.class) != isClassic)
+                .filter(generated -> generated.topology().isSole() && OptionalClient.of(generated).isEmpty())
+                .filter(generated -> generated.faults().stream().noneMatch(RealClientSeedsTest::fencesTheBroker))
                 .map(RealClientSeedsTest::shortened)
-                .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size() + (isClassic ? -1 : 1))
-                .filter(drawn -> hasOneProtocol(drawn, isClassic)).findFirst()
+                .filter(generated -> generated.workload().clients().size() == RealClient.KINDS.size()
+                        + (isClassic ? -1 : 1))
+                .filter(generated -> hasOneProtocol(generated, isClassic)).findFirst()
                 .orElseThrow();
 
         assertTrue(passes(run(plan, true)), "the output has the report");
@@ -83,8 +84,8 @@ class RealClientSeedsTest {
         OpenSeeds clientBugs = OpenSeeds.read(Path.of("../../specs/regressions/kafka-clients"));
         List<Long> failed = new ArrayList<>();
         for (long seed : seeds) {
-            Run run = run(draw(seed), seed % TWICE_EVERY == 0);
-            if (clientBugs.judge(run.result()).verdict() == Verdict.SKIPPED) {
+            Run run = run(generate(seed), seed % TWICE_EVERY == 0);
+            if (clientBugs.evaluate(run.result()).verdict() == Verdict.SKIPPED) {
                 System.out.println(clientBugs.reason(seed));
             } else if (!passes(run)) {
                 failed.add(seed);
@@ -106,8 +107,8 @@ class RealClientSeedsTest {
         assertTrue(passes(replay.run()), "the output has the report");
     }
 
-    private static Plan draw(long seed) {
-        Plan plan = SwarmDraw.draw(seed);
+    private static Plan generate(long seed) {
+        Plan plan = PlanGenerator.generate(seed);
         return ClientBuilder.hasConsumerProtocol() ? plan : withClassicPipelines(plan);
     }
 
@@ -159,7 +160,7 @@ class RealClientSeedsTest {
             out.println("  settings: " + run.plan().summary());
             out.print(Report.of(run.result()));
         } else {
-            Story.print(out, shrunk);
+            RunSummary.print(out, shrunk);
         }
         Path file = Path.of("target", "seed-" + run.result().seed() + "-" + VERSION + ".edn").toAbsolutePath();
         PlanFile.of(shrunk).write(file);

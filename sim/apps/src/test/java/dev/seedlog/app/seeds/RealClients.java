@@ -2,11 +2,11 @@ package dev.seedlog.app.seeds;
 
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.sim.cluster.SeedlogNodes;
-import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.Target;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.Target;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;

@@ -56,7 +56,7 @@ final class RealConsumer extends RealClient implements ReadingProgram {
         while (!poller.isUnusable()) {
             poller.poll();
             if (seeks.hasElapsed() && !workload.ending()) {
-                TopicPartition partition = drawOne(random, partitions);
+                TopicPartition partition = generateOne(random, partitions);
                 if (poller.position(partition) > 0 && random.nextInt(2) == 0) {
                     poller.seek(partition, random.nextInt((int) poller.position(partition)));
                 } else {

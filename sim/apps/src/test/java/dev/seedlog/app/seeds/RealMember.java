@@ -38,7 +38,7 @@ final class RealMember extends RealClient implements ReadingProgram {
                 : Nanos.ofMillis(plan.group().autoCommitIntervalMs()));
         while (true) {
             Interval life = new Interval(random, plan.meanLifeNanos());
-            GroupSettings group = plan.group().with(drawOne(random, plan.protocols()));
+            GroupSettings group = plan.group().with(generateOne(random, plan.protocols()));
             try (var consumer = new ClientBuilder(workload, plan.client()).inGroup(group).consumer(plan.settings())) {
                 subscription = new RecordedSubscription(consumer, recorder, member, group);
                 consumer.subscribe(plan.topics(), subscription);

@@ -14,7 +14,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.Values;
-import dev.seedlog.sim.workload.partition.BatchDraw;
+import dev.seedlog.sim.workload.partition.BatchGenerator;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,7 +40,7 @@ final class RealProducer extends RealClient {
 
     @Override
     void run(RandomSource random) throws InterruptedException {
-        BatchDraw draw = new BatchDraw(workload, plan, random);
+        BatchGenerator generate = new BatchGenerator(workload, plan, random);
         long value = Values.of(recorder.producer(plan.settings()), 0);
         Compression compression = plan.compressions().get(plan.compressions().size() - 1);
         try (var producer = new ClientBuilder(workload, plan.client())
@@ -48,14 +48,14 @@ final class RealProducer extends RealClient {
             Metric retries = producer.metrics().values().stream()
                     .filter(metric -> metric.metricName().name().equals("record-retry-total")).findAny().orElseThrow();
             while (!workload.ending()) {
-                String topic = drawOne(random, plan.topics());
+                String topic = generateOne(random, plan.topics());
                 var partition = new TopicPartition(topic, random.nextInt(producer.partitionsFor(topic).size()));
                 if (!workload.ending() && openByValue.size() < plan.maxPending() * plan.sizes().maxRecords()) {
-                    for (ProducerBatch single : KafkaTypes.split(draw.batch(partition, value, 0))) {
+                    for (ProducerBatch single : KafkaTypes.split(generate.batch(partition, value, 0))) {
                         send(producer, retries, single, value++);
                     }
                 }
-                TimeUnit.NANOSECONDS.sleep(draw.pauseNanos());
+                TimeUnit.NANOSECONDS.sleep(generate.pauseNanos());
             }
         }
     }

@@ -3,7 +3,7 @@ package dev.seedlog.app.seeds;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.workload.plan.ClientKind;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.queue.ShareRecorder;
-import dev.seedlog.sim.workload.queue.WorkerHabits;
+import dev.seedlog.sim.workload.queue.WorkerBehavior;
 import dev.seedlog.simworld.SimWorld;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +35,7 @@ final class RealWorker extends RealClient {
 
     @Override
     void run(RandomSource random) throws InterruptedException {
-        WorkerHabits habits = new WorkerHabits(workload, plan, random);
+        WorkerBehavior habits = new WorkerBehavior(workload, plan, random);
         while (true) {
             if (!workload.isPaused(plan.groupId())) {
                 live(habits, new Interval(random, plan.meanLifeNanos()));
@@ -44,7 +44,7 @@ final class RealWorker extends RealClient {
         }
     }
 
-    private void live(WorkerHabits habits, Interval life) throws InterruptedException {
+    private void live(WorkerBehavior habits, Interval life) throws InterruptedException {
         try (var consumer = new ClientBuilder(workload, plan.client()).shareConsumer(plan.settings())) {
             consumer.subscribe(plan.topics());
             while ((workload.ending() || !life.hasElapsed()) && !workload.isPaused(plan.groupId())) {

@@ -4,7 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.txn.TransactionRecorder;
-import dev.seedlog.sim.workload.txn.WriterDraw;
+import dev.seedlog.sim.workload.txn.WriterGenerator;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +21,13 @@ final class RealWriter extends RealClient {
 
     @Override
     void run(RandomSource random) throws InterruptedException {
-        WriterDraw draw = new WriterDraw(workload, plan, random);
+        WriterGenerator generate = new WriterGenerator(workload, plan, random);
         Interval pause = new Interval(random, plan.meanPauseNanos());
         while (!workload.ending()) {
             try (var transactions = new RecordedTransactions(workload, plan, plan.sending())) {
                 history = transactions.history();
                 while (!transactions.isStopped() && !workload.ending()) {
-                    write(transactions, draw);
+                    write(transactions, generate);
                     pause.sleep();
                 }
             }
@@ -35,15 +35,16 @@ final class RealWriter extends RealClient {
         }
     }
 
-    private void write(RecordedTransactions transactions, WriterDraw draw) throws InterruptedException {
-        transactions.run(draw.batches(workload.topic(plan.topic()).partitions(), transactions::nextValue, 0), () -> {
-            TimeUnit.NANOSECONDS.sleep(draw.openNanos());
-            // An abort discards the records that were not sent yet.
-            if (draw.random().nextInt(2) == 0) {
-                transactions.producer().flush();
-            }
-            return !draw.isAborted();
-        });
+    private void write(RecordedTransactions transactions, WriterGenerator generate) throws InterruptedException {
+        transactions.run(generate.batches(workload.topic(plan.topic()).partitions(), transactions::nextValue, 0),
+                () -> {
+                    TimeUnit.NANOSECONDS.sleep(generate.openNanos());
+                    // An abort discards the records that were not sent yet.
+                    if (generate.random().nextInt(2) == 0) {
+                        transactions.producer().flush();
+                    }
+                    return !generate.isAborted();
+                });
     }
 
     @Override

@@ -9,7 +9,7 @@ import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
-import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.UncheckableHistoryException;
 import dev.seedlog.histories.check.CheckResult;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryReader;
@@ -124,7 +124,7 @@ final class CheckCommand implements Callable<Integer> {
             return Files.isRegularFile(file) ? check(file, file) : checkCopy(file);
         } catch (NoSuchFileException e) {
             err.println(file + ": there is no such file");
-        } catch (UnreadableHistoryException | UnjudgeableHistoryException e) {
+        } catch (UnreadableHistoryException | UncheckableHistoryException e) {
             err.println(file + ": " + e.getMessage());
         } catch (IOException e) {
             err.println(file + ": it cannot be read (" + e.getMessage() + ")");
@@ -172,12 +172,12 @@ final class CheckCommand implements Callable<Integer> {
         List<Violation> violations = violations(file, result.findings(), names);
         int status = print(name, result, violations, timeline);
         page.write(() -> {
-            Page drawn = new Page(name.toString(), result.outcome().word(), result.operations() + " entries",
+            Page generated = new Page(name.toString(), result.outcome().word(), result.operations() + " entries",
                     violations);
             try (InputStream in = Files.newInputStream(file)) {
-                HistoryReader.read(in, new OperationLanes(drawn));
+                HistoryReader.read(in, new OperationLanes(generated));
             }
-            return drawn;
+            return generated;
         });
         if (splitDirectory != null) {
             split(file);
@@ -193,8 +193,8 @@ final class CheckCommand implements Callable<Integer> {
                     .put("undecided", result.undecided()), violations, timeline.explain(violations)));
             out.flush();
         } else {
-            String judged = result.judged().isEmpty() ? "" : " on " + String.join(" and ", result.judged());
-            out.println(file + ": " + result.outcome().word() + ", " + result.operations() + " entries" + judged);
+            String evaluated = result.evaluated().isEmpty() ? "" : " on " + String.join(" and ", result.evaluated());
+            out.println(file + ": " + result.outcome().word() + ", " + result.operations() + " entries" + evaluated);
             out.flush();
             PrintWriter err = spec.commandLine().getErr();
             Report.print(err, violations, timeline.explain(violations));

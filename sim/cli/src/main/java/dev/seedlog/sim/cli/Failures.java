@@ -1,7 +1,7 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.cli.Launcher;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.replay.Cause;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.Report;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.Spelling;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.storm.StormFault;
 import java.util.Iterator;
 import java.util.stream.Stream;

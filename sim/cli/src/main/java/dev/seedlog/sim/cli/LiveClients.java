@@ -113,10 +113,10 @@ final class LiveClients {
             spec.commandLine().getErr().println(spec.qualifiedName() + ": " + listener.why);
             return ExitStatus.FAILURE;
         }
-        return judge(live, ending);
+        return evaluate(live, ending);
     }
 
-    private int judge(LiveRun live, Supplier<List<String>> ending) throws IOException {
+    private int evaluate(LiveRun live, Supplier<List<String>> ending) throws IOException {
         history.write(live.history());
         PrintWriter out = spec.commandLine().getOut();
         out.println(live.history().size() + " entries; acknowledged " + live.counts().acked() + " records, polled "
@@ -139,12 +139,12 @@ final class LiveClients {
     }
 
     private Page draw(LiveRun live, List<Violation> violations) throws IOException {
-        Page drawn = new Page(spec.name() + " with seed " + live.seed(), violations.isEmpty() ? "valid" : "invalid",
+        Page generated = new Page(spec.name() + " with seed " + live.seed(), violations.isEmpty() ? "valid" : "invalid",
                 live.history().size() + " entries", violations);
-        NodeLanes nodes = new NodeLanes(drawn);
+        NodeLanes nodes = new NodeLanes(generated);
         timeline(live).eventsOfNodes().forEach(nodes::addOfRealNode);
-        live.history().forEach(new OperationLanes(drawn)::accept);
-        return drawn;
+        live.history().forEach(new OperationLanes(generated)::accept);
+        return generated;
     }
 
     private RecordedTimeline timeline(LiveRun live) throws IOException {

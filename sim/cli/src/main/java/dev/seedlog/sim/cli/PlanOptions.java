@@ -1,8 +1,8 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.page.RunRecording;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.replay.JavaScenario;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.SeedResult;

@@ -72,10 +72,10 @@ final class ProgressLine implements AutoCloseable {
 
     /** Runs code that prints whole lines and flushes them. They appear above the progress line. */
     synchronized void printAbove(Runnable print) {
-        boolean wasDrawn = isDrawn;
+        boolean wasGenerated = isDrawn;
         erase();
         print.run();
-        if (wasDrawn) {
+        if (wasGenerated) {
             draw();
         }
     }

@@ -2,12 +2,12 @@ package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.replay.BadPlanException;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.Replay;
 import dev.seedlog.sim.replay.Run;
-import dev.seedlog.sim.replay.Story;
+import dev.seedlog.sim.replay.RunSummary;
 import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
@@ -124,7 +124,7 @@ final class ReplayCommand implements Callable<Integer> {
         if (run.result().verdict() == Verdict.OK) {
             table.printMissedFaults(run);
         } else if (!plans.shrinks()) {
-            Story.print(spec.commandLine().getErr(), run);
+            RunSummary.print(spec.commandLine().getErr(), run);
         }
         out.println(replay.conclusion());
         out.flush();

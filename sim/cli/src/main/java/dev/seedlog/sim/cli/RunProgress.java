@@ -1,7 +1,7 @@
 package dev.seedlog.sim.cli;
 
-import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.simworld.SimWorld;

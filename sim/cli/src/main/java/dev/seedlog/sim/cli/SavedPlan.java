@@ -1,12 +1,12 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.cli.Launcher;
-import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.PlanSize;
 import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.RunSummary;
 import dev.seedlog.sim.replay.Shrinker;
-import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.report.SeedResult;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -95,7 +95,7 @@ final class SavedPlan {
         }
         write(shrunk);
         err.println("shrunk in " + shrinker.runs() + " runs to " + PlanSize.of(shrunk.plan()) + ":");
-        Story.print(err, shrunk);
+        RunSummary.print(err, shrunk);
         err.println("  to run it again: " + Launcher.command() + " replay " + file
                 + (hasTime.getAsBoolean() ? "" : " (the time was up; --shrink continues)"));
         err.flush();

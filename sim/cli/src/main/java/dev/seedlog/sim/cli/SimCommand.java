@@ -8,11 +8,11 @@ import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.Launcher;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.RarePaths;
-import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.draw.Window;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.RarePaths;
+import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.replay.BadPlanException;
 import dev.seedlog.sim.replay.OpenSeeds;
 import dev.seedlog.sim.replay.Run;
@@ -201,7 +201,7 @@ final class SimCommand implements Callable<Integer> {
     private int run(SeedChoice choice) {
         failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
                 withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds));
-        firstRun = new RunProgress(SwarmDraw.draw(choice.first()));
+        firstRun = new RunProgress(PlanGenerator.generate(choice.first()));
         RunOptions options =
                 new RunOptions(without(), null).observedBy(choice.single() ? firstRun : VirtualTimeLog::install);
         if (openFolder != null) {
@@ -283,7 +283,7 @@ final class SimCommand implements Callable<Integer> {
         }
         List<SeedResult> first = new ArrayList<>();
         RunTable table = new RunTable(out, "seed " + (choice.limit() == null ? choice.last() : choice.first()));
-        runWithProgress(choice, all, one -> open.judge(run.apply(one)), result -> {
+        runWithProgress(choice, all, one -> open.evaluate(run.apply(one)), result -> {
             if (twice) {
                 first.add(result);
             }
@@ -313,7 +313,7 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private Run runOf(SeedResult result) {
-        return new Run(SwarmDraw.draw(result.seed()).without(without()), result);
+        return new Run(PlanGenerator.generate(result.seed()).without(without()), result);
     }
 
     private void print(SeedChoice choice, RunTable table, Run run) {

@@ -145,7 +145,7 @@ final class StormCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         long nanos = requireNonNull(choice.limit()).toNanos();
-        StormPlan settings = StormPlan.draw(choice.first(), nodes, nanos, kinds, nodes);
+        StormPlan settings = StormPlan.generate(choice.first(), nodes, nanos, kinds, nodes);
         List<String> all = new ArrayList<>();
         settings.settings().forEach((key, value) -> all.add(key + "=" + value));
         all.addAll(overrides);
@@ -182,7 +182,7 @@ final class StormCommand implements Callable<Integer> {
                 kinds.remove(StormFault.FULL_DISK);
                 spec.commandLine().getOut().println("full-disk is left out: no tmpfs can be mounted here ("
                         + e.getMessage() + ")");
-                return StormPlan.draw(choice.first(), nodes, choice.limit().toNanos(), kinds, nodes);
+                return StormPlan.generate(choice.first(), nodes, choice.limit().toNanos(), kinds, nodes);
             }
         }
         return plan;

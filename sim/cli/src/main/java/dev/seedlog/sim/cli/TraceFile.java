@@ -1,6 +1,6 @@
 package dev.seedlog.sim.cli;
 
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.plan.FaultKind;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;

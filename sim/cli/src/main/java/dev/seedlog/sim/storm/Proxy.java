@@ -36,7 +36,7 @@ final class Proxy implements Closeable {
     private static final long BIND_PATIENCE_NANOS = 10_000 * MILLI;
 
     /** The listener for connections to a node. */
-    private final class Door {
+    private final class NodeAcceptor {
         private final int node;
         private final InetSocketAddress at;
         private final InetSocketAddress target;
@@ -44,7 +44,7 @@ final class Proxy implements Closeable {
         private boolean refuses;
         private long takenSince;
 
-        private Door(int node, int port, int targetPort) {
+        private NodeAcceptor(int node, int port, int targetPort) {
             this.node = node;
             this.at = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort);
@@ -109,7 +109,7 @@ final class Proxy implements Closeable {
     private final Parties parties;
     private final ProxyLink[][] links;
     private final Selector selector;
-    private final List<Door> doors = new ArrayList<>();
+    private final List<NodeAcceptor> doors = new ArrayList<>();
     private final List<ProxiedConnection> connections = new ArrayList<>();
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -133,7 +133,7 @@ final class Proxy implements Closeable {
      * @param targetPort the port of the node
      */
     void door(int node, int port, int targetPort) throws IOException {
-        Door door = new Door(node, port, targetPort);
+        NodeAcceptor door = new NodeAcceptor(node, port, targetPort);
         door.open();
         doors.add(door);
     }
@@ -157,7 +157,7 @@ final class Proxy implements Closeable {
     /** Refuses connections to a node, or accepts them again. */
     void refuse(int node, boolean refused) {
         ask(() -> {
-            for (Door door : doors) {
+            for (NodeAcceptor door : doors) {
                 if (door.node == node) {
                     door.refuses = refused;
                     if (refused) {
@@ -204,13 +204,13 @@ final class Proxy implements Closeable {
                     command.run();
                 }
                 long now = System.nanoTime();
-                for (Door door : doors) {
+                for (NodeAcceptor door : doors) {
                     if (door.isToOpen()) {
                         door.openIfFree(now);
                     }
                 }
                 for (SelectionKey key : selector.selectedKeys()) {
-                    if (key.attachment() instanceof Door door) {
+                    if (key.attachment() instanceof NodeAcceptor door) {
                         door.accept();
                     }
                 }
@@ -239,7 +239,7 @@ final class Proxy implements Closeable {
                 due = Math.min(due, Math.max(0, next - now));
             }
         }
-        long max = doors.stream().anyMatch(Door::isToOpen) ? BIND_RETRY_MILLIS : IDLE_MILLIS;
+        long max = doors.stream().anyMatch(NodeAcceptor::isToOpen) ? BIND_RETRY_MILLIS : IDLE_MILLIS;
         // At least 1, because 0 would wait forever.
         return Math.max(1, Math.min(max, due / MILLI));
     }
@@ -247,7 +247,7 @@ final class Proxy implements Closeable {
     private void release() {
         connections.forEach(ProxiedConnection::reset);
         try {
-            for (Door door : doors) {
+            for (NodeAcceptor door : doors) {
                 door.shut();
             }
             selector.close();

@@ -78,7 +78,7 @@ public final class StormCluster implements Closeable {
         this.ports = new ClusterPorts(nodes,
                 reserved.reserve(first -> numbersOf(new ClusterPorts(nodes, first, DETOUR))), DETOUR);
         this.firstReady = new CountDownLatch(nodes);
-        this.processes = new LocalCluster(ports, folder, jvm, overrides, new Ears());
+        this.processes = new LocalCluster(ports, folder, jvm, overrides, new ProcessListener());
         this.proxy = new Proxy(parties);
         for (Topology.Member node : ports.topology().members()) {
             for (Topology.Listener listener : ports.listeners(node)) {
@@ -258,7 +258,7 @@ public final class StormCluster implements Closeable {
     }
 
     /** Receives the events of processes. */
-    private final class Ears implements LocalCluster.Listener {
+    private final class ProcessListener implements LocalCluster.Listener {
         @Override
         public void ready(int node, String address, long pid) {
             events.add(new Event(node, true, 0));

@@ -35,7 +35,7 @@ public record StormPlan(List<PlannedFault> faults, Map<String, String> settings)
      * @param kinds the kinds of faults; may be empty
      * @param tmpfsNode the node with a small disk
      */
-    public static StormPlan draw(long seed, int nodes, long nanos, Collection<StormFault> kinds, int tmpfsNode) {
+    public static StormPlan generate(long seed, int nodes, long nanos, Collection<StormFault> kinds, int tmpfsNode) {
         RandomSource random = new SeededRandom(seed).fork("storm");
         List<StormFault> bag = new ArrayList<>();
         kinds.forEach(kind -> {

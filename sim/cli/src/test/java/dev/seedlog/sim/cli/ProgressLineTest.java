@@ -19,8 +19,8 @@ class ProgressLineTest {
         line.printAbove(() -> terminal.println("result"));
         line.close();
         line.draw();
-        String drawn = "[#####...............]  25%  TIME  working<erase>\r";
-        assertEquals(drawn + "<erase>result\n" + drawn + "<erase>", written.toString()
+        String generated = "[#####...............]  25%  TIME  working<erase>\r";
+        assertEquals(generated + "<erase>result\n" + generated + "<erase>", written.toString()
                 .replaceAll("\033\\[\\?7[hl]", "").replace("\033[K", "<erase>").replaceAll("[0-9]+:[0-9]+", "TIME"));
     }
 

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.SeedlogCommand;
-import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.RunOptions;
@@ -51,7 +51,8 @@ class ReplayCommandTest {
     @BeforeEach
     void writeThePlanOfASeed() {
         plan = dir.resolve("plan.edn");
-        assertEquals(0, execute(new SimCommand(seed -> result(SwarmDraw.draw(seed))), "--seed", 7, "--plan", plan));
+        assertEquals(0,
+                execute(new SimCommand(seed -> result(PlanGenerator.generate(seed))), "--seed", 7, "--plan", plan));
     }
 
     @Test
@@ -61,7 +62,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aFailingPlanShrinksToAStoryAFileAndATest() throws IOException {
+    void aFailingPlanShrinksToAScenarioAFileAndATest() throws IOException {
         Path small = dir.resolve("small.edn");
 
         assertEquals(1, execute(new ReplayCommand(LOSES_WITH_A_FAULT), plan, "--shrink", "--plan", small, "--java",
@@ -120,8 +121,9 @@ class ReplayCommandTest {
     @Test
     void aSearchShrinksOneSeedOfEachCauseAndOverwritesNoFile() throws IOException {
         Path earlier = Files.writeString(dir.resolve("seed-1.shrunk.edn"), "mine");
-        SimCommand search = new SimCommand(seed -> result(SwarmDraw.draw(seed), seed == 2 ? "hot-loop" : "lost-write"),
-                any -> result(any, "hot-loop", "lost-write"));
+        SimCommand search =
+                new SimCommand(seed -> result(PlanGenerator.generate(seed), seed == 2 ? "hot-loop" : "lost-write"),
+                        any -> result(any, "hot-loop", "lost-write"));
 
         assertEquals(1, execute(search, "--seeds", "1..3", "--for", "1h", "--save-in", dir));
 
@@ -164,7 +166,7 @@ class ReplayCommandTest {
     }
 
     private int searchUntilFirstFailure() {
-        var command = new SimCommand(seed -> result(SwarmDraw.draw(seed), "lost-write"),
+        var command = new SimCommand(seed -> result(PlanGenerator.generate(seed), "lost-write"),
                 any -> result(any, "lost-write"));
         return execute(command, "--for", "1h", "--search", dir, "--stop-at-first");
     }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.SeedlogCommand;
-import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.RarePaths;
-import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.draw.Window;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.RarePaths;
+import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.SeedResult;
@@ -110,7 +110,7 @@ class SimCommandTest {
         List<String> lines = out.toString().lines().toList();
         assertEquals(3, lines.size(), out.toString());
         assertEquals("{\"seed\":2,\"verdict\":\"violated\",\"nanos\":61500000000,\"events\":1234,"
-                + "\"hash\":\"00000000000000ab\",\"settings\":\"" + SwarmDraw.draw(2).summary()
+                + "\"hash\":\"00000000000000ab\",\"settings\":\"" + PlanGenerator.generate(2).summary()
                 + "\",\"missedFaults\":[],\"violations\":[{\"kind\":\"lost-write\",\"subjects\":{},"
                 + "\"what\":\"offset 3 is lost\",\"nanos\":2500000000,\"operations\":[\"send 1:3\"]}],"
                 + "\"timelines\":[]}", lines.get(1));
@@ -142,7 +142,7 @@ class SimCommandTest {
 
     @Test
     void exceptionsOfDifferentLinesAreDifferentCauses() {
-        execute(seed -> result(seed, Verdict.OK).judged(Verdict.VIOLATED, List.of(new Violation("node-failed", "", 0,
+        execute(seed -> result(seed, Verdict.OK).evaluated(Verdict.VIOLATED, List.of(new Violation("node-failed", "", 0,
                 List.of("at dev.seedlog.base.Invariant.check(Invariant.java:9)",
                         "at dev.seedlog.log.Log.roll(Log.java:" + seed % 2 + ")")))),
                 "--seeds", "1..3");
@@ -189,12 +189,12 @@ class SimCommandTest {
     }
 
     private SeedResult violating(long seed, String... kinds) {
-        return result(seed, Verdict.OK).judged(Verdict.VIOLATED,
+        return result(seed, Verdict.OK).evaluated(Verdict.VIOLATED,
                 Stream.of(kinds).map(kind -> new Violation(kind, "as planned", 0, List.of())).toList());
     }
 
     private Path save(Path file, String violation) throws IOException {
-        PlanFile.of(new Run(SwarmDraw.draw(2), violating(2, violation))).write(file);
+        PlanFile.of(new Run(PlanGenerator.generate(2), violating(2, violation))).write(file);
         return file;
     }
 

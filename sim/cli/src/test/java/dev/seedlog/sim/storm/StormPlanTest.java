@@ -16,7 +16,7 @@ class StormPlanTest {
     private static final Set<StormFault> ALL = EnumSet.allOf(StormFault.class);
 
     private static StormPlan plan(long seed, int nodes, Set<StormFault> kinds) {
-        return StormPlan.draw(seed, nodes, 2 * MINUTE, kinds, nodes);
+        return StormPlan.generate(seed, nodes, 2 * MINUTE, kinds, nodes);
     }
 
     @Test
@@ -26,7 +26,7 @@ class StormPlanTest {
     }
 
     @Test
-    void everyKindOfFaultIsDrawnWithinTwentySeeds() {
+    void everyKindOfFaultIsGeneratedWithinTwentySeeds() {
         Set<StormFault> seen = EnumSet.noneOf(StormFault.class);
         for (long seed = 1; seed <= 20; seed++) {
             plan(seed, 3, ALL).faults().forEach(planned -> seen.add(planned.fault()));

@@ -1,6 +1,6 @@
 package dev.seedlog.simjvm.agent;
 
-import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -24,6 +24,6 @@ record NodeLogger(Logger target) implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
             throws ReflectiveOperationException {
-        return method.invoke(Baton.isDriver() ? NOPLogger.NOP_LOGGER : target, arguments);
+        return method.invoke(ScheduledThread.isDriver() ? NOPLogger.NOP_LOGGER : target, arguments);
     }
 }

@@ -41,8 +41,8 @@ public final class EscapeHooks {
     }
 
     private static void reject(String action, String remedy) {
-        if (Baton.isScheduled()) {
-            throw Baton.require().process().reject(action, remedy);
+        if (ScheduledThread.isScheduled()) {
+            throw ScheduledThread.require().process().reject(action, remedy);
         }
     }
 }

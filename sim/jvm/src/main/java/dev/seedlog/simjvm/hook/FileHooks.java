@@ -40,7 +40,7 @@ public final class FileHooks {
     }
 
     private static HookedFiles files() {
-        return Baton.require().process().files();
+        return ScheduledThread.require().process().files();
     }
 
     // ---- names ----
@@ -56,24 +56,24 @@ public final class FileHooks {
     @Hook(at = At.ARGUMENT, of = {FILE + "<init>(Ljava/lang/String;)V",
         FILE + "<init>(Ljava/lang/String;Ljava/lang/String;)V", "java/nio/file/Path.of"})
     public static @Nullable String translate(@Nullable String name) {
-        return Baton.isScheduled() && name != null && name.startsWith(marked)
+        return ScheduledThread.isScheduled() && name != null && name.startsWith(marked)
                 ? new File(files().directory().toFile(), name.substring(marked.length())).getPath() : name;
     }
 
     @Hook(at = At.RESULT, of = "java/io/File$TempDirectory.location")
     public static File temporaryFile(File shared) {
-        return Baton.isScheduled() ? files().directory().toFile() : shared;
+        return ScheduledThread.isScheduled() ? files().directory().toFile() : shared;
     }
 
     @Hook(at = At.READ, of = "java/nio/file/TempFileHelper.tmpdir")
     public static Path temporaryPath(Path shared) {
-        return Baton.isScheduled() ? files().directory() : shared;
+        return ScheduledThread.isScheduled() ? files().directory() : shared;
     }
 
     /** Each file system has its own order. */
     @Hook(at = At.RESULT, of = {FILE + "list", FILE + "listFiles"})
     public static Object @Nullable [] sortArray(Object @Nullable [] entries) {
-        if (Baton.isScheduled() && entries != null) {
+        if (ScheduledThread.isScheduled() && entries != null) {
             Arrays.sort(entries);
         }
         return entries;
@@ -81,7 +81,7 @@ public final class FileHooks {
 
     @Hook(at = At.RESULT, of = FILES + "newDirectoryStream")
     public static DirectoryStream<Path> sortStream(DirectoryStream<Path> entries) {
-        return Baton.isScheduled() ? files().sorted(entries) : entries;
+        return ScheduledThread.isScheduled() ? files().sorted(entries) : entries;
     }
 
     // ---- changes ----
@@ -95,7 +95,7 @@ public final class FileHooks {
 
     @Hook(at = At.ENTRY, of = {FILE + "mkdir", FILES + "createDirectory"})
     public static void onCreateDirectory(Object file) {
-        if (Baton.isScheduled() && !Files.exists(pathOf(file))) {
+        if (ScheduledThread.isScheduled() && !Files.exists(pathOf(file))) {
             onWrite(file);
         }
     }
@@ -115,7 +115,7 @@ public final class FileHooks {
     /** Applications clean up files that they never wrote in a simulation. */
     @Hook(at = At.ENTRY, of = {FILE + "delete", FILES + "delete", FILES + "deleteIfExists"})
     public static void onDelete(Object file) {
-        if (Baton.isScheduled() && Files.exists(pathOf(file), LinkOption.NOFOLLOW_LINKS)) {
+        if (ScheduledThread.isScheduled() && Files.exists(pathOf(file), LinkOption.NOFOLLOW_LINKS)) {
             requireOwn("deletes ", file);
         }
     }
@@ -155,8 +155,8 @@ public final class FileHooks {
     }
 
     private static void requireOwn(String verb, Object file) {
-        if (Baton.isScheduled() && !files().contains(pathOf(file))) {
-            throw Baton.require().process().reject(verb + file, "begin the name with the property " + PROPERTY
+        if (ScheduledThread.isScheduled() && !files().contains(pathOf(file))) {
+            throw ScheduledThread.require().process().reject(verb + file, "begin the name with the property " + PROPERTY
                     + ", and let the process make the File or Path of it");
         }
     }
@@ -169,7 +169,7 @@ public final class FileHooks {
 
     @Hook(at = At.EXIT, of = "java/nio/channels/FileLock.<init>")
     public static void onLock(FileLock lock) {
-        if (Baton.isScheduled()) {
+        if (ScheduledThread.isScheduled()) {
             files().onLock(lock);
         }
     }
@@ -189,7 +189,7 @@ public final class FileHooks {
 
     @Hook(at = At.EXIT, of = ROCKS + "<init>")
     public static void onRocksDbOpened(AutoCloseable database) {
-        if (Baton.isScheduled()) {
+        if (ScheduledThread.isScheduled()) {
             files().onRocksDbOpened(database);
         }
     }
@@ -198,8 +198,8 @@ public final class FileHooks {
     @Hook(at = At.ENTRY, of = {ROCKS + "get", ROCKS + "newIterator", ROCKS + "getLongProperty", ROCKS + "put",
         ROCKS + "delete", ROCKS + "write", ROCKS + "flush"})
     public static void onRocksDbUsed(Object database) {
-        if (Baton.isScheduled() && files().isReleased(database)) {
-            throw Baton.require().process().reject("uses the RocksDB of a process that has ended",
+        if (ScheduledThread.isScheduled() && files().isReleased(database)) {
+            throw ScheduledThread.require().process().reject("uses the RocksDB of a process that has ended",
                     "use the one that the process opens after its restart");
         }
     }

@@ -40,7 +40,7 @@ public @interface Hook {
     String when() default "isHeld";
 
     /** The class of the guard. */
-    Class<?> in() default Baton.class;
+    Class<?> in() default ScheduledThread.class;
 
     /** The first Java release that has the members. */
     int since() default 17;

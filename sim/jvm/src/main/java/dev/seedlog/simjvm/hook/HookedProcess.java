@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interface through which hooks access a simulated process. Only the currently scheduled thread (see {@link Baton})
- * calls these methods.
+ * The interface through which hooks access a simulated process. Only the currently scheduled thread (see {@link
+ * ScheduledThread}) calls these methods.
  */
 public interface HookedProcess {
 

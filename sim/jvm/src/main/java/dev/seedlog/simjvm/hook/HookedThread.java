@@ -3,8 +3,8 @@ package dev.seedlog.simjvm.hook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interface through which hooks access a simulated thread. Only the currently scheduled thread (see {@link Baton})
- * calls these methods.
+ * The interface through which hooks access a simulated thread. Only the currently scheduled thread (see {@link
+ * ScheduledThread}) calls these methods.
  */
 public interface HookedThread {
 

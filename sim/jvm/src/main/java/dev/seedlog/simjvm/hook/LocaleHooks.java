@@ -33,7 +33,7 @@ public final class LocaleHooks {
     }
 
     private static LocaleHooks own() {
-        return Baton.require().process().locales();
+        return ScheduledThread.require().process().locales();
     }
 
     @Hook(at = At.BODY, of = "java/util/Locale.getDefault()" + LOCALE, when = "hasOwn", in = PropertyHooks.class)

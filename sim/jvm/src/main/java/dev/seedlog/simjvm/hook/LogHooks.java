@@ -37,7 +37,7 @@ public final class LogHooks {
 
     @Hook(at = At.READ, of = {"java/lang/System.out", "java/lang/System.err"})
     public static PrintStream output(PrintStream shared) {
-        return Baton.isScheduled() ? Baton.require().process().output(shared) : shared;
+        return ScheduledThread.isScheduled() ? ScheduledThread.require().process().output(shared) : shared;
     }
 
     /** Tomcat and the JDK use java.util.logging, whose own configuration has already filtered the record. */
@@ -59,19 +59,19 @@ public final class LogHooks {
         MethodHandle simulated = MethodHandles
                 .insertArguments(hook, 0, Level.valueOf(level), caller.lookupClass().getName(), messageIndex)
                 .asCollector(Object[].class, type.parameterCount()).asType(type);
-        MethodHandle isHeld = lookup.findStatic(Baton.class, "isHeld", MethodType.methodType(boolean.class));
+        MethodHandle isHeld = lookup.findStatic(ScheduledThread.class, "isHeld", MethodType.methodType(boolean.class));
         return new ConstantCallSite(
                 MethodHandles.guardWithTest(isHeld, simulated, original.asFixedArity().asType(type)));
     }
 
     private static boolean isLogged(Level level, String className, int messageIndex, Object[] call) {
-        return Baton.isScheduled() && Baton.require().process().isLogged(level, className);
+        return ScheduledThread.isScheduled() && ScheduledThread.require().process().isLogged(level, className);
     }
 
     private static void log(Level level, String className, int messageIndex, Object[] call) {
         if (isLogged(level, className, messageIndex, call)) {
             Object[] rest = Arrays.copyOfRange(call, messageIndex + 1, call.length);
-            Baton.require().process().log(level, className, String.valueOf(call[messageIndex]),
+            ScheduledThread.require().process().log(level, className, String.valueOf(call[messageIndex]),
                     rest.length == 1 && rest[0] instanceof Object[] varargs ? varargs : rest);
         }
     }

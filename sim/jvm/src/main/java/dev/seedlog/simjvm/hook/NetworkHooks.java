@@ -17,7 +17,7 @@ public final class NetworkHooks {
     }
 
     private static HookedProcess process() {
-        return Baton.require().process();
+        return ScheduledThread.require().process();
     }
 
     @Hook(at = At.BODY, of = "java/nio/channels/spi/SelectorProvider.provider")
@@ -27,12 +27,12 @@ public final class NetworkHooks {
 
     @Hook(at = At.READ, of = {"java/net/Socket.factory", "java/net/ServerSocket.factory"})
     public static @Nullable SocketImplFactory socketFactory(@Nullable SocketImplFactory shared) {
-        return Baton.isScheduled() ? process().socketFactory() : shared;
+        return ScheduledThread.isScheduled() ? process().socketFactory() : shared;
     }
 
     /** The JDK parses a literal address without a lookup. */
     public static boolean isLookup(@Nullable String host) {
-        return Baton.isScheduled() && host != null && !host.matches("|\\d+(\\.\\d+){3}|.*:.*:.*");
+        return ScheduledThread.isScheduled() && host != null && !host.matches("|\\d+(\\.\\d+){3}|.*:.*:.*");
     }
 
     @Hook(at = At.BODY, of = ADDRESS + "getAllByName(Ljava/lang/String;)[Ljava/net/InetAddress;",
@@ -54,19 +54,19 @@ public final class NetworkHooks {
     /** The idle connections of HttpURLConnection belong to one process. */
     @Hook(at = At.READ, of = {WWW + "http/HttpClient.kac", WWW + "protocol/https/HttpsClient.kac"})
     public static Object keepAliveCache(Object shared) {
-        return Baton.isScheduled() ? ProcessHooks.ownInstance(shared.getClass()) : shared;
+        return ScheduledThread.isScheduled() ? ProcessHooks.ownInstance(shared.getClass()) : shared;
     }
 
     /** A JVM-wide thread would drain an unread response. With this limit, its connection is closed. */
     @Hook(at = At.READ, of = MAX_DRAINED + "I")
     public static int maxDrainedBytes(int shared) {
-        return Baton.isScheduled() ? -1 : shared;
+        return ScheduledThread.isScheduled() ? -1 : shared;
     }
 
     /** Newer JDKs have the limit as a long. */
     @Hook(at = At.READ, of = MAX_DRAINED + "J")
     public static long maxDrainedBytes(long shared) {
-        return Baton.isScheduled() ? -1 : shared;
+        return ScheduledThread.isScheduled() ? -1 : shared;
     }
 
     /** The process keeps its HttpClients reachable, because a garbage collection would close their connections. */

@@ -21,7 +21,7 @@ public final class ProcessHooks {
     }
 
     private static HookedProcess process() {
-        return Baton.require().process();
+        return ScheduledThread.require().process();
     }
 
     @Hook(at = At.BODY, of = "java/lang/Runtime.exit")
@@ -53,7 +53,7 @@ public final class ProcessHooks {
     /** A static registry adds its shutdown hook only once, and that hook would close the contexts of all processes. */
     @Hook(at = At.READ, of = "org/springframework/boot/SpringApplication.shutdownHook")
     public static Object shutdownRegistry(Object shared) {
-        return Baton.isScheduled() ? ownInstance(shared.getClass()) : shared;
+        return ScheduledThread.isScheduled() ? ownInstance(shared.getClass()) : shared;
     }
 
     static <T> T ownInstance(Class<T> type) {
@@ -71,7 +71,8 @@ public final class ProcessHooks {
     @Hook(at = At.CALL,
             of = "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;")
     public static MBeanServer beanServer() {
-        return Baton.isScheduled() ? process().singleton(MBeanServer.class, MBeanServerFactory::newMBeanServer)
+        return ScheduledThread.isScheduled()
+                ? process().singleton(MBeanServer.class, MBeanServerFactory::newMBeanServer)
                 : ManagementFactory.getPlatformMBeanServer();
     }
 
@@ -85,7 +86,7 @@ public final class ProcessHooks {
 
     @Hook(at = At.ENTRY, of = "java/lang/ClassValue.getFromHashMap")
     public static void onClassValue(ClassValue<?> values, Class<?> type) {
-        if (Baton.isHeld()) {
+        if (ScheduledThread.isHeld()) {
             process().onClassValue(values, type);
         }
     }
@@ -93,20 +94,20 @@ public final class ProcessHooks {
     @Hook(at = At.READ, of = {CONCURRENT + "ForkJoinPool.common", CONCURRENT + "CompletableFuture.ASYNC_POOL",
         "jdk/internal/net/http/HttpClientImpl.ASYNC_POOL"})
     public static Executor commonPool(Executor shared) {
-        return Baton.isScheduled()
+        return ScheduledThread.isScheduled()
                 ? process().singleton(ForkJoinPool.class, () -> new ForkJoinPool(ValueHooks.PROCESSORS)) : shared;
     }
 
     @Hook(at = At.READ, of = CONCURRENT + "CompletableFuture$Delayer.delayer")
     public static ScheduledThreadPoolExecutor delayer(ScheduledThreadPoolExecutor shared) {
-        return Baton.isScheduled() ? process().singleton(ScheduledThreadPoolExecutor.class,
+        return ScheduledThread.isScheduled() ? process().singleton(ScheduledThreadPoolExecutor.class,
                 () -> new ScheduledThreadPoolExecutor(1, shared.getThreadFactory())) : shared;
     }
 
     @Hook(at = At.EXIT, of = {CONCURRENT + "ThreadPoolExecutor.<init>", CONCURRENT + "ForkJoinPool.<init>",
         "java/util/Timer.<init>"})
     public static void onPoolCreated(Object pool) {
-        if (Baton.isScheduled()) {
+        if (ScheduledThread.isScheduled()) {
             process().onPoolCreated(pool);
         }
     }
@@ -114,7 +115,7 @@ public final class ProcessHooks {
     @Hook(at = At.ENTRY, of = {CONCURRENT + "ThreadPoolExecutor.execute", CONCURRENT + "ForkJoinPool.signalWork",
         CONCURRENT + "ScheduledThreadPoolExecutor.delayedExecute", "java/util/Timer.sched"})
     public static void onPoolUsed(Object pool) {
-        if (Baton.isScheduled()) {
+        if (ScheduledThread.isScheduled()) {
             process().onPoolUsed(pool);
         }
     }
@@ -122,7 +123,7 @@ public final class ProcessHooks {
     /** Executors, callbacks and listener containers would swallow these. */
     @Hook(at = At.EXIT, of = {"java/lang/AssertionError.<init>", "java/util/ConcurrentModificationException.<init>"})
     public static void onSuspicious(Throwable created) {
-        if (Baton.isScheduled()) {
+        if (ScheduledThread.isScheduled()) {
             process().onSuspicious(created);
         }
     }
@@ -130,7 +131,7 @@ public final class ProcessHooks {
     @Hook(at = At.RESULT, of = {"org/apache/kafka/clients/consumer/KafkaConsumer" + POLL,
         "org/apache/kafka/clients/consumer/KafkaShareConsumer" + POLL})
     public static Object onPoll(Object records) {
-        if (Baton.isScheduled()) {
+        if (ScheduledThread.isScheduled()) {
             process().onPoll(records);
         }
         return records;
@@ -138,7 +139,8 @@ public final class ProcessHooks {
 
     /** Called with the result and the receiver of each method that may open a JDBC connection. */
     public static @Nullable Object onJdbcConnection(@Nullable Object connection, Object source) {
-        return connection != null && Baton.isScheduled() ? process().onJdbcConnection(connection, source) : connection;
+        return connection != null && ScheduledThread.isScheduled() ? process().onJdbcConnection(connection, source)
+                : connection;
     }
 
     /** All processes share the drivers. */
@@ -150,6 +152,6 @@ public final class ProcessHooks {
     /** Standard input is a terminal at which nothing is typed. Many programs read it only to stay alive. */
     @Hook(at = At.READ, of = "java/lang/System.in")
     public static InputStream input(InputStream shared) {
-        return Baton.isScheduled() ? process().input() : shared;
+        return ScheduledThread.isScheduled() ? process().input() : shared;
     }
 }

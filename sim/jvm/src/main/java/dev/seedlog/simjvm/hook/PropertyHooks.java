@@ -22,12 +22,12 @@ public final class PropertyHooks {
 
     /** The initializer of a shared class serves all processes, so it sees the properties of the JVM. */
     public static boolean hasOwn() {
-        return Baton.isScheduled() && Baton.require().process().properties() != null;
+        return ScheduledThread.isScheduled() && ScheduledThread.require().process().properties() != null;
     }
 
     @Hook(at = At.BODY, of = SYSTEM + "getProperties", when = "hasOwn", in = PropertyHooks.class)
     public static Properties all() {
-        return Objects.requireNonNull(Baton.require().process().properties());
+        return Objects.requireNonNull(ScheduledThread.require().process().properties());
     }
 
     @Hook(at = At.BODY, of = SYSTEM + "getProperty(" + STRING + ")" + STRING, when = "hasOwn", in = PropertyHooks.class)
@@ -57,7 +57,7 @@ public final class PropertyHooks {
             return ofJvm;
         }
         Map<String, String> all = new HashMap<>(ofJvm);
-        all.putAll(Baton.require().process().environment());
+        all.putAll(ScheduledThread.require().process().environment());
         return Collections.unmodifiableMap(all);
     }
 
@@ -71,9 +71,9 @@ public final class PropertyHooks {
     public static void setUrlHandlers(URLStreamHandlerFactory factory) {
         try {
             URL.setURLStreamHandlerFactory(factory);
-            isFactoryOfProcess = Baton.isHeld();
+            isFactoryOfProcess = ScheduledThread.isHeld();
         } catch (Error alreadySet) {
-            if (!Baton.isHeld() && !isFactoryOfProcess) {
+            if (!ScheduledThread.isHeld() && !isFactoryOfProcess) {
                 throw alreadySet;
             }
         }

@@ -54,7 +54,7 @@ public final class StaticFields {
 
     /** Called at the start of each static initializer. */
     public static void beginInitializer(String className) {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         if (self != null) {
             keepChangesOfInitializers(self);
             self.beginInitializer(className);
@@ -63,7 +63,7 @@ public final class StaticFields {
 
     /** Called at the end of each static initializer, even if it throws. */
     public static void endInitializer() {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         if (self != null) {
             keepChangesOfInitializers(self);
             self.endInitializer();
@@ -72,29 +72,29 @@ public final class StaticFields {
 
     /** Called at the start of the static initializer of a class that belongs to one life of a process. */
     public static void beginOwnInitializer() {
-        if (Baton.isHeld()) {
-            Baton.require().countOwnInitializers(1);
+        if (ScheduledThread.isHeld()) {
+            ScheduledThread.require().countOwnInitializers(1);
         }
     }
 
     /** Called at its end, even if it throws. */
     public static void endOwnInitializer() {
-        if (Baton.isHeld()) {
-            Baton.require().countOwnInitializers(-1);
+        if (ScheduledThread.isHeld()) {
+            ScheduledThread.require().countOwnInitializers(-1);
         }
     }
 
     /** Called when a shared class of the application has read a static field. A primitive value is null. */
     public static void onRead(@Nullable Object value, String fieldName) {
-        if (Baton.isScheduled()) {
-            Baton.require().process().onStaticRead(fieldName, value);
+        if (ScheduledThread.isScheduled()) {
+            ScheduledThread.require().process().onStaticRead(fieldName, value);
         }
     }
 
     /** Called when such a class has written one. */
     public static void onWrite(String fieldName) {
-        if (Baton.isScheduled()) {
-            Baton.require().process().onStaticWrite(fieldName);
+        if (ScheduledThread.isScheduled()) {
+            ScheduledThread.require().process().onStaticWrite(fieldName);
         }
     }
 
@@ -122,7 +122,7 @@ public final class StaticFields {
         } else if (value instanceof Random random && value.getClass() == Random.class) {
             LongConsumer reset = seed -> random.setSeed(new SplittableRandom(seed + fieldName.hashCode()).nextLong());
             RESETS.add(reset);
-            if (Baton.isHeld()) {
+            if (ScheduledThread.isHeld()) {
                 reset.accept(runSeed);
             }
         }

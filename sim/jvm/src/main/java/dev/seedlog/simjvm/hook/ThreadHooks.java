@@ -26,7 +26,7 @@ public final class ThreadHooks {
 
     @Hook(at = At.CALL, of = THREAD + "start0()V")
     public static void start(Thread thread) {
-        HookedThread self = Baton.scheduled();
+        HookedThread self = ScheduledThread.scheduled();
         if (self == null || servesWholeJvm(thread)) {
             NativeThreads.start(thread);
         } else {
@@ -43,13 +43,13 @@ public final class ThreadHooks {
     @Hook(at = At.BODY, of = "java/lang/ThreadBuilders.newVirtualThread", when = "isScheduled", since = 19)
     public static Thread newVirtualThread(@Nullable Object scheduler, @Nullable String name, int characteristics,
             Runnable task) {
-        return Baton.require().process().newVirtualThread(Objects.requireNonNullElse(name, ""), task,
+        return ScheduledThread.require().process().newVirtualThread(Objects.requireNonNullElse(name, ""), task,
                 (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);
     }
 
     @Hook(at = At.EXIT, of = THREAD + "exit()V")
     public static void onExit() {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         if (self != null) {
             self.onExit();
         }
@@ -57,9 +57,9 @@ public final class ThreadHooks {
 
     @Hook(at = At.BODY, of = THREAD + "dispatchUncaughtException")
     public static void onUncaught(Thread thread, Throwable thrown) {
-        if (!Baton.require().isKilled()) {
+        if (!ScheduledThread.require().isKilled()) {
             try {
-                Baton.require().process().onUncaught(thread, thrown);
+                ScheduledThread.require().process().onUncaught(thread, thrown);
             } catch (ProcessKilled killed) {
                 // The JVM would print it.
             }
@@ -92,7 +92,7 @@ public final class ThreadHooks {
     }
 
     private static HookedThread peer(Thread other) {
-        return Objects.requireNonNull(Baton.require().find(other));
+        return Objects.requireNonNull(ScheduledThread.require().find(other));
     }
 
     @Hook(at = At.CALL, of = THREAD + "sleep(J)V")
@@ -102,7 +102,7 @@ public final class ThreadHooks {
 
     @Hook(at = At.CALL, of = THREAD + "sleep(JI)V")
     public static void sleep(long ms, int nanos) throws InterruptedException {
-        HookedThread self = Baton.scheduled();
+        HookedThread self = ScheduledThread.scheduled();
         if (self == null || ms < 0) {
             Thread.sleep(ms, nanos);
         } else {
@@ -112,7 +112,7 @@ public final class ThreadHooks {
 
     @Hook(at = At.BODY, of = THREAD + "sleep(Ljava/time/Duration;)V", when = "isScheduled", since = 19)
     public static void sleep(Duration duration) throws InterruptedException {
-        Baton.require().sleep(TimeUnit.NANOSECONDS.convert(duration));
+        ScheduledThread.require().sleep(TimeUnit.NANOSECONDS.convert(duration));
     }
 
     /** Links a static call of {@code sleep} on another class, which may have inherited it from Thread. */
@@ -124,7 +124,7 @@ public final class ThreadHooks {
 
     @Hook(at = At.CALL, of = THREAD + "yield()V")
     public static void yieldTurn() {
-        HookedThread self = Baton.scheduled();
+        HookedThread self = ScheduledThread.scheduled();
         if (self == null) {
             Thread.yield();
         } else {
@@ -134,7 +134,7 @@ public final class ThreadHooks {
 
     @Hook(at = At.CALL, of = "jdk/internal/misc/Unsafe.park(ZJ)V")
     public static void park(Object unsafe, boolean isAbsolute, long time) {
-        HookedThread self = Baton.scheduled();
+        HookedThread self = ScheduledThread.scheduled();
         if (self == null) {
             NativeThreads.park(isAbsolute, time);
         } else if (isAbsolute) {
@@ -146,12 +146,12 @@ public final class ThreadHooks {
 
     @Hook(at = At.CALL, of = "jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V")
     public static void unpark(Object unsafe, Object thread) {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         HookedThread target = self != null && thread instanceof Thread other ? self.find(other) : null;
         if (target == null) {
             try {
-                if (Baton.isScheduled() && thread instanceof Thread outsider) {
-                    Baton.require().process().onOutsiderWoken(outsider);
+                if (ScheduledThread.isScheduled() && thread instanceof Thread outsider) {
+                    ScheduledThread.require().process().onOutsiderWoken(outsider);
                 }
             } finally {
                 NativeThreads.unpark(thread);
@@ -163,7 +163,7 @@ public final class ThreadHooks {
 
     /** Called before each {@code monitorenter}. */
     public static void beforeMonitorEnter(@Nullable Object monitor) {
-        HookedThread self = Baton.scheduled();
+        HookedThread self = ScheduledThread.scheduled();
         if (self != null && monitor != null) {
             self.beforeMonitorEnter(monitor);
         }
@@ -181,7 +181,7 @@ public final class ThreadHooks {
 
     @Hook(at = At.CALL, of = "java/lang/Object.wait(JI)V")
     public static void await(Object monitor, long ms, int nanos) throws InterruptedException {
-        HookedThread self = Baton.scheduled();
+        HookedThread self = ScheduledThread.scheduled();
         if (self == null || ms < 0 || !Thread.holdsLock(monitor)) {
             monitor.wait(ms, nanos);
         } else {
@@ -202,7 +202,7 @@ public final class ThreadHooks {
     }
 
     private static void signal(Object monitor, int maxThreads) {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         if (self != null) {
             self.signal(monitor, maxThreads);
         }
@@ -210,7 +210,7 @@ public final class ThreadHooks {
 
     /** Called in each catch and finally block, after it has released its locks. */
     public static void checkAlive() {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         if (self != null && self.isKilled()) {
             throw new ProcessKilled();
         }
@@ -218,7 +218,7 @@ public final class ThreadHooks {
 
     /** Called in each round of a loop, to end a thread that spins. */
     public static void onLoop() {
-        if (Baton.hasAbandoned()) {
+        if (ScheduledThread.hasAbandoned()) {
             checkAlive();
         }
     }

@@ -23,45 +23,45 @@ public final class ValueHooks {
 
     @Hook(at = At.CALL, of = "java/lang/System.nanoTime()J")
     public static long nanoTime() {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         return self == null ? System.nanoTime() : self.nanoTime();
     }
 
     @Hook(at = At.CALL, of = "java/lang/System.currentTimeMillis()J")
     public static long currentTimeMillis() {
-        HookedThread self = Baton.current();
+        HookedThread self = ScheduledThread.current();
         return self == null ? System.currentTimeMillis() : self.epochMs();
     }
 
     @Hook(at = At.BODY, of = "java/time/Clock.currentInstant")
     public static Instant currentInstant() {
-        return Instant.ofEpochMilli(Baton.require().epochMs());
+        return Instant.ofEpochMilli(ScheduledThread.require().epochMs());
     }
 
     @Hook(at = At.CALL, of = "java/lang/Runtime.availableProcessors()I")
     public static int availableProcessors(Runtime runtime) {
-        return Baton.isHeld() ? PROCESSORS : runtime.availableProcessors();
+        return ScheduledThread.isHeld() ? PROCESSORS : runtime.availableProcessors();
     }
 
     @Hook(at = At.BODY, of = "java/util/Random.seedUniquifier")
     public static long seed() {
-        return Baton.require().random("seed");
+        return ScheduledThread.require().random("seed");
     }
 
     @Hook(at = At.READ, of = "java/util/SplittableRandom.defaultGen")
     public static AtomicLong seeds(AtomicLong shared) {
-        return Baton.isHeld() ? new AtomicLong(seed()) : shared;
+        return ScheduledThread.isHeld() ? new AtomicLong(seed()) : shared;
     }
 
     @Hook(at = At.BODY, of = LOCAL_RANDOM + "nextSeed")
     public static long nextLocalSeed() {
-        return Baton.require().localRandom();
+        return ScheduledThread.require().localRandom();
     }
 
     /** Called before each call of a method of ThreadLocalRandom. */
     public static void onLocalRandom(String className) {
-        if (Baton.isScheduled()) {
-            Baton.require().onLocalRandom(className);
+        if (ScheduledThread.isScheduled()) {
+            ScheduledThread.require().onLocalRandom(className);
         }
     }
 
@@ -88,7 +88,7 @@ public final class ValueHooks {
     }
 
     private static Random generator(String stream) {
-        return new Random(Baton.require().random(stream));
+        return new Random(ScheduledThread.require().random(stream));
     }
 
     /**
@@ -96,12 +96,12 @@ public final class ValueHooks {
      * they copy sets.
      */
     @Hook(at = At.READ, of = "java/util/ImmutableCollections.SALT32L")
-    public static long iterationSalt(long drawn) {
+    public static long iterationSalt(long generated) {
         return 0;
     }
 
     @Hook(at = At.READ, of = "java/util/ImmutableCollections.REVERSE")
-    public static boolean isIterationReversed(boolean drawn) {
+    public static boolean isIterationReversed(boolean generated) {
         return true;
     }
 
@@ -114,7 +114,8 @@ public final class ValueHooks {
     /** A JVM numbers its proxy classes and their modules in the order of their first use. */
     @Hook(at = At.RESULT, of = "java/lang/StackTraceElement.toString")
     public static String frameText(String text) {
-        return Baton.isHeld() && text.contains("$Proxy") ? text.replaceAll("(\\$Proxy|jdk\\.proxy)\\d+", "$1") : text;
+        return ScheduledThread.isHeld() && text.contains("$Proxy") ? text.replaceAll("(\\$Proxy|jdk\\.proxy)\\d+", "$1")
+                : text;
     }
 
     /**

@@ -84,7 +84,7 @@ public record FileFault(Kind kind, String field, int position, int amount) {
      *
      * @return null if none of the kinds applies to the file
      */
-    public static @Nullable FileFault draw(String name, byte[] content, List<Kind> kinds, RandomSource random) {
+    public static @Nullable FileFault generate(String name, byte[] content, List<Kind> kinds, RandomSource random) {
         Map<Kind, List<FileFault>> byKind = allOf(name, content, false).stream()
                 .filter(fault -> kinds.contains(fault.kind))
                 .collect(Collectors.groupingBy(FileFault::kind, TreeMap::new, Collectors.toList()));

@@ -63,7 +63,7 @@ public final class Recorder {
     private final Map<Long, Integer> producerIds = new TreeMap<>();
     private final WorkCounts counts = new WorkCounts();
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
-    private final Map<TopicPartition, Long> damagedUntilNanos = new TreeMap<>();
+    private final Map<TopicPartition, Long> corruptUntilNanos = new TreeMap<>();
     private final Map<Integer, String> clientsByProcess = new HashMap<>();
     private Supplier<Optional<String>> runningClient = Optional::empty;
     private Function<String, Uuid> topicIds = name -> Uuid.ZERO;
@@ -328,20 +328,20 @@ public final class Recorder {
     }
 
     /** Sets the time until which a partition may have corrupt records on disk, and clients may therefore read them. */
-    public void damaged(TopicPartition partition, long untilNanos) {
-        damagedUntilNanos.put(partition, untilNanos);
+    public void corrupted(TopicPartition partition, long untilNanos) {
+        corruptUntilNanos.put(partition, untilNanos);
     }
 
-    /** Extends the time in which a partition may be {@linkplain #damaged damaged}. */
-    public void damagedAtLeastUntil(TopicPartition partition, long untilNanos) {
-        damagedUntilNanos.merge(partition, untilNanos, Math::max);
+    /** Extends the time in which a partition may be {@linkplain #corrupted damaged}. */
+    public void corruptAtLeastUntil(TopicPartition partition, long untilNanos) {
+        corruptUntilNanos.merge(partition, untilNanos, Math::max);
     }
 
     /**
      * Records that a client has read corrupt data. This is a violation unless a fault may have corrupted the partition.
      */
     public void corrupt(TopicPartition partition, long position, String what) {
-        if (damagedUntilNanos.getOrDefault(partition, Long.MIN_VALUE) < nowNanos.getAsLong()) {
+        if (corruptUntilNanos.getOrDefault(partition, Long.MIN_VALUE) < nowNanos.getAsLong()) {
             broken("corrupt", Scope.of(partition).at(position), partition + " at " + position + ": " + what);
         }
     }

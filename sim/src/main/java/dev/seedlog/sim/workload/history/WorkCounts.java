@@ -27,8 +27,8 @@ public final class WorkCounts {
     private long transactions;
     private long listTransactions;
     private long passwords;
-    private long logins;
-    private long rejectedLogins;
+    private long authentications;
+    private long authenticationFailures;
     private long deliveries;
     private long redeliveries;
     private final Map<ShareValue.AckType, Long> acknowledgements = new EnumMap<>(ShareValue.AckType.class);
@@ -128,9 +128,9 @@ public final class WorkCounts {
     }
 
     /** Counts an authentication attempt whose password was known to be right or wrong. */
-    public void loggedIn(boolean accepted) {
-        logins += accepted ? 1 : 0;
-        rejectedLogins += accepted ? 0 : 1;
+    public void authenticated(boolean accepted) {
+        authentications += accepted ? 1 : 0;
+        authenticationFailures += accepted ? 0 : 1;
     }
 
     /** The number of changes of a password. */
@@ -139,13 +139,13 @@ public final class WorkCounts {
     }
 
     /** The number of successful authentication attempts. */
-    public long logins() {
-        return logins;
+    public long authentications() {
+        return authentications;
     }
 
     /** The number of authentication attempts with a wrong password. */
-    public long rejectedLogins() {
-        return rejectedLogins;
+    public long authenticationFailures() {
+        return authenticationFailures;
     }
 
     /** The number of aborted transactions. */

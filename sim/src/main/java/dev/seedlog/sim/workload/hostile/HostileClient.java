@@ -51,7 +51,7 @@ final class HostileClient {
     }
 
     /** Opens a connection to the listener that requires authentication, but does not authenticate. */
-    HostileConnection connectWithoutLogin() {
+    HostileConnection connectWithoutAuthentication() {
         return new HostileConnection(env, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
     }
 

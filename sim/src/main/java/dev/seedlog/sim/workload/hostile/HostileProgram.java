@@ -45,7 +45,7 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new ForgedRecords());
         actions.add(new CompressionBombs());
         actions.add(new StalledFrames());
-        actions.add(new StalledLogins());
+        actions.add(new StalledAuthentications());
         actions.add(new UnreadResponses());
         actions.add(new WrongSessionEpoch());
         actions.add(new ProducerFlood());

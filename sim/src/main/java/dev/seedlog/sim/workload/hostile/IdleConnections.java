@@ -12,7 +12,7 @@ public final class IdleConnections implements HostileAction {
     @Override
     public void start(HostileClient client) {
         for (int i = 0; i <= MAX_CONNECTIONS; i++) {
-            client.connectWithoutLogin();
+            client.connectWithoutAuthentication();
         }
     }
 }

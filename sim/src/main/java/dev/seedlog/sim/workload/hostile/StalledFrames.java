@@ -18,7 +18,7 @@ final class StalledFrames implements HostileAction {
             int frameBytes = 1 + client.random().nextInt(MAX_FRAME_BYTES);
             byte[] start = ByteBuffer.allocate(Integer.BYTES + frameBytes / SENT_PART).putInt(frameBytes).array();
             int sentBytes = client.random().nextInt(4) > 0 ? start.length : 1 + client.random().nextInt(start.length);
-            (client.random().nextInt(2) == 0 ? client.connect() : client.connectWithoutLogin())
+            (client.random().nextInt(2) == 0 ? client.connect() : client.connectWithoutAuthentication())
                     .sendBytes(start, 0, sentBytes);
         }
     }

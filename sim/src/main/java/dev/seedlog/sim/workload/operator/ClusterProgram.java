@@ -121,8 +121,8 @@ public final class ClusterProgram implements NodeProgram {
             List<TopicPlan> all = workload().plan().topics();
             TopicPlan topic = all.get(random().nextInt(all.size()));
             int partitions = cluster().view().partitionCount(topic.name());
-            int drawn = random().nextInt(Math.max(1, partitions));
-            TopicPartition partition = partitions == 0 ? null : new TopicPartition(topic.name(), drawn);
+            int generated = random().nextInt(Math.max(1, partitions));
+            TopicPartition partition = partitions == 0 ? null : new TopicPartition(topic.name(), generated);
             switch (action) {
                 case LIST_REASSIGNMENTS -> placement.list();
                 case CHANGE_FEATURES -> features.change();

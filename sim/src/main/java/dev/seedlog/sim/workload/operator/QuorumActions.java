@@ -55,10 +55,12 @@ final class QuorumActions {
                             && quorum.voters().stream().noneMatch(voter -> voter.id() == each.id()))
                     .toList();
             if (!candidates.isEmpty()) {
-                Replica drawn = candidates.get(random.nextInt(candidates.size()));
-                change("making " + drawn.id() + " a voter", QuorumCalls.addVoter(drawn.id(), drawn.directoryId(),
-                        LISTENER, requireNonNull(shape.controllers().get(drawn.id()))), ErrorCode.DUPLICATE_VOTER,
-                        ClusterAction.ADD_VOTER, () -> voters.added(drawn.id()));
+                Replica generated = candidates.get(random.nextInt(candidates.size()));
+                change("making " + generated.id() + " a voter",
+                        QuorumCalls.addVoter(generated.id(), generated.directoryId(),
+                                LISTENER, requireNonNull(shape.controllers().get(generated.id()))),
+                        ErrorCode.DUPLICATE_VOTER,
+                        ClusterAction.ADD_VOTER, () -> voters.added(generated.id()));
             }
         });
     }

@@ -58,7 +58,7 @@ public final class ProducerProgram implements KillableProgram {
 
         private final ProducerPlan plan;
         private final RandomSource random;
-        private final BatchDraw draw;
+        private final BatchGenerator generate;
         private final Timer next;
         private final LaneGroup lanes;
         private @Nullable SendRecorder sends;
@@ -69,7 +69,7 @@ public final class ProducerProgram implements KillableProgram {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("producer");
-            this.draw = new BatchDraw(workload, plan, random);
+            this.generate = new BatchGenerator(workload, plan, random);
             this.next = env.timers().create("next batch", this::produce);
             this.lanes = workload.recorder().history().laneGroup();
         }
@@ -100,15 +100,16 @@ public final class ProducerProgram implements KillableProgram {
             String topic = plan.topics().get(random.nextInt(plan.topics().size()));
             int partitions = cluster().view().partitionCount(topic);
             if (requireProducer().pending() < plan.maxPending() && partitions > 0) {
-                requireProducer().add(drawBatch(new TopicPartition(topic, random.nextInt(partitions))));
+                requireProducer().add(generateBatch(new TopicPartition(topic, random.nextInt(partitions))));
                 requireProducer().advance();
             }
-            next.startIn(draw.pauseNanos());
+            next.startIn(generate.pauseNanos());
         }
 
-        private ProducerBatch drawBatch(TopicPartition partition) {
+        private ProducerBatch generateBatch(TopicPartition partition) {
             ProducerBatch batch =
-                    draw.batch(partition, Values.of(requireSends().producer(), counter), env().clock().epochMillis());
+                    generate.batch(partition, Values.of(requireSends().producer(), counter),
+                            env().clock().epochMillis());
             requireSends().open(batch, counter, RecordBytes.keysOf(batch));
             counter += batch.values().size();
             return batch;

@@ -43,11 +43,11 @@ public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<Clust
         /** Random brokers, preferred leader first. */
         public List<Integer> someBrokers(int count, RandomSource random) {
             List<Integer> left = new ArrayList<>(brokers);
-            List<Integer> drawn = new ArrayList<>();
-            while (drawn.size() < count) {
-                drawn.add(left.remove(random.nextInt(left.size())));
+            List<Integer> generated = new ArrayList<>();
+            while (generated.size() < count) {
+                generated.add(left.remove(random.nextInt(left.size())));
             }
-            return drawn;
+            return generated;
         }
     }
 

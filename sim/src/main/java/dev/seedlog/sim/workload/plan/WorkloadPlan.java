@@ -85,8 +85,8 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ClientPlan> clients) {
     }
 
     private static FetcherSettings placed(FetcherSettings settings, RandomSource random, int racks) {
-        int drawn = random.nextInt(racks + 1);
-        return drawn == racks ? settings : settings.in("rack-" + drawn);
+        int generated = random.nextInt(racks + 1);
+        return generated == racks ? settings : settings.in("rack-" + generated);
     }
 
     /** The ids of all clients. */

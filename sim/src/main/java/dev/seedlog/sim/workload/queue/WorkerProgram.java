@@ -61,7 +61,7 @@ public final class WorkerProgram implements KillableProgram {
         /** The share of its records that a worker keeps for another round. */
         private static final int UNFINISHED_PERCENT = 20;
 
-        private final WorkerHabits habits;
+        private final WorkerBehavior habits;
         private final Timer look;
         private final Timer round;
         private final List<Job> jobs = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class WorkerProgram implements KillableProgram {
 
         private Shard(ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
-            habits = new WorkerHabits(workload, plan, env.random().fork("worker"));
+            habits = new WorkerBehavior(workload, plan, env.random().fork("worker"));
             look = env.timers().create("join, leave or crash", this::look);
             round = env.timers().create("acknowledge", this::work);
         }

@@ -124,24 +124,24 @@ public final class QuotaProgram implements NodeProgram {
                 greedy.lowered(lower);
                 change(new QuotaChange(quotaOfGreedy.clientId(), quotaOfGreedy.key(), (double) lower), () -> {});
             } else {
-                change(drawn(), () -> {});
+                change(generated(), () -> {});
             }
         }
 
-        private QuotaChange drawn() {
+        private QuotaChange generated() {
             String clientId = clientIds.get(random.nextInt(clientIds.size()));
             String key = List.of(PRODUCED, FETCHED, REQUESTS).get(random.nextInt(3));
-            double limit = key.equals(REQUESTS) ? (1 + random.nextInt(10)) / 10.0 : drawnRate();
+            double limit = key.equals(REQUESTS) ? (1 + random.nextInt(10)) / 10.0 : generatedRate();
             return new QuotaChange(clientId, key, random.nextInt(3) == 0 ? null : limit);
         }
 
-        private int drawnRate() {
+        private int generatedRate() {
             return LOWEST_RATE + random.nextInt(RATES);
         }
 
         private void startGreedy() {
             boolean produces = random.nextInt(2) == 0;
-            int rate = drawnRate();
+            int rate = generatedRate();
             String clientId = "greedy-" + ++greedyClients;
             HostPort broker = workload().bootstrap().get(random.nextInt(workload().bootstrap().size()));
             quotaOfGreedy = new QuotaChange(clientId, produces ? PRODUCED : FETCHED, (double) rate);

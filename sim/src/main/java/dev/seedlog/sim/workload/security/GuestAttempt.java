@@ -90,7 +90,7 @@ final class GuestAttempt {
     }
 
     /** Reports a decision against the ACLs. */
-    void judge(Recorder recorder) {
+    void evaluate(Recorder recorder) {
         if (found > highest()) {
             recorder.broken("acl-ignored", scope(), "a denied " + operation + " had an effect: it has left " + found
                     + ", but those that were not denied only " + highest());

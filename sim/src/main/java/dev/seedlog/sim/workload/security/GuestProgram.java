@@ -156,7 +156,7 @@ public final class GuestProgram implements NodeProgram {
                 return;
             }
             if (attempt != null) {
-                attempt.judge(recorder());
+                attempt.evaluate(recorder());
                 highest.put(attempt.operation(), attempt.highest());
             }
             GuestOperation operation = GuestOperation.values()[random.nextInt(GuestOperation.values().length)];

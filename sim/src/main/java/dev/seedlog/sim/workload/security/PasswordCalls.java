@@ -43,7 +43,7 @@ final class PasswordCalls {
         return (hash, salt, iterations) -> new SaltedPassword(hash, "password-" + number + "/" + iterations, salt, 1);
     }
 
-    static SaslClient startLogin(int number, RandomSource nonces) {
+    static SaslClient startAuthentication(int number, RandomSource nonces) {
         return SaslCredentials.startScram(HASH, USER, password(number), nonces);
     }
 

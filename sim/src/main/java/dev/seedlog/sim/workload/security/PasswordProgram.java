@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that changes a user's SCRAM password while the user tries to authenticate with the latest password, an old
- * password, or a password that was never set ({@link LoginAttempt}). At the end, every broker must accept the latest
- * password.
+ * password, or a password that was never set ({@link AuthenticationAttempt}). At the end, every broker must accept the
+ * latest password.
  */
 public final class PasswordProgram implements NodeProgram {
 
@@ -55,11 +55,11 @@ public final class PasswordProgram implements NodeProgram {
         private final FrameBuffers buffers;
         /** The brokers that have not accepted the newest password at the end. */
         private final ArrayDeque<HostPort> left = new ArrayDeque<>();
-        private @Nullable LoginAttempt attempt;
+        private @Nullable AuthenticationAttempt attempt;
         private boolean changing;
         /** Whether the metadata version is too old for SCRAM. */
         private boolean unsupported;
-        private boolean isLoggedIn;
+        private boolean isAuthenticated;
         private int lastSent;
         /** The final authentication attempts with the newest password that brokers have rejected. */
         private int rejections;
@@ -73,7 +73,8 @@ public final class PasswordProgram implements NodeProgram {
 
         @Override
         protected void prepare() {
-            workload().await(() -> isLoggedIn ? null : "a user cannot log in to every broker with its newest password");
+            workload().await(
+                    () -> isAuthenticated ? null : "a user cannot log in to every broker with its newest password");
         }
 
         @Override
@@ -88,7 +89,7 @@ public final class PasswordProgram implements NodeProgram {
                 change();
             } else if (isIdle()) {
                 List<HostPort> brokers = workload().bootstrap();
-                logIn(brokers.get(random().nextInt(brokers.size())), switch (action) {
+                authenticate(brokers.get(random().nextInt(brokers.size())), switch (action) {
                     case LOG_IN_WITH_NEWEST -> newest;
                     case LOG_IN_WITH_FORMER -> Math.max(PasswordCalls.NONE, newest - 1);
                     default -> PasswordCalls.NONE;
@@ -99,14 +100,14 @@ public final class PasswordProgram implements NodeProgram {
         /** Whether no authentication attempt is in progress. Also checks the result of the last attempt. */
         private boolean isIdle() {
             if (attempt != null && attempt.isOver()) {
-                attempt.judge(recorder());
+                attempt.evaluate(recorder());
                 attempt = null;
             }
             return attempt == null;
         }
 
-        private void logIn(HostPort broker, int password) {
-            attempt = new LoginAttempt(env(), buffers, random(), broker, password);
+        private void authenticate(HostPort broker, int password) {
+            attempt = new AuthenticationAttempt(env(), buffers, random(), broker, password);
         }
 
         /** Sets the next password. A request that may have been executed is not repeated, so numbers only grow. */
@@ -138,7 +139,7 @@ public final class PasswordProgram implements NodeProgram {
         /** Authenticates to each broker with the newest password. */
         @Override
         protected void finish() {
-            LoginAttempt last = attempt;
+            AuthenticationAttempt last = attempt;
             if (changing || !isIdle()) {
                 return;
             }
@@ -147,13 +148,13 @@ public final class PasswordProgram implements NodeProgram {
             }
             rejections += last != null && last.hasRejected(newest) ? 1 : 0;
             if (unsupported || newest != PasswordCalls.NONE && left.isEmpty()) {
-                isLoggedIn = true;
+                isAuthenticated = true;
             } else if (newest == PasswordCalls.NONE || rejections >= REJECTIONS_PER_CHANGE) {
                 // A delayed request may have set an earlier password again.
                 rejections = 0;
                 change();
             } else {
-                logIn(left.peek(), newest);
+                authenticate(left.peek(), newest);
             }
         }
     }

@@ -67,7 +67,7 @@ public final class TransactionProgram implements KillableProgram {
 
         private final TransactionPlan.Writer plan;
         private final RandomSource random;
-        private final WriterDraw draw;
+        private final WriterGenerator generate;
         private final RandomSource abandoned;
         private final Timer next;
         private final Timer end;
@@ -81,7 +81,7 @@ public final class TransactionProgram implements KillableProgram {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("transactions");
-            this.draw = new WriterDraw(workload, plan, random);
+            this.generate = new WriterGenerator(workload, plan, random);
             this.abandoned = env.random().fork("abandoned commits");
             this.next = env.timers().create("next transaction", this::next);
             this.end = env.timers().create("end of transaction", this::finish);
@@ -126,13 +126,13 @@ public final class TransactionProgram implements KillableProgram {
         }
 
         private void write() {
-            List<ProducerBatch> batches = draw.batches(cluster().view().partitionCount(plan.topic()),
+            List<ProducerBatch> batches = generate.batches(cluster().view().partitionCount(plan.topic()),
                     () -> Values.of(requireTransactions().producer(), counter++), env().clock().epochMillis());
             requireTransactions().begin(batches);
             requireProducer().begin();
             batches.forEach(requireProducer()::add);
             requireProducer().advance();
-            end.startIn(draw.openNanos());
+            end.startIn(generate.openNanos());
         }
 
         private void finish() {
@@ -144,7 +144,7 @@ public final class TransactionProgram implements KillableProgram {
             if (requireProducer().state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
-            if (draw.isAborted()) {
+            if (generate.isAborted()) {
                 requireProducer().abort();
             } else {
                 requireTransactions().committing();

@@ -11,7 +11,7 @@ import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
-import dev.seedlog.specs.wire.Damage;
+import dev.seedlog.specs.wire.Corruption;
 import dev.seedlog.specs.wire.SampleRequests;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -112,7 +112,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
         Map<String, Double> metrics = node.metrics();
         assertEquals(0, metrics.get("kafka.network:type=SocketServer,name=MemoryPoolUsedByRequests"));
         metrics.forEach((name, count) -> assertTrue(count == 0 || !name.contains("error=UNKNOWN_SERVER_ERROR"), name));
-        WireClient admin = login();
+        WireClient admin = authenticate();
         assertEquals(0, createTopic(admin, "valid").errorCode());
         assertEquals(0, DataPath.produce(admin, "valid", 0, DataPath.batch(3)).errorCode());
         assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.fetch(admin, "valid", 0, 0)));
@@ -121,7 +121,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
 
     /** The used heap after all topics are deleted except the internal ones and {@code kept}. */
     private long usedHeapBytes(Set<String> kept) {
-        WireClient admin = login();
+        WireClient admin = authenticate();
         List<DeleteTopicsRequest.DeleteTopicState> created = admin.call(Api.METADATA, 12, MetadataRequest.builder()
                 .topics(null).build(), MetadataResponse::read).topics().stream()
                 .filter(topic -> !topic.isInternal() && !kept.contains(topic.name()))
@@ -140,7 +140,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
-    private WireClient login() {
+    private WireClient authenticate() {
         WireClient client = node.connect();
         client.call(Api.SASL_HANDSHAKE, 1, chosen(), SaslHandshakeResponse::read);
         assertEquals(0, client.call(Api.SASL_AUTHENTICATE, 2, password("admin"), SaslAuthenticateResponse::read)
@@ -178,14 +178,14 @@ class FuzzedRequestsTest extends SingleNodeTest {
         private Fuzzer(int seed, String... users) {
             this.random = new Random(seed);
             this.users = users;
-            WireClient admin = login();
+            WireClient admin = authenticate();
             Uuid topicId = createTopic(admin, TOPIC).topicId();
             ApiVersionsResponse served = admin.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(),
                     ApiVersionsResponse::read);
             List<Object> known = new ArrayList<>(NAMES);
             known.addAll(List.of((byte) 0, (byte) 2, (byte) 3, (short) 1, (short) -1, 0, 1, 1000, 0L, 1L, topicId,
                     DataPath.batch(1), "n,,n=alice,r=x".getBytes(StandardCharsets.UTF_8)));
-            for (SampleRequests.Sample each : SampleRequests.draw(served, known, random)) {
+            for (SampleRequests.Sample each : SampleRequests.generate(served, known, random)) {
                 // An administrator can unregister a running broker. As in Kafka, it must be restarted then.
                 if (each.api() != Api.UNREGISTER_BROKER) {
                     requests.add(WireClient.frame(each.api(), each.version(), requests.size(), each.message()));
@@ -235,10 +235,10 @@ class FuzzedRequestsTest extends SingleNodeTest {
         /** Most frames keep their size, so that the node reads the following ones. */
         private byte[] changed(byte[] request) {
             if (random.nextInt(50) == 0) {
-                return Damage.damaged(request, random);
+                return Corruption.corrupted(request, random);
             }
             byte[] body = Arrays.copyOfRange(request, Integer.BYTES, request.length);
-            byte[] changed = random.nextInt(4) == 0 ? body : Damage.damaged(body, random);
+            byte[] changed = random.nextInt(4) == 0 ? body : Corruption.corrupted(body, random);
             return ByteBuffer.allocate(request.length).putInt(changed.length).put(changed).array();
         }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
@@ -98,7 +98,7 @@ class FinishedWorkTest {
         records.read("tiered");
         assertNoBuffer(cluster, valueBytes, "a remote read");
         long keptBytes = (new RetainedMemory(cluster).bytes() - bytesBefore) / cluster.brokers().size();
-        assertTrue(keptBytes < HeapShare.POOLS.of(SMALL_HEAP_BYTES) + HeapShare.CODECS.of(SMALL_HEAP_BYTES),
+        assertTrue(keptBytes < HeapBudget.POOLS.of(SMALL_HEAP_BYTES) + HeapBudget.CODECS.of(SMALL_HEAP_BYTES),
                 "each broker keeps " + keptBytes + " bytes");
     }
 
@@ -113,7 +113,7 @@ class FinishedWorkTest {
             TopicPartition partition = new TopicPartition("t", 0);
             String segment = follower.server().directoryOf(partition) + "/00000000000000000000.log";
             follower.disk().media().rot(segment, 1_000, 1);
-            cluster.awaitUntil("the segment is repaired", () -> !follower.disk().isDamaged(segment));
+            cluster.awaitUntil("the segment is repaired", () -> !follower.disk().isCorrupt(segment));
             assertNoBuffer(cluster, VALUE_BYTES, "a repair");
 
             String target = segment.startsWith("/a") ? "/b" : "/a";

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.HeapShare;
+import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.record.Compression;
@@ -51,13 +51,13 @@ class LargestRecordTest {
     }
 
     @AfterEach
-    void allLoansAreReturned() {
-        cluster.awaitUntil("no loan is left", () -> borrowedBytes() == 0);
+    void allBuffersAreReleased() {
+        cluster.awaitUntil("no loan is left", () -> reservedBytes() == 0);
         cluster.close();
     }
 
-    private long borrowedBytes() {
-        return cluster.brokers().stream().mapToLong(broker -> broker.machine().total(NodeTotal.LOANS)).sum();
+    private long reservedBytes() {
+        return cluster.brokers().stream().mapToLong(broker -> broker.machine().total(NodeTotal.RESERVATIONS)).sum();
     }
 
     @Test
@@ -85,7 +85,7 @@ class LargestRecordTest {
         List<WireClient> producers = Stream.generate(cluster.node(1)::connect).limit(6).toList();
         producers.forEach(producer -> producer.sendRaw(frame));
         cluster.stepUntil("all have a response", () -> {
-            assertTrue(borrowedBytes() <= HeapShare.LARGE_RECORDS.of(HEAP_BYTES));
+            assertTrue(reservedBytes() <= HeapBudget.LARGE_RECORDS.of(HEAP_BYTES));
             return producers.stream().allMatch(WireClient::hasResponse);
         });
         assertEquals(2 * producers.size(), DataPath.listOffset(cluster.node(1).connect(), 7, "t", -1).offset());
@@ -109,12 +109,12 @@ class LargestRecordTest {
         records.create("t", Map.of());
         WireClient stalled = cluster.node(1).connect();
         stalled.sendRaw(Arrays.copyOf(frameOf(new byte[4 * VALUE_BYTES]), VALUE_BYTES));
-        cluster.awaitUntil("the frame has its buffer", () -> borrowedBytes() > 3 * VALUE_BYTES);
+        cluster.awaitUntil("the frame has its buffer", () -> reservedBytes() > 3 * VALUE_BYTES);
         assertEquals(ErrorCode.REQUEST_TIMED_OUT, records.produce("t", 0, records.snappyBlock()));
         assertEquals(ErrorCode.NONE, records.produce("t", 0, DataPath.batch(1)));
 
         stalled.close();
-        cluster.awaitUntil("the loan is returned", () -> borrowedBytes() == 0);
+        cluster.awaitUntil("the loan is returned", () -> reservedBytes() == 0);
         assertEquals(ErrorCode.NONE, records.produce("t", 0, records.snappyBlock()));
     }
 
@@ -133,7 +133,7 @@ class LargestRecordTest {
         records.create("t", Map.of());
         WireClient slow = cluster.node(1).connect();
         slow.sendRaw(Arrays.copyOf(frameOf(new byte[VALUE_BYTES]), VALUE_BYTES / 8));
-        cluster.awaitUntil("the frame has its buffer", () -> borrowedBytes() > VALUE_BYTES);
+        cluster.awaitUntil("the frame has its buffer", () -> reservedBytes() > VALUE_BYTES);
         WireClient producer = cluster.node(1).connect();
         producer.sendRaw(frameOf(records.batch(Compression.NONE)));
 

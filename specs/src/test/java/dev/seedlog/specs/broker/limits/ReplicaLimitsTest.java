@@ -50,7 +50,7 @@ class ReplicaLimitsTest {
     }
 
     @Test
-    void placementPassesOverAFullBrokerWhileOthersHaveRoom() {
+    void placementPassesOverAFullBrokerWhileOthersHaveSpace() {
         try (var cluster = ClusterDriver.simulated(1).brokers(3).config("seedlog.broker.max.replicas", "20")
                 .nodeConfig(1, "seedlog.broker.max.replicas", "3").start()) {
             assertEquals(ErrorCode.NONE, place(cluster, 6, 2, "first", "second"));

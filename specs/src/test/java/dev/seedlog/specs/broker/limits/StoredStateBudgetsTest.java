@@ -182,7 +182,7 @@ class StoredStateBudgetsTest extends SingleNodeTest {
     }
 
     @Test
-    void theTopicsOfAUserLeaveRoomForThoseOfAnAdministrator() {
+    void theTopicsOfAUserLeaveSpaceForThoseOfAnAdministrator() {
         createTopic("t", 1);
         assertEquals(NONE, allow("alice"));
         WireClient administrator = client;

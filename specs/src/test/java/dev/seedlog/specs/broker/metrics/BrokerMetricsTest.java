@@ -75,9 +75,9 @@ class BrokerMetricsTest extends SingleNodeTest {
         assertMoved(changesBy(() -> DataPath.produce(client, "t", 0, large)),
                 TOPICS + "BytesRejectedPerSec", large.length, TOPICS + "BytesRejectedPerSec,topic=t", large.length,
                 TOPICS + "TotalProduceRequestsPerSec", 1, TOPICS + "BytesInPerSec", 0);
-        byte[] damaged = DataPath.batch(1);
-        damaged[damaged.length - 1] ^= 1;
-        assertMoved(changesBy(() -> DataPath.produce(client, "t", 0, damaged)),
+        byte[] corrupted = DataPath.batch(1);
+        corrupted[corrupted.length - 1] ^= 1;
+        assertMoved(changesBy(() -> DataPath.produce(client, "t", 0, corrupted)),
                 TOPICS + "InvalidMessageCrcRecordsPerSec", 1, TOPICS + "FailedProduceRequestsPerSec", 0);
         byte[] old = DataPath.batch(1);
         old[16] = 1;

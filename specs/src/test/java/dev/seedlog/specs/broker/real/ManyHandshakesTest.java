@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.seedlog.real.TestCertificates;
 import dev.seedlog.sim.driver.WireClient;
-import dev.seedlog.specs.wire.Damage;
+import dev.seedlog.specs.wire.Corruption;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import java.io.DataInputStream;
@@ -122,7 +122,7 @@ class ManyHandshakesTest extends RealSingleNodeTest {
             OutputStream out = socket.getOutputStream();
             switch (kind) {
                 case 2 -> out.write(hello, 0, 1 + random.nextInt(hello.length - 1));
-                case 3 -> out.write(Damage.damaged(hello, random));
+                case 3 -> out.write(Corruption.corrupted(hello, random));
                 case 4 -> {
                     out.write(hello);
                     // The server has sent its certificate, and waits for the client.

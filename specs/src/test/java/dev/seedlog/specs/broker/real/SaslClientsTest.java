@@ -83,10 +83,10 @@ class SaslClientsTest extends RealSingleNodeTest {
                             .all().get(PATIENCE_SECONDS, TimeUnit.SECONDS).get("carol").credentialInfos()));
             createTopic(client("SCRAM-SHA-256", SCRAM, "carol", "c"), "a");
             createTopic(client("SCRAM-SHA-512", SCRAM, "carol", "d"), "b");
-            String wrong = loginError("SCRAM-SHA-256", SCRAM, "carol", "d");
-            assertEquals(wrong, loginError("SCRAM-SHA-256", SCRAM, "nobody", "d"));
+            String wrong = authenticationError("SCRAM-SHA-256", SCRAM, "carol", "d");
+            assertEquals(wrong, authenticationError("SCRAM-SHA-256", SCRAM, "nobody", "d"));
             alter(admin, new UserScramCredentialDeletion("carol", SCRAM_SHA_256));
-            assertEquals(wrong, loginError("SCRAM-SHA-256", SCRAM, "carol", "c"));
+            assertEquals(wrong, authenticationError("SCRAM-SHA-256", SCRAM, "carol", "c"));
         }
     }
 
@@ -152,11 +152,11 @@ class SaslClientsTest extends RealSingleNodeTest {
 
     @Test
     void wrongPasswordsAndUnknownUsersGetTheSameError() {
-        String wrong = loginError("PLAIN", PLAIN, "alice", "secret of bob");
-        assertEquals(wrong, loginError("PLAIN", PLAIN, "nobody", "secret of bob"));
+        String wrong = authenticationError("PLAIN", PLAIN, "alice", "secret of bob");
+        assertEquals(wrong, authenticationError("PLAIN", PLAIN, "nobody", "secret of bob"));
     }
 
-    private String loginError(String mechanism, String module, String name, String password) {
+    private String authenticationError(String mechanism, String module, String name, String password) {
         ExecutionException failure = assertThrows(ExecutionException.class,
                 () -> createTopic(client(mechanism, module, name, password), "never"));
         assertEquals(SaslAuthenticationException.class, failure.getCause().getClass());

@@ -67,7 +67,7 @@ class SslClientsTest extends RealSingleNodeTest {
         return settings;
     }
 
-    private double logins(String outcome) {
+    private double authentications(String outcome) {
         return node.metrics()
                 .get("kafka.server:type=socket-server-metrics,listener=SSL,networkProcessor=0." + outcome
                         + "-authentication-total");
@@ -98,8 +98,8 @@ class SslClientsTest extends RealSingleNodeTest {
                 }
             }
         }
-        assertTrue(logins("successful") >= 3, "each client has logged in with its certificate");
-        assertEquals(0, logins("failed"));
+        assertTrue(authentications("successful") >= 3, "each client has logged in with its certificate");
+        assertEquals(0, authentications("failed"));
     }
 
     @Test
@@ -166,7 +166,7 @@ class SslClientsTest extends RealSingleNodeTest {
                     () -> admin.listTopics().names().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
             assertTrue(failure.getCause() instanceof SslAuthenticationException, failure.toString());
         }
-        assertTrue(logins("failed") > 0);
-        assertEquals(0, logins("successful"));
+        assertTrue(authentications("failed") > 0);
+        assertEquals(0, authentications("successful"));
     }
 }

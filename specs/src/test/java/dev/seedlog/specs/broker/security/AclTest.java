@@ -78,7 +78,7 @@ class AclTest extends SingleNodeTest {
                         "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;");
     }
 
-    private WireClient login(String user) {
+    private WireClient authenticate(String user) {
         WireClient client = node.connect();
         client.call(Api.SASL_HANDSHAKE, 1, SaslHandshakeRequest.builder().mechanism("PLAIN").build(),
                 SaslHandshakeResponse::read);
@@ -120,11 +120,11 @@ class AclTest extends SingleNodeTest {
 
     @Test
     void withAnAuthorizerUsersNeedAclsExceptSuperUsers() {
-        assertEquals(0, create(login("alice"), "before"));
+        assertEquals(0, create(authenticate("alice"), "before"));
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertEquals(DENIED, create(alice, "a"));
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "b"));
         allow(admin, "a", CREATE);
         assertEquals(0, create(alice, "a"));
@@ -135,8 +135,8 @@ class AclTest extends SingleNodeTest {
     @Test
     void aUserWhoMayOnlyDescribeLearnsThatTheTopicToDeleteIsMissing() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        WireClient admin = login("admin");
-        WireClient alice = login("alice");
+        WireClient admin = authenticate("admin");
+        WireClient alice = authenticate("alice");
         assertEquals(List.of(DENIED, DENIED), delete(alice, "a"));
         allow(admin, "a", READ);
         int unknown = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code();
@@ -161,18 +161,18 @@ class AclTest extends SingleNodeTest {
     void aRestartedNodeHasItsAclsWithTheFirstRequest() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "early.start.listeners", "CLIENTS,CONTROLLER");
-        allow(login("admin"), "a", CREATE);
+        allow(authenticate("admin"), "a", CREATE);
         restartWith();
-        assertEquals(0, create(login("alice"), "a"));
+        assertEquals(0, create(authenticate("alice"), "a"));
     }
 
     @Test
     void resourcesWithoutAclsAreAllowedIfConfigured() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "allow.everyone.if.no.acl.found", "true");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertEquals(0, create(alice, "a"));
-        allow(login("admin"), "b", READ);
+        allow(authenticate("admin"), "b", READ);
         // The cluster has no ACLs, so CREATE on it is still allowed.
         assertEquals(0, create(alice, "b"));
         assertEquals(List.of(0), errors(fetch(alice, 0, 0, "b")));
@@ -187,10 +187,10 @@ class AclTest extends SingleNodeTest {
         cluster.allowDataLoss();
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "seedlog.internal.topics.writable", "true");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "__transaction_state"));
         allow(admin, "*", WRITE);
-        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), produceAsTool(login("alice")));
+        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), produceAsTool(authenticate("alice")));
         assertEquals(0, produceAsTool(admin));
     }
 
@@ -225,8 +225,8 @@ class AclTest extends SingleNodeTest {
     @Test
     void eachTopicOfARequestIsCheckedAlsoThoseOfAFetchSession() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        WireClient admin = login("admin");
-        WireClient alice = login("alice");
+        WireClient admin = authenticate("admin");
+        WireClient alice = authenticate("alice");
         for (String topic : List.of("a", "b", "c", "d")) {
             assertEquals(0, create(admin, topic));
         }
@@ -247,7 +247,7 @@ class AclTest extends SingleNodeTest {
     /** Restarts with an authorizer and creates topics, of which Alice may read "a" to "d". Returns a super user. */
     private WireClient withReadableTopics() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "secret"));
         for (String topic : READABLE) {
             assertEquals(0, create(admin, topic));
@@ -270,7 +270,7 @@ class AclTest extends SingleNodeTest {
     @Test
     void aWaitingFetchDoesNotReadADeniedTopicThatALaterRequestAddsToItsSession() {
         assertEquals(List.of(0), produce(withReadableTopics(), "secret"));
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         for (String topic : READABLE) {
             int session = fetch(alice, 0, 0, topic).sessionId();
             sendWaitingFetch(alice, session, 1);
@@ -284,7 +284,7 @@ class AclTest extends SingleNodeTest {
     @Test
     void aWaitingFetchIsDeniedAfterItsAclWasRemoved() {
         WireClient admin = withReadableTopics();
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         for (String topic : READABLE) {
             assertEquals(List.of(0), produce(admin, topic));
             sendWaitingFetch(alice, 0, -1, topic);
@@ -302,24 +302,24 @@ class AclTest extends SingleNodeTest {
         int session = fetch(admin, 0, 0, "secret").sessionId();
         // Connections are spread over the shards.
         for (int i = 0; i < shards(); i++) {
-            WireClient alice = login("alice");
+            WireClient alice = authenticate("alice");
             for (int epoch : List.of(1, 2)) {
                 assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(), fetch(alice, session, epoch).errorCode());
             }
             fetch(alice, session, -1, "a");
             fetch(alice, session, 0, "a");
         }
-        assertEquals(0, fetch(login("admin"), session, 1).errorCode());
+        assertEquals(0, fetch(authenticate("admin"), session, 1).errorCode());
     }
 
     @Test
     void aDeferredJoinIsDeniedAfterItsAclWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         allow(admin, GROUP, "g", READ);
         loadGroupCoordinator(admin);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         alice.send(Api.JOIN_GROUP, 3, join());
         cluster.runFor(Duration.ofSeconds(1));
         assertFalse(alice.hasResponse());
@@ -333,10 +333,10 @@ class AclTest extends SingleNodeTest {
     void aDeferredSyncIsDeniedAfterItsAclWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         allow(admin, GROUP, "g", READ);
         loadGroupCoordinator(admin);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         admin.send(Api.JOIN_GROUP, 3, join());
         cluster.runFor(Duration.ofSeconds(1));
         JoinGroupResponse follower = alice.call(Api.JOIN_GROUP, 3, join(), JoinGroupResponse::read);
@@ -360,12 +360,12 @@ class AclTest extends SingleNodeTest {
     void aConsumerGroupShowsAndAssignsOnlyTopicsThatTheClientMayDescribe() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "offsets.topic.num.partitions", "1");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         create(admin, "a");
         create(admin, "secret");
         allow(admin, "a", READ);
         loadGroupCoordinator(admin);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(),
                 subscribe(alice, "alice", List.of("a"), "").errorCode());
         allow(admin, GROUP, "g", READ);
@@ -419,13 +419,13 @@ class AclTest extends SingleNodeTest {
     private int errorOfWaitingCommitWithout(String resource) {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "add.partitions.to.txn.retry.backoff.max.ms", "2000", "offsets.topic.num.partitions", "1");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", READ);
         allow(admin, GROUP, "g", READ);
         allow(admin, TRANSACTIONAL_ID, "t", WRITE);
         loadGroupCoordinator(admin);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         alice.send(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitRequest.builder().transactionalId("t").groupId("g")
                 .producerId(7).topics(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic.builder().name("a")
                         .partitions(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build()))
@@ -443,11 +443,11 @@ class AclTest extends SingleNodeTest {
     void aProduceThatWaitsForItsVerificationIsDeniedAfterItsAclWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "add.partitions.to.txn.retry.backoff.max.ms", "2000");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", WRITE);
         allow(admin, TRANSACTIONAL_ID, "t", WRITE);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW).producer(7, 0, 0).transactional().records(1, 1));
         alice.send(Api.PRODUCE, 12, DataPath.produceRequest("a", Uuid.ZERO, 0, DataPath.ALL, batch).toBuilder()
                 .transactionalId("t").build());
@@ -461,11 +461,11 @@ class AclTest extends SingleNodeTest {
     void aTransactionCompletesAfterTheAclOfItsTopicWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "transaction.state.log.num.partitions", "1");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", WRITE);
         allow(admin, TRANSACTIONAL_ID, "t", WRITE);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         TransactionalId transaction = new TransactionalId(() -> alice, cluster, "t");
         assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
         assertEquals(ErrorCode.NONE, transaction.add("a", 0));
@@ -480,10 +480,10 @@ class AclTest extends SingleNodeTest {
     @Test
     void onlyNodesMayAskAsAFollower() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", READ);
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertEquals(0, end(alice, -1));
         assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), end(alice, 1));
         assertEquals(0, end(admin, 1));
@@ -506,8 +506,8 @@ class AclTest extends SingleNodeTest {
     @Test
     void aTopicThatAClientMayNotDescribeCannotBeFound() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        WireClient admin = login("admin");
-        WireClient alice = login("alice");
+        WireClient admin = authenticate("admin");
+        WireClient alice = authenticate("alice");
         assertEquals(0, create(admin, "secret"));
         assertEquals(0, create(admin, "known"));
         allow(admin, "known", READ);

@@ -74,7 +74,7 @@ class DelegationTokenTest extends SingleNodeTest {
                 SaslHandshakeResponse::read).errorCode());
     }
 
-    private WireClient login(String user) {
+    private WireClient authenticate(String user) {
         WireClient client = node.connect();
         choose(client, "PLAIN");
         assertEquals(0, say(client, ("\u0000" + user + "\u0000x").getBytes(StandardCharsets.UTF_8)).errorCode());
@@ -82,7 +82,8 @@ class DelegationTokenTest extends SingleNodeTest {
     }
 
     /** Logs in with a token, as Kafka's client does. */
-    private static SaslAuthenticateResponse login(WireClient client, String tokenId, byte[] hmac) throws Exception {
+    private static SaslAuthenticateResponse authenticate(WireClient client, String tokenId, byte[] hmac)
+            throws Exception {
         ScramSaslClient sasl = new ScramSaslClient(ScramMechanism.SCRAM_SHA_256, callbacks -> {
             for (Callback callback : callbacks) {
                 if (callback instanceof NameCallback name) {
@@ -144,24 +145,26 @@ class DelegationTokenTest extends SingleNodeTest {
     }
 
     @Test
-    void aTokenLogsInItsOwnerUntilItExpires() throws Exception {
-        WireClient alice = login("alice");
+    void aTokenAuthenticatesItsOwnerUntilItExpires() throws Exception {
+        WireClient alice = authenticate("alice");
         CreateDelegationTokenResponse token = create(alice, null, MINUTE_MS);
         byte[] hmac = token.hmac().toByteArray();
         WireClient worker = node.connect();
-        SaslAuthenticateResponse login = login(worker, token.tokenId(), hmac);
-        assertEquals(0, login.errorCode());
-        assertTrue(login.sessionLifetimeMs() > 0 && login.sessionLifetimeMs() <= MINUTE_MS);
+        SaslAuthenticateResponse authenticate = authenticate(worker, token.tokenId(), hmac);
+        assertEquals(0, authenticate.errorCode());
+        assertTrue(authenticate.sessionLifetimeMs() > 0 && authenticate.sessionLifetimeMs() <= MINUTE_MS);
         assertError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, create(worker, null, -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, renew(worker, token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, describe(worker).errorCode());
 
         hmac[0]++;
-        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(node.connect(), token.tokenId(), hmac).errorCode());
-        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(node.connect(), "unknown", hmac).errorCode());
+        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED,
+                authenticate(node.connect(), token.tokenId(), hmac).errorCode());
+        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, authenticate(node.connect(), "unknown", hmac).errorCode());
         hmac[0]--;
         assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
-        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(node.connect(), token.tokenId(), hmac).errorCode());
+        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED,
+                authenticate(node.connect(), token.tokenId(), hmac).errorCode());
         cluster.runFor(Duration.ofMillis(MINUTE_MS));
         worker.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
         worker.awaitClosed();
@@ -170,14 +173,14 @@ class DelegationTokenTest extends SingleNodeTest {
 
     @Test
     void aRevokedTokenDeniesAWaitingFetchAndEndsItsSession() throws Exception {
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertEquals(0, alice.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name("a").numPartitions(1).replicationFactor((short) 1)
                         .build()))
                 .build(), CreateTopicsResponse::read).topics().get(0).errorCode());
         CreateDelegationTokenResponse token = create(alice);
         WireClient worker = node.connect();
-        assertEquals(0, login(worker, token.tokenId(), token.hmac().toByteArray()).errorCode());
+        assertEquals(0, authenticate(worker, token.tokenId(), token.hmac().toByteArray()).errorCode());
         worker.send(Api.FETCH, DataPath.FETCH_VERSION,
                 DataPath.fetchRequest("a", DataPath.from(0, 0)).minBytes(1).maxWaitMs(10_000).build());
         cluster.runFor(Duration.ofMillis(100));
@@ -194,7 +197,7 @@ class DelegationTokenTest extends SingleNodeTest {
     @Test
     void aTokenIsRenewedUntilItsLifetimeEnds() {
         restartWith("delegation.token.max.lifetime.ms", "10000", "delegation.token.expiry.time.ms", "4000");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         CreateDelegationTokenResponse token = create(alice);
         assertEquals(10_000, token.maxTimestampMs() - token.issueTimestampMs());
         assertEquals(4_000, token.expiryTimestampMs() - token.issueTimestampMs());
@@ -219,7 +222,7 @@ class DelegationTokenTest extends SingleNodeTest {
     @Test
     void expiredTokensAreRemovedFromTimeToTime() {
         restartWith("delegation.token.expiry.check.interval.ms", "60000");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         create(alice, null, 1_000);
         CreateDelegationTokenResponse kept = create(alice);
         cluster.runFor(Duration.ofMillis(30_000));
@@ -231,11 +234,13 @@ class DelegationTokenTest extends SingleNodeTest {
 
     @Test
     void onlyTheOwnerAndRenewersChangeAToken() {
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         CreateDelegationTokenResponse token = create(alice, null, -1, "bob");
-        assertEquals(0, renew(login("bob"), token.hmac(), -1).errorCode());
-        assertError(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH, renew(login("carol"), token.hmac(), -1).errorCode());
-        assertError(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH, expire(login("carol"), token.hmac(), -1).errorCode());
+        assertEquals(0, renew(authenticate("bob"), token.hmac(), -1).errorCode());
+        assertError(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH,
+                renew(authenticate("carol"), token.hmac(), -1).errorCode());
+        assertError(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH,
+                expire(authenticate("carol"), token.hmac(), -1).errorCode());
         assertEquals(1, describe(alice, "bob").tokens().size());
         assertEquals(0, describe(alice, "carol").tokens().size());
         assertError(ErrorCode.INVALID_PRINCIPAL_TYPE, alice.call(Api.CREATE_DELEGATION_TOKEN, 3,
@@ -246,26 +251,26 @@ class DelegationTokenTest extends SingleNodeTest {
 
     @Test
     void withoutAKeyThereAreNoTokens() throws Exception {
-        CreateDelegationTokenResponse token = create(login("alice"));
+        CreateDelegationTokenResponse token = create(authenticate("alice"));
         restartWith("delegation.token.secret.key", "");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, create(alice, null, -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, renew(alice, token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, expire(alice, token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, describe(alice).errorCode());
         assertError(ErrorCode.SASL_AUTHENTICATION_FAILED,
-                login(node.connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
+                authenticate(node.connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
         restartWith("delegation.token.secret.key", "secret");
-        assertEquals(0, login(node.connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
+        assertEquals(0, authenticate(node.connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
     }
 
     @Test
     void tokensOfOtherUsersNeedPermissions() {
         restartWith("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:admin;User:ANONYMOUS");
-        WireClient admin = login("admin");
+        WireClient admin = authenticate("admin");
         assertEquals(0, create(admin, "alice", -1).errorCode());
-        WireClient bob = login("bob");
+        WireClient bob = authenticate("bob");
         assertError(ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED, create(bob, "alice", -1).errorCode());
         assertEquals(0, create(bob, "bob", -1).errorCode());
         assertEquals(1, describe(bob).tokens().size());
@@ -279,9 +284,9 @@ class DelegationTokenTest extends SingleNodeTest {
     }
 
     @Test
-    void oneUserCannotUseUpTheRoomForTokens() {
+    void oneUserCannotUseUpTheSpaceForTokens() {
         restartWith("seedlog.metadata.max.bytes", "640000");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         assertError(ErrorCode.POLICY_VIOLATION, create(alice, null, -1, "x".repeat(30_000)).errorCode());
         CreateDelegationTokenResponse first = create(alice);
         int tokens = 1;
@@ -290,7 +295,7 @@ class DelegationTokenTest extends SingleNodeTest {
         }
         assertError(ErrorCode.POLICY_VIOLATION, create(alice, null, -1).errorCode());
 
-        assertError(ErrorCode.NONE, create(login("bob")).errorCode());
+        assertError(ErrorCode.NONE, create(authenticate("bob")).errorCode());
         assertError(ErrorCode.NONE, renew(alice, first.hmac(), MINUTE_MS).errorCode());
         assertError(ErrorCode.NONE, expire(alice, first.hmac(), -1).errorCode());
         assertError(ErrorCode.NONE, create(alice).errorCode());
@@ -311,7 +316,7 @@ class DelegationTokenTest extends SingleNodeTest {
     @Test
     void aRequestThatWaitsForTheControllerKeepsItsBytes() {
         restartWith("controller.quorum.append.linger.ms", "1000");
-        WireClient alice = login("alice");
+        WireClient alice = authenticate("alice");
         CreateDelegationTokenResponse token = create(alice);
         byte[] other = token.hmac().toByteArray();
         other[0]++;

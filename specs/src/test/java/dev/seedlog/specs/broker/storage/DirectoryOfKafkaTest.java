@@ -68,7 +68,7 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
     }
 
     @Test
-    void aDamagedMagicIsNoOldFormat() {
+    void aCorruptMagicIsNoOldFormat() {
         byte[] batch = DataPath.batch(1);
         batch[RecordBatch.SIZE_UP_TO_MAGIC_BYTES - 1] = 0;
         node.disk().overwrite(SEGMENT, batch);
@@ -100,7 +100,7 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
     }
 
     @Test
-    void aLogThatAnEarlierReleaseSetAsideGetsANameThatKafkaIgnores() {
+    void aLogThatAnEarlierReleaseQuarantinedGetsANameThatKafkaIgnores() {
         String ending = "0".repeat(32) + "-stray";
         node.disk().provide("/data/a.b-3.no-replica-" + ending);
         node.disk().provide("/data/kafkas-0." + ending);

@@ -65,21 +65,21 @@ class MissingFirstSegmentTest extends SingleNodeTest {
     }
 
     @Test
-    void aLogWithoutItsTopicIdIsSetAsideAndTheTopicIsEmpty() {
+    void aLogWithoutItsTopicIdIsQuarantinedAndTheTopicIsEmpty() {
         produce();
         node.kill();
-        assertSetAsideWithoutItsTopicId();
+        assertQuarantinedWithoutItsTopicId();
     }
 
     @Test
-    void aLogThatWasFlushedIsSetAsideWithoutItsTopicIdToo() {
+    void aLogThatWasFlushedIsQuarantinedWithoutItsTopicIdToo() {
         produce();
         cluster.runFor(Duration.ofSeconds(70));
         node.kill();
-        assertSetAsideWithoutItsTopicId();
+        assertQuarantinedWithoutItsTopicId();
     }
 
-    private void assertSetAsideWithoutItsTopicId() {
+    private void assertQuarantinedWithoutItsTopicId() {
         List<String> segments = segments();
         cluster.allowDataLoss();
         node.disk().lose(LOG + "/partition.metadata");

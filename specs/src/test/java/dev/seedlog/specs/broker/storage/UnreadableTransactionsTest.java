@@ -37,7 +37,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
     private static final String KEY_OF_REFUNDS = "0000" + "0007" + "726566756e6473";
     private static final int PARTITIONS = 2;
     private static final int TIMEOUT_MS = 60_000;
-    private static final int DAMAGED = CoordinatorRuntime.partitionFor("payments", PARTITIONS);
+    private static final int CORRUPT = CoordinatorRuntime.partitionFor("payments", PARTITIONS);
 
     private final CollectedLog log = new CollectedLog("LogLoad");
     private TransactionalId payments;
@@ -51,7 +51,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
 
     @BeforeEach
     void beginTwoTransactionalIds() {
-        assertEquals(1 - DAMAGED, CoordinatorRuntime.partitionFor("invoices", PARTITIONS));
+        assertEquals(1 - CORRUPT, CoordinatorRuntime.partitionFor("invoices", PARTITIONS));
         createTopic("t", 1);
         payments = new TransactionalId(() -> client, cluster, "payments");
         invoices = new TransactionalId(() -> client, cluster, "invoices");
@@ -77,11 +77,11 @@ class UnreadableTransactionsTest extends SingleNodeTest {
         assertUnavailable(payments);
         cluster.runFor(Duration.ofSeconds(30));
         assertTrue(node.isRunning());
-        String expected = "ERROR Partition __transaction_state-" + DAMAGED + ": coordinator unavailable, because the"
+        String expected = "ERROR Partition __transaction_state-" + CORRUPT + ": coordinator unavailable, because the"
                 + " log cannot be read from offset 1 on: " + cause;
         assertFalse(log.lines().isEmpty());
         log.lines().forEach(line -> assertTrue(line.startsWith(expected), line));
-        assertEquals(List.of(0L, 1L), DataPath.baseOffsets(DataPath.fetch(client, TOPIC, DAMAGED, 0)));
+        assertEquals(List.of(0L, 1L), DataPath.baseOffsets(DataPath.fetch(client, TOPIC, CORRUPT, 0)));
         assertEpoch(2, invoices);
     }
 
@@ -89,7 +89,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
     void theCoordinatorLoadsAgainAfterTheFileIsRestored() {
         node.stop();
         Runnable restore =
-                node.disk().media().rot("/data/" + TOPIC + "-" + DAMAGED + "/00000000000000000000.log", 70, 0x01);
+                node.disk().media().rot("/data/" + TOPIC + "-" + CORRUPT + "/00000000000000000000.log", 70, 0x01);
         startAgain();
         assertEpoch(1, invoices);
         assertUnavailable(payments);
@@ -104,7 +104,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
         append("0009" + "01", "0000");
         restartWith();
         assertEpoch(1, payments);
-        assertEquals(List.of("WARN Partition __transaction_state-" + DAMAGED + ": coordinator ignores records of"
+        assertEquals(List.of("WARN Partition __transaction_state-" + CORRUPT + ": coordinator ignores records of"
                 + " unsupported types; the first is at offset 1, with type 9"), log.lines());
     }
 
@@ -129,7 +129,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
         batch.append(DataPath.NOW, bytes(key), bytes(value));
         // Kafka's tools have this client id, and may write to internal topics.
         client.clientId("__admin_client").send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest(TOPIC,
-                Uuid.ZERO, DAMAGED, DataPath.ALL, batch.build().toByteArray()));
+                Uuid.ZERO, CORRUPT, DataPath.ALL, batch.build().toByteArray()));
         assertEquals(0, DataPath.only(client.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
                 .errorCode());
     }

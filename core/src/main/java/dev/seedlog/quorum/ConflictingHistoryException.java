@@ -1,0 +1,21 @@
+package dev.seedlog.quorum;
+
+/**
+ * Thrown when the quorum leader's metadata history conflicts with records that this node knows to be committed.
+ * Following that leader would overwrite the records, so the node stops before modifying any files.
+ */
+final class ConflictingHistoryException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * @param leader the controller with the conflicting history
+     * @param evidence the difference between the histories
+     */
+    ConflictingHistoryException(String leader, String evidence) {
+        super(leader + " has another history of the metadata under this cluster's id: " + evidence + ". Controllers"
+                + " were probably formatted again or restored from old copies. This node has kept its files, which may"
+                + " be the only copy. Stop all nodes, and compare their copies with 'seedlog recover'"
+                + " (specs/guides/repair.md, \"A lost quorum\")");
+    }
+}

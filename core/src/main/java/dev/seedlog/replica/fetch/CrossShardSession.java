@@ -1,0 +1,75 @@
+package dev.seedlog.replica.fetch;
+
+import dev.seedlog.base.Nanos;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A local proxy for a session's {@link SessionPart} on another shard. It collects the changes to send to that shard.
+ *
+ * <p>If all of a shard's partitions are idle, the shard has nothing to report until a partition changes. Its
+ * {@link ShardFetch} then stays open after the response, and the session's next fetch reuses it without sending a
+ * message. A consumer that reads from six shards therefore wakes only the shards that have new records.
+ */
+final class CrossShardSession {
+
+    /**
+     * A leader measures lag from the last fetch that its shard has seen, so a follower's fetch is always forwarded once
+     * max_wait_ms divided by this value has passed.
+     */
+    private static final int FOLLOWER_SILENCE_PART = 4;
+
+    private final FetchSession session;
+    private final OtherShards shards;
+    private final int shard;
+    private List<SessionPartition.Position> changed = new ArrayList<>();
+    private List<FetchTarget> forgotten = new ArrayList<>();
+    /** The last fetch that was sent. Only its results reflect all changes. */
+    private @Nullable CrossShardFetch last;
+    private long sentNanos;
+
+    CrossShardSession(FetchSession session, OtherShards shards, int shard) {
+        this.session = session;
+        this.shards = shards;
+        this.shard = shard;
+    }
+
+    void change(SessionPartition.Position position) {
+        changed.add(position);
+    }
+
+    void forget(FetchTarget target) {
+        forgotten.add(target);
+    }
+
+    /** Asks the shard to read for a new fetch. {@code onResult} is called asynchronously for each result. */
+    CrossShardFetch fetch(FetchReader reader, FetchLimits limits, Runnable onResult) {
+        boolean isDue = reader.isFollower()
+                && session.lastFetchNanos() - sentNanos >= Nanos.ofMillis(limits.maxWaitMs()) / FOLLOWER_SILENCE_PART;
+        if (last != null && changed.isEmpty() && forgotten.isEmpty() && !isDue && last.tryResume(limits, onResult)) {
+            return last;
+        }
+
+        retireLast();
+        last = new CrossShardFetch(shards, shard,
+                new ShardFetchRequest(session.id(), session.isIncremental(), changed, forgotten, reader, limits,
+                        session.order()),
+                onResult);
+        changed = new ArrayList<>();
+        forgotten = new ArrayList<>();
+        sentNanos = session.lastFetchNanos();
+        return last;
+    }
+
+    void end() {
+        retireLast();
+        shards.endPart(shard, session.id());
+    }
+
+    private void retireLast() {
+        if (last != null) {
+            last.retire();
+        }
+    }
+}

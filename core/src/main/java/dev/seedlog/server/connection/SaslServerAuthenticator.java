@@ -1,0 +1,245 @@
+package dev.seedlog.server.connection;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.AccessEvent;
+import dev.seedlog.request.Principal;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.SaslAuthenticator;
+import dev.seedlog.server.metrics.AuthenticationMetrics;
+import dev.seedlog.server.sasl.SaslExchange;
+import dev.seedlog.server.sasl.SaslListener;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ApiVersionsResponse;
+import dev.seedlog.wire.message.SaslAuthenticateRequest;
+import dev.seedlog.wire.message.SaslAuthenticateResponse;
+import dev.seedlog.wire.message.SaslHandshakeRequest;
+import dev.seedlog.wire.message.SaslHandshakeResponse;
+import dev.seedlog.wire.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs SASL authentication for one client connection. Invalid credentials always get the same response after the same
+ * delay, which slows down password guessing and reveals nothing. A session can have a limited lifetime, in which case
+ * the client must re-authenticate before it expires (KIP-368).
+ */
+final class SaslServerAuthenticator implements SaslAuthenticator {
+
+    private static final long NEVER = Long.MAX_VALUE;
+    /** The minimum interval between re-authentications, as in Kafka. */
+    private static final long SHORTEST_SESSION_NANOS = Nanos.ofSeconds(1);
+    /** An exchange keeps up to three copies of a message, with two bytes a character. This leaves a margin. */
+    private static final int MESSAGE_COPIES = 12;
+
+    private final ClientConnection connection;
+    private final ConnectionManager host;
+    private final SaslListener listener;
+    private AuthenticationState state = AuthenticationState.HANDSHAKE;
+    @LateInit
+    private SaslMechanism mechanism;
+    private @Nullable SaslExchange exchange;
+    private @Nullable Principal principal;
+    private boolean canReauthenticate;
+    private boolean hasReauthenticated;
+    private long exchangedBytes;
+    private long startNanos;
+    private long authenticatedNanos;
+    private long sessionNanos = NEVER;
+    /**
+     * The maximum session lifetime, saved at the handshake because the mechanism may be disabled mid-authentication.
+     */
+    private long limitMs;
+    private @Nullable Timer delay;
+
+    SaslServerAuthenticator(ClientConnection connection, ConnectionManager host, SaslListener listener) {
+        this.connection = connection;
+        this.host = host;
+        this.listener = listener;
+    }
+
+    /** Whether the next frame is a message without a request header. */
+    boolean expectsBareMessage() {
+        return state == AuthenticationState.BARE_MESSAGES;
+    }
+
+    /** Whether authentication has failed, so that no more requests are read. */
+    boolean hasFailed() {
+        return state == AuthenticationState.FAILED;
+    }
+
+    /** Whether the client has authenticated, and neither its session nor its delegation token has ended. */
+    boolean isValid(long nowNanos) {
+        String tokenId = connection.client().tokenId();
+        return principal != null && (sessionNanos == NEVER || nowNanos - authenticatedNanos < sessionNanos)
+                && (tokenId == null || listener.isValidDelegationToken(tokenId));
+    }
+
+    /** Whether the client authenticated earlier but did not re-authenticate in time. */
+    boolean hasExpired(long nowNanos) {
+        return principal != null && !isValid(nowNanos);
+    }
+
+    /** Whether the client has authenticated at least once. */
+    boolean hasSucceeded() {
+        return principal != null;
+    }
+
+    /** The estimated memory of an unfinished authentication exchange. */
+    long memoryBytes() {
+        return exchange == null ? 0 : MESSAGE_COPIES * exchangedBytes;
+    }
+
+    void close() {
+        if (delay != null) {
+            delay.stop();
+        }
+    }
+
+    @Override
+    public void handshake(RequestContext context, SaslHandshakeRequest request) {
+        SaslHandshakeResponse.Builder response = SaslHandshakeResponse.builder()
+                .mechanisms(listener.mechanismNames());
+        boolean again = state == AuthenticationState.AUTHENTICATED && sessionNanos != NEVER;
+        if (state != AuthenticationState.HANDSHAKE && !again) {
+            context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build());
+            return;
+        }
+        // A client may choose only among sasl.enabled.mechanisms.
+        SaslMechanism chosen = SaslMechanism.find(request.mechanism())
+                .filter(listener.config().mechanisms()::contains).orElse(null);
+        if (chosen == null) {
+            fail("the client asks for a SASL mechanism that is not enabled",
+                    () -> context.respond(response.errorCode(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code()).build()));
+        } else if (again && (chosen != mechanism
+                || hasReauthenticated && host.nanoTime() - startNanos < SHORTEST_SESSION_NANOS)) {
+            fail("the client logs in again twice within a second, or with another mechanism",
+                    () -> context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build()));
+        } else if (!listener.isReady(chosen)) {
+            // An error would be final for the client; it tries again after a lost connection.
+            context.disconnect(CloseReason.DONE);
+        } else {
+            startNanos = host.nanoTime();
+            hasReauthenticated = again;
+            mechanism = chosen;
+            limitMs = listener.config().reauthenticationMs(chosen);
+            exchange = listener.start(chosen);
+            exchangedBytes = 0;
+            state = context.version() == 0 ? AuthenticationState.BARE_MESSAGES : AuthenticationState.MESSAGES;
+            context.respond(response.build());
+        }
+    }
+
+    @Override
+    public void authenticate(RequestContext context, SaslAuthenticateRequest request) {
+        if (state != AuthenticationState.MESSAGES) {
+            context.respond(SaslAuthenticateResponse.builder().errorCode(ErrorCode.ILLEGAL_SASL_STATE.code())
+                    .errorMessage("SaslAuthenticate is only expected after SaslHandshake").build());
+            return;
+        }
+        canReauthenticate = context.version() > 0;
+        try {
+            byte[] response = respondTo(request.authBytes());
+            context.respond(SaslAuthenticateResponse.builder().authBytes(BufferSlice.of(response))
+                    .sessionLifetimeMs(sessionNanos == NEVER || state != AuthenticationState.AUTHENTICATED ? 0
+                            : Nanos.toMillis(sessionNanos))
+                    .build());
+        } catch (SaslException e) {
+            fail(String.valueOf(e.getMessage()), () -> context.respond(SaslAuthenticateResponse.builder()
+                    .errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
+                    .errorMessage("Authentication failed with SASL mechanism " + mechanism.mechanismName()
+                            + ": invalid credentials")
+                    .build()));
+        }
+    }
+
+    @Override
+    public void apiVersions(RequestContext context, Runnable serve) {
+        if (state == AuthenticationState.MESSAGES) {
+            fail("the client sends ApiVersions after SaslHandshake",
+                    () -> context.respond(ApiVersionsResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE)));
+        } else {
+            serve.run();
+        }
+    }
+
+    /** Handles a message without a request header. The response has none either; after a failure there is none. */
+    void onBareMessage(BufferSlice message) {
+        try {
+            connection.sendBare(respondTo(message));
+        } catch (SaslException e) {
+            fail(String.valueOf(e.getMessage()), () -> {});
+        }
+    }
+
+    private byte[] respondTo(BufferSlice message) throws SaslException {
+        // Check the size here, because during re-authentication frames are limited only by the maximum request size.
+        if (message.lengthBytes() > listener.config().largestMessageBytes()) {
+            throw new SaslException("a message is larger than sasl.server.max.receive.size");
+        }
+        exchangedBytes += message.lengthBytes();
+        byte[] response = requireExchange().respondTo(message.toByteArray());
+        if (requireExchange().user() != null) {
+            String tokenId = requireExchange().delegationTokenId();
+            authenticated(new Principal(Principal.ANONYMOUS.type(), requireExchange().user(), tokenId != null),
+                    tokenId);
+        }
+        return response;
+    }
+
+    private void authenticated(Principal user, @Nullable String tokenId) throws SaslException {
+        if (principal != null && !principal.isSameUser(user)) {
+            throw new SaslException("the client logs in again as another user");
+        }
+        count();
+        principal = user;
+        authenticatedNanos = host.nanoTime();
+        sessionNanos = lifetimeNanos();
+        exchange = null;
+        state = AuthenticationState.AUTHENTICATED;
+        connection.authenticated(user, tokenId);
+    }
+
+    private void count() {
+        AuthenticationMetrics authentications = connection.metrics().authentications();
+        if (principal != null) {
+            authentications.succeededAgain(host.nanoTime() - startNanos);
+        } else if (canReauthenticate) {
+            authentications.succeeded();
+        } else {
+            authentications.succeededWithOldVersion();
+        }
+    }
+
+    /** The lifetime of the session: that of the credential, at most {@code connections.max.reauth.ms}. */
+    private long lifetimeNanos() {
+        long lifetimeMs = limitMs == 0 ? NEVER : limitMs;
+        if (requireExchange().expiresAtMillis() != SaslExchange.NEVER) {
+            lifetimeMs = Math.min(lifetimeMs, Math.max(0, requireExchange().expiresAtMillis() - host.epochMillis()));
+        }
+        return lifetimeMs == NEVER ? NEVER : Nanos.ofMillis(lifetimeMs);
+    }
+
+    private void fail(String why, Runnable respond) {
+        host.report(new AccessEvent.AuthenticationFailed(connection.remote().host(), connection.listenerName(), why));
+        connection.metrics().authentications().failed(principal != null);
+        state = AuthenticationState.FAILED;
+        exchange = null;
+        connection.pauseOrResume();
+        // connection.failed.authentication.delay.ms slows down the guessing of passwords.
+        delay = host.startTimer("failed login", listener.config().failureDelayMs(), () -> {
+            respond.run();
+            connection.finish(CloseReason.AUTHENTICATION_FAILED);
+        });
+    }
+
+    /** The current SASL exchange. Only available during authentication. */
+    private SaslExchange requireExchange() {
+        return requireNonNull(exchange);
+    }
+}

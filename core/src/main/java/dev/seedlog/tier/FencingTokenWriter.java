@@ -1,0 +1,129 @@
+package dev.seedlog.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.metadata.FencingToken;
+import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.tier.bucket.BucketLayout;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Periodically writes a new fencing token to both the object store and the cluster metadata, so that brokers can detect
+ * when either is an outdated copy (see {@link StoreIdentity}).
+ *
+ * <p>The active broker with the lowest id writes a token at startup and then every minute. Any other broker takes over
+ * if it has seen no new token for two minutes. A token is written only if the object store passes its
+ * {@link ObjectStoreCheck}, or if an operator has accepted the object store through {@code
+ * seedlog.remote.storage.adopt}.
+ *
+ * <p>The broker proposes each token to the controller and receives no direct response; it learns from the metadata
+ * whether the proposal was accepted. A stalled attempt is superseded by the next attempt.
+ */
+final class FencingTokenWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(FencingTokenWriter.class);
+
+    private final TierContext context;
+    private final Consumer<StoreIdentity> propose;
+    private final TaskSteps steps;
+    private @Nullable Attempt attempt;
+
+    /** The fencing token that this broker has asked the controller to reserve. */
+    private record Attempt(FencingToken token, boolean isAdoption) {
+    }
+
+    FencingTokenWriter(TierContext context, Consumer<StoreIdentity> propose) {
+        this.context = context;
+        this.propose = propose;
+        this.steps = new TaskSteps(context, "stamp the object store");
+    }
+
+    void start() {
+        if (context.isFirstBroker() || isUnstamped()) {
+            begin();
+        } else {
+            scheduleNext();
+        }
+    }
+
+    void stop() {
+        steps.stop();
+    }
+
+    private boolean isUnstamped() {
+        return context.storeIdentity().written().equals(FencingToken.NONE);
+    }
+
+    private void scheduleNext() {
+        steps.runIn(context.settings.tokenIntervalNanos() * (context.isFirstBroker() ? 1 : 2), this::begin);
+    }
+
+    /** Immediately starts an attempt to write a new fencing token. */
+    void begin() {
+        steps.cancelScheduled();
+        StoreIdentity before = context.storeIdentity();
+        context.check.confirm(steps, isPassed -> {
+            String code = context.check.adoptionCode();
+            if (!code.isEmpty() && code.equals(context.settings.adoptionCode())) {
+                reserve(before, true);
+            } else if (!isPassed) {
+                scheduleNext();
+            } else if (isUnstamped()) {
+                new ManifestSurvey(context, steps, steps.thenOrRetry(lacking -> lacking.ifPresentOrElse(
+                        partition -> steps.retry(this::begin), () -> reserve(before, false)), this::begin))
+                        .expectAllPartitions();
+            } else {
+                reserve(before, false);
+            }
+        });
+    }
+
+    private void reserve(StoreIdentity before, boolean isAdoption) {
+        scheduleNext();
+        if (before.equals(context.storeIdentity())) {
+            long lastEpoch = context.check.tokens().stream().mapToLong(FencingToken::epoch)
+                    .reduce(before.reserved().epoch(), Math::max);
+            // Reuse the token, because an earlier proposal for this epoch may still be accepted.
+            boolean isRepeated = attempt != null && attempt.token.epoch() == lastEpoch + 1;
+            attempt = new Attempt(isRepeated ? requireNonNull(attempt).token
+                    : new FencingToken(lastEpoch + 1, context.random.nextLong()), isAdoption);
+            propose.accept(before.reserve(attempt.token));
+        }
+    }
+
+    void onIdentityChanged() {
+        scheduleNext();
+        StoreIdentity identity = context.storeIdentity();
+        Attempt own = attempt;
+        attempt = null;
+        if (own != null && own.token.equals(identity.reserved())) {
+            context.store.put(BucketLayout.FENCING_TOKENS + own.token, BucketLayout.markerContent(), PutCondition.NONE,
+                    steps.then(version -> onPut(identity, own), steps::logFailure));
+        }
+    }
+
+    private void onPut(StoreIdentity reserved, Attempt own) {
+        if (own.isAdoption) {
+            context.env.probes().hit("tier.store.adopted");
+            LOG.warn("Tiered storage: the cluster adopts {}, as an operator has ordered", context.store.url());
+            propose.accept(reserved.confirm(context.store.url()));
+            return;
+        }
+        // Check again: a mounted file system may have disappeared before the token was written.
+        context.check.confirm(steps, isPassed -> {
+            if (isPassed && context.check.tokens().contains(own.token)) {
+                context.env.probes().hit("tier.store.stamped");
+                propose.accept(reserved.confirm(context.store.url()));
+                context.check.tokens().stream().filter(token -> token.epoch() < reserved.written().epoch())
+                        .forEach(this::delete);
+            }
+        });
+    }
+
+    private void delete(FencingToken outdated) {
+        context.store.delete(BucketLayout.FENCING_TOKENS + outdated, steps.then(deleted -> {}, steps::logFailure));
+    }
+}

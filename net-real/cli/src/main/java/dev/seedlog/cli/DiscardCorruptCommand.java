@@ -1,0 +1,51 @@
+package dev.seedlog.cli;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.cli.help.Examples;
+import dev.seedlog.node.DiscardCorruptProgram;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * Implements {@code seedlog give-up}, which discards corrupt records that cannot be repaired from any other replica.
+ * The corrupt bytes are quarantined, leaving a gap in the log.
+ */
+@Command(name = "give-up", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
+        description = {"Gives up damaged records that no replica can repair.", "",
+            "This command shows the damaged batches of a partition on this broker. With --execute, it sets their bytes"
+                    + " aside and leaves a gap, so that the replica counts as whole. The damaged replicas then fetch"
+                    + " its log. See specs/guides/repair.md."},
+        footer = {"Exit status: 0 shown or done, 2 usage or configuration, 5 the log cannot be read or written."})
+@Examples("seedlog give-up --config server.properties orders-0")
+public final class DiscardCorruptCommand implements Callable<Integer> {
+
+    @Spec
+    @LateInit
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "PARTITION", description = "The topic and the partition, such as orders-0.")
+    @LateInit
+    private String partition;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    @Option(names = "--execute", description = "Carries out the plan. This broker must be stopped.")
+    private boolean execute;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        return OfflineTool.exitStatusOf(spec, () -> {
+            NodeConfig config = options.configure(System.getenv(), spec.commandLine().getErr());
+            OfflineTool.run("give-up", config, new DiscardCorruptProgram(config, partition, execute, out::println));
+        });
+    }
+}

@@ -1,0 +1,135 @@
+package dev.seedlog.simworld;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.env.NodeTotal;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Shards;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Simulates message passing between shards. Each message has a random delay, but messages from one shard to another
+ * arrive in order.
+ */
+final class SimShardMessaging implements Shards {
+
+    private static final int SLOW_FACTOR = 100;
+
+    private final SimContext context;
+    private final SimProcess process;
+    private final ShardTrace trace;
+    private final InputQueue input;
+    private final int self;
+    private final List<SimShardMessaging> mailboxes;
+    private final RandomSource random;
+    private final int[] outstanding;
+    private final int[] owed;
+    private final long[] lastArrival;
+    private final List<Mail> leaving = new ArrayList<>();
+    @LateInit
+    private ShardProgram program;
+
+    /** A message; {@code responded} is the number of requests that it replies to, 0 for a request. */
+    private record Mail(int to, ShardMessage message, int responded) {
+    }
+
+    /** The mailbox of the shard {@code self}. {@code mailboxes} are those of all shards, including later ones. */
+    SimShardMessaging(SimContext context, SimProcess process, ShardTrace trace, InputQueue input, int self,
+            List<SimShardMessaging> mailboxes) {
+        int shards = process.shardCount();
+        this.context = context;
+        this.process = process;
+        this.trace = trace;
+        this.input = input;
+        this.self = self;
+        this.mailboxes = mailboxes;
+        this.random = process.random().fork("mail/" + self);
+        this.outstanding = new int[shards];
+        this.owed = new int[shards];
+        this.lastArrival = new long[shards];
+    }
+
+    /** Sets the program that receives the messages. */
+    void deliverTo(ShardProgram receiver) {
+        program = receiver;
+    }
+
+    @Override
+    public int self() {
+        return self;
+    }
+
+    @Override
+    public int count() {
+        return process.shardCount();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return process.machine().memoryBytes();
+    }
+
+    @Override
+    public long addTo(NodeTotal total, long bytes) {
+        return process.addTo(total, bytes);
+    }
+
+    @Override
+    public int capacity() {
+        return context.options().turns().mailboxCapacity();
+    }
+
+    @Override
+    public boolean trySend(int to, ShardMessage request) {
+        if (outstanding[to] >= capacity()) {
+            return false;
+        }
+        outstanding[to]++;
+        leaving.add(new Mail(to, request, 0));
+        return true;
+    }
+
+    @Override
+    public void reply(int to, int requests, ShardMessage reply) {
+        if (requests < 1 || owed[to] < requests) {
+            throw new IllegalStateException("shard " + self() + " owes shard " + to + " no reply to " + requests);
+        }
+        owed[to] -= requests;
+        leaving.add(new Mail(to, reply, requests));
+    }
+
+    /** Whether nothing waits for the end of the turn. */
+    boolean isIdle() {
+        return leaving.isEmpty();
+    }
+
+    void release() {
+        SimOptions.TurnOptions options = context.options().turns();
+        for (Mail mail : leaving) {
+            long delay = RandomValues.between(random, 1, options.maxMailNanos());
+            if (RandomValues.chance(random, options.slowMailPermille())) {
+                delay *= SLOW_FACTOR;
+            }
+            lastArrival[mail.to] = Math.max(lastArrival[mail.to], context.nowNanos() + delay);
+            SimShardMessaging box = mailboxes.get(mail.to);
+            context.queue().at(lastArrival[mail.to], () -> box.arrived(self(), mail));
+        }
+        leaving.clear();
+    }
+
+    private void arrived(int from, Mail mail) {
+        if (process.alive()) {
+            input.add(() -> {
+                if (mail.responded > 0) {
+                    outstanding[from] -= mail.responded;
+                } else {
+                    owed[from]++;
+                }
+                trace.note(Trace.Kind.MAIL, from, mail.responded);
+                program.onMail(from, mail.message);
+            });
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.seedlog.sim.cluster;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.log.file.CorruptionMarker;
+import dev.seedlog.simworld.SimDisk;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds corrupt logs on simulated disks. A log counts as corrupt if a fault has changed its bytes or if the broker has
+ * marked it as corrupt.
+ */
+public final class CorruptFiles {
+
+    private CorruptFiles() {
+    }
+
+    /** Whether the broker has marked a log as corrupt. The directory may be null. */
+    public static boolean isMarked(SimDisk disk, @Nullable String directory) {
+        return directory != null && disk.names(directory, false).stream().map(CorruptionMarker::of)
+                .anyMatch(marker -> marker != null && !marker.equals(CorruptionMarker.INCOMPLETE));
+    }
+
+    /** Whether the broker's log for the partition contains corrupt bytes or is marked as corrupt. */
+    public static boolean isCorrupt(ServerNode server, TopicPartition partition) {
+        SimDisk disk = server.node().disk();
+        String directory = server.directoryOf(partition);
+        return isMarked(disk, directory) || directory != null && ReplicaLog.segments(disk, directory).stream()
+                .anyMatch(name -> disk.isCorrupt(directory + "/" + name));
+    }
+
+    /** All corrupt replicas. */
+    public static List<String> corruptReplicas(ServerCluster cluster) {
+        List<String> corrupted = new ArrayList<>();
+        cluster.metadata().newest().topics().byId().values().forEach(topic -> topic.partitions().forEach(
+                (number, assigned) -> {
+                    TopicPartition partition = new TopicPartition(topic.name(), number);
+                    assigned.replicas().stream().flatMap(broker -> cluster.broker(broker).stream())
+                            .filter(server -> isCorrupt(server, partition))
+                            .forEach(server -> corrupted.add(partition + " of broker " + server.id()));
+                }));
+        return corrupted;
+    }
+}

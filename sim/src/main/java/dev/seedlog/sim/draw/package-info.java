@@ -1,8 +1,0 @@
-/**
- * Defines the plan of a simulated run (nodes, settings, workload and faults) and generates plans from seeds. Start with
- * {@code Plan}, {@code Fault} and {@code SwarmDraw}.
- */
-@NullMarked
-package dev.seedlog.sim.draw;
-
-import org.jspecify.annotations.NullMarked;

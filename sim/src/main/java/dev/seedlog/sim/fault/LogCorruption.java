@@ -1,0 +1,376 @@
+package dev.seedlog.sim.fault;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.CorruptFiles;
+import dev.seedlog.sim.cluster.ReplicaLog;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.fault.file.FileFault;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.SimDisk;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Corrupts a partition's log by flipping a bit, making a sector unreadable, or writing part of one batch over the
+ * records of another batch on the same disk. The simulated operator restores the original bytes after a while, so this
+ * fault must not lose any records.
+ *
+ * <p>A flipped bit or unreadable sector in a closed segment is <i>lasting</i> if another replica has the batch. The
+ * broker must repair lasting corruption itself, even after fault injection has ended. The operator restores the bytes
+ * only if no intact replica is left or the batch is below the log start offset.
+ *
+ * <p>Log recovery could mistake corruption for a torn write. The bytes are therefore restored before a restart if the
+ * corruption is at or above the recovery point, and before a power failure unless the corruption is lasting. Until
+ * then, the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not
+ * crash.
+ *
+ * <p>A log's other files can be rebuilt from the segments, so a {@link FileFault} may be injected into them at any
+ * time.
+ *
+ * <p>This class never corrupts a batch's base offset or leader epoch, because consumers, including Kafka's, trust those
+ * fields. The systematic file fault sweep covers them instead. For the same reason, a misdirected write overwrites only
+ * record data, and leaves a gap only at the start of a batch, where the missing length field reveals the gap.
+ */
+public final class LogCorruption {
+
+    /** How long corrupt bytes may still be in flight after the repair. */
+    private static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
+    private static final String SEGMENT_SUFFIX = ".log";
+    private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
+    private static final int LENGTH_AT = 8;
+    private static final int MAGIC_AT = 16;
+    private static final int SECTOR_BYTES = 512;
+    private static final int MAX_DRAWS = 5;
+    private static final int DERIVED_ONE_IN = 3;
+    private static final int BAD_SECTOR_ONE_IN = 2;
+    private static final List<FileFault.Kind> IN_PLACE =
+            List.of(FileFault.Kind.FLIP, FileFault.Kind.ZEROS, FileFault.Kind.BAD_SECTOR);
+    private static final List<String> ALWAYS_DERIVED = List.of(LogFileNames.LEADER_EPOCHS, LogFileNames.INDEX,
+            LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX, LogFileNames.SEGMENTS);
+
+    private final FaultSite site;
+    private final ServerNode server;
+    private final Operator operator;
+    private final Recorder recorder;
+    private final FaultBudget budget;
+    private @Nullable Corruption corruption;
+
+    /** The position of a batch in its file. */
+    private record Batch(long baseOffset, int position, int sizeBytes) {
+    }
+
+    /** A segment with at least one batch that may be corrupted. */
+    private record Segment(TopicPartition partition, String directory, String path, List<Batch> batches) {
+
+        private Place place(Batch batch) {
+            return new Place(partition, directory, batch.baseOffset);
+        }
+    }
+
+    /** The location of a corrupt batch. */
+    private record Place(TopicPartition partition, String directory, long baseOffset) {
+    }
+
+    /** The corrupt batches, and the action that restores them. */
+    private record CorruptBatches(List<Place> places, Runnable repair) {
+    }
+
+    /**
+     * The currently injected corruption. Includes the node's process incarnation if that process had already loaded its
+     * logs at injection time, or 0 otherwise.
+     */
+    private record Corruption(CorruptBatches batches, int loadedIncarnation, boolean lasting,
+            Episodes.Episode episode) {
+    }
+
+    public LogCorruption(FaultSite site, ServerNode server, Operator operator, Recorder recorder,
+            FaultBudget budget) {
+        this.site = site;
+        this.server = server;
+        this.operator = operator;
+        this.recorder = recorder;
+        this.budget = budget;
+    }
+
+    /** Flips a bit of a segment or of a file that can be rebuilt from the segments. */
+    public FaultOutcome flip(long nanos, RandomSource random) {
+        if (random.nextInt(DERIVED_ONE_IN) == 0) {
+            return outcomeOf(() -> flipDerived(nanos, random));
+        }
+        return outcomeOf(() -> flipInSegment(nanos, random));
+    }
+
+    private FaultOutcome outcomeOf(Runnable attempt) {
+        if (corruption != null) {
+            return FaultOutcome.skipped("the node already has a damaged file");
+        }
+        attempt.run();
+        if (corruption != null) {
+            return corruption.episode;
+        }
+        if (!server.node().running()) {
+            return FaultOutcome.DOWN;
+        }
+        return budget.allowsCorruptLog(server) ? FaultOutcome.skipped("its variant found no bytes that may be damaged")
+                : FaultOutcome.OVER_BUDGET;
+    }
+
+    private void flipInSegment(long nanos, RandomSource random) {
+        Segment segment = generateSegment(random);
+        if (segment != null) {
+            Batch batch = segment.batches.get(random.nextInt(segment.batches.size()));
+            int place = place(random, batch.sizeBytes);
+            int mask = 1 << random.nextInt(Byte.SIZE);
+            int sector = (batch.position + place) / SECTOR_BYTES * SECTOR_BYTES;
+            List<Batch> inSector = batches(segment.path).stream()
+                    .filter(each -> each.position < sector + SECTOR_BYTES && sector < each.position + each.sizeBytes)
+                    .toList();
+            if (random.nextInt(BAD_SECTOR_ONE_IN) == 0 && segment.batches.containsAll(inSector)) {
+                beginRot(segment, inSector, disk().media().breakSector(segment.path, sector), nanos);
+            } else if (!hidesBatches(segment, batch, place, mask)) {
+                beginRot(segment, List.of(batch), disk().media().rot(segment.path, batch.position + place, mask),
+                        nanos);
+            }
+        }
+    }
+
+    private void beginRot(Segment segment, List<Batch> hit, Runnable repair, long nanos) {
+        CorruptBatches batches = new CorruptBatches(hit.stream().map(segment::place).toList(), repair);
+        if (isClosed(segment) && isReplicated(batches)) {
+            begin(FaultKind.BIT_ROT, batches, true);
+            watch(requireNonNull(corruption));
+        } else {
+            begin(FaultKind.BIT_ROT, nanos, batches);
+        }
+    }
+
+    private boolean isReplicated(CorruptBatches batches) {
+        return batches.places.stream()
+                .allMatch(place -> budget.isReplicated(server, place.partition, place.baseOffset));
+    }
+
+    private boolean isClosed(Segment segment) {
+        List<String> names = ReplicaLog.segments(disk(), segment.directory);
+        return !segment.path.endsWith(names.get(names.size() - 1));
+    }
+
+    /** Ends a lasting corruption fault once the broker has repaired the log or can no longer do so. */
+    private void watch(Corruption watched) {
+        site.world().in(LOOK_NANOS, () -> {
+            if (corruption != watched) {
+                return;
+            }
+            Place place = watched.batches.places.get(0);
+            boolean isDeleted = place.baseOffset < CheckpointLoss.checkpoint(disk(), place.directory,
+                    LogFileNames.LOG_STARTS, place.partition);
+            if (!CorruptFiles.isCorrupt(server, place.partition)) {
+                end(false);
+            } else if (isDeleted || !isReplicated(watched.batches)) {
+                end(true);
+            } else {
+                watch(watched);
+            }
+        });
+    }
+
+    /**
+     * Whether the corrupted length field would make the batch end exactly where another batch ends. Brokers would not
+     * detect that corruption, and readers would skip the batches in between, as in Kafka.
+     */
+    private boolean hidesBatches(Segment segment, Batch batch, int place, int mask) {
+        int shift = Byte.SIZE * (LENGTH_AT + Integer.BYTES - 1 - place);
+        if (place < LENGTH_AT || shift < 0) {
+            return false;
+        }
+        int headBytes = LENGTH_AT + Integer.BYTES;
+        long end = batch.position + headBytes + (long) (batch.sizeBytes - headBytes ^ mask << shift);
+        return batches(segment.path).stream().anyMatch(other -> other.position + other.sizeBytes == end);
+    }
+
+    /** Flips a bit of a file that can be rebuilt, or writes zeros into it. */
+    private void flipDerived(long nanos, RandomSource random) {
+        for (TopicPartition partition : FaultSite.rotated(recorder.partitions(), random)) {
+            String directory = server.directoryOf(partition);
+            for (String name : FaultSite.rotated(directory == null ? List.of() : derived(directory), random)) {
+                FileFault fault = FileFault.generate(name, disk().content(directory + "/" + name), IN_PLACE, random);
+                if (fault != null) {
+                    Runnable repair = fault.inject(disk(), directory + "/" + name, null);
+                    begin(FaultKind.BIT_ROT, nanos, new CorruptBatches(List.of(), repair));
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The files that can be rebuilt. After old segments are deleted, only the first snapshot has their producers. */
+    private List<String> derived(String directory) {
+        List<String> all = List.copyOf(disk().names(directory, false));
+        long start = all.stream().filter(name -> name.endsWith(SEGMENT_SUFFIX)).mapToLong(LogFileNames::offsetOf).min()
+                .orElse(0);
+        return all.stream().filter(name -> ALWAYS_DERIVED.stream().anyMatch(name::endsWith)
+                || name.endsWith(LogFileNames.SNAPSHOT) && (start == 0 || LogFileNames.offsetOf(name) > start))
+                .toList();
+    }
+
+    /** Writes the start of a batch, up to one sector, over the records of another batch. */
+    public FaultOutcome misdirect(long nanos, RandomSource random) {
+        return outcomeOf(() -> tryToMisdirect(nanos, random));
+    }
+
+    private void tryToMisdirect(long nanos, RandomSource random) {
+        Segment from = generateSegment(random);
+        for (int i = 0; from != null && i < MAX_DRAWS && corruption == null; i++) {
+            Segment other = generateSegment(random);
+            Segment to = other == null || random.nextInt(2) == 0 ? from : other;
+            misdirect(nanos, random, from, to);
+        }
+    }
+
+    private void misdirect(long nanos, RandomSource random, Segment from, Segment to) {
+        Batch missing = from.batches.get(random.nextInt(from.batches.size()));
+        Batch hit = to.batches.get(random.nextInt(to.batches.size()));
+        int headroom = hit.sizeBytes - RecordBatch.HEADER_SIZE_BYTES;
+        int length = Math.min(Math.min(missing.sizeBytes, SECTOR_BYTES), headroom);
+        boolean same = from.path.equals(to.path) && missing.equals(hit);
+        if (!same && length > MAGIC_AT) {
+            int position = hit.position + RecordBatch.HEADER_SIZE_BYTES + random.nextInt(headroom - length + 1);
+            Runnable repair = disk().media().misdirect(from.path, missing.position, to.path, position, length);
+            begin(FaultKind.MISDIRECTED_WRITE, nanos, new CorruptBatches(
+                    List.of(from.place(missing), to.place(hit)), repair));
+        }
+    }
+
+    /** Picks a random segment that may be corrupted, or returns null if there is none. */
+    private @Nullable Segment generateSegment(RandomSource random) {
+        if (!server.node().running() || !budget.allowsCorruptLog(server)) {
+            return null;
+        }
+        for (TopicPartition partition : FaultSite.rotated(recorder.partitions(), random)) {
+            String directory = server.directoryOf(partition);
+            Segment segment = directory == null ? null : generateSegment(partition, directory, random);
+            if (segment != null) {
+                return segment;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Segment generateSegment(TopicPartition partition, String directory, RandomSource random) {
+        // The node may still be recovering its logs, even long after its start.
+        boolean mayRecover = site.nodes().size() > 1 || server.node().incarnation() > 1;
+        long limit = mayRecover ? recoveryPoint(partition, directory) : Long.MAX_VALUE;
+        List<String> names = disk().names(directory, false).stream()
+                .filter(name -> name.endsWith(SEGMENT_SUFFIX) && LogFileNames.offsetOf(name) < limit).toList();
+        for (String name : FaultSite.rotated(names, random)) {
+            List<Batch> batches = batches(directory + "/" + name);
+            batches.removeIf(batch -> batch.baseOffset >= limit);
+            if (!batches.isEmpty()) {
+                return new Segment(partition, directory, directory + "/" + name, batches);
+            }
+        }
+        return null;
+    }
+
+    private List<Batch> batches(String path) {
+        byte[] content = disk().content(path);
+        List<Batch> batches = new ArrayList<>();
+        BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(content), 0, content.length);
+        while (cursor.next() == BatchCursor.Step.BATCH) {
+            RecordBatch batch = cursor.batch();
+            batches.add(new Batch(batch.baseOffset(), batch.bufferOffset(), batch.sizeBytes()));
+        }
+        return batches;
+    }
+
+    private void begin(FaultKind kind, long nanos, CorruptBatches batches) {
+        begin(kind, batches, false);
+        site.world().in(nanos, requireNonNull(corruption).episode::end);
+    }
+
+    private void begin(FaultKind kind, CorruptBatches batches, boolean lasting) {
+        batches.places.forEach(place -> recorder.corrupted(place.partition, Long.MAX_VALUE));
+        if (!batches.places.isEmpty()) {
+            budget.logCorrupt(server);
+        }
+        corruption = new Corruption(batches, loadedIncarnation(), lasting, site.episodes().begin(kind, () -> {
+            if (corruption != null && !lasting) {
+                end(true);
+            }
+        }));
+    }
+
+    /** The incarnation that has loaded its logs, or 0. A node loads them after it has the metadata, and then serves. */
+    private int loadedIncarnation() {
+        return server.node().bootstrap() == null ? 0 : server.node().incarnation();
+    }
+
+    /**
+     * Picks a random position in the batch's length field, its header from the magic byte on, or its records, if any.
+     */
+    private static int place(RandomSource random, int sizeBytes) {
+        int kind = random.nextInt(6);
+        if (kind > 2 && sizeBytes > RecordBatch.HEADER_SIZE_BYTES) {
+            return RecordBatch.HEADER_SIZE_BYTES + random.nextInt(sizeBytes - RecordBatch.HEADER_SIZE_BYTES);
+        }
+        return kind == 0 ? LENGTH_AT + random.nextInt(Integer.BYTES)
+                : MAGIC_AT + random.nextInt(RecordBatch.HEADER_SIZE_BYTES - MAGIC_AT);
+    }
+
+    /** Restores the bytes before a power failure, unless the corruption is lasting. */
+    public void restore() {
+        if (corruption != null && !corruption.lasting) {
+            end(true);
+        }
+    }
+
+    /** Restores the bytes before startup if log recovery would read the corrupt batches. */
+    public void beforeStart() {
+        if (corruption != null && corruption.batches.places.stream().anyMatch(this::isRecovered)) {
+            end(true);
+        }
+    }
+
+    /** Whether the next start checks this batch for a torn end. */
+    private boolean isRecovered(Place place) {
+        return place.baseOffset >= recoveryPoint(place.partition, place.directory);
+    }
+
+    private long recoveryPoint(TopicPartition partition, String directory) {
+        return CheckpointLoss.checkpoint(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
+    }
+
+    /**
+     * Ends the corruption fault. After the bytes are restored, a node that may have noticed the corruption is
+     * restarted, because it may have rebuilt its producer state without the corrupt batches.
+     */
+    private void end(boolean restores) {
+        Corruption over = requireNonNull(corruption);
+        corruption = null;
+        over.episode.end();
+        if (restores) {
+            over.batches.repair.run();
+        }
+        long until = site.world().nowNanos() + ON_THE_WAY_NANOS;
+        over.batches.places.forEach(place -> recorder.corrupted(place.partition, until));
+        boolean noticed = server.node().incarnation() != over.loadedIncarnation || over.batches.places.stream()
+                .anyMatch(place -> CorruptFiles.isMarked(disk(), server.directoryOf(place.partition)));
+        boolean restarts = restores && noticed && server.node().running();
+        budget.logRepaired(server, restarts);
+        if (restarts) {
+            operator.restart();
+        }
+    }
+
+    private SimDisk disk() {
+        return server.node().disk();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Flips bits in the metadata log and its snapshots. The files are not restored, so the node must detect the corruption
+ * and fetch the log again.
+ *
+ * <p>A majority of the voters always remains intact so that the quorum can elect a leader. A broker-only node may be
+ * targeted at any time. A controller is targeted only if there are at least three static voters and no voter currently
+ * has a corrupt log.
+ */
+final class MetadataCorruption {
+
+    /** The time after which the end of a repair is durable, even on a stuck disk. */
+    private static final long SETTLE_NANOS = 15_000 * FaultSite.MILLI;
+    private static final int SNAPSHOT_ONE_IN = 3;
+
+    private final FaultSite site;
+    private final Plan plan;
+    private final boolean keepsCheckpoints;
+    private @Nullable MetadataFiles corruptVoter;
+    @LateInit
+    private String corruptFile;
+    private long quarantineBefore;
+    private long healedAtNanos;
+
+    MetadataCorruption(FaultSite site, Plan plan) {
+        this.site = site;
+        this.plan = plan;
+        this.keepsCheckpoints = !plan.has(FaultKind.LOST_CHECKPOINTS);
+    }
+
+    FaultOutcome flip(ServerNode server, RandomSource random) {
+        boolean isVoterCorrupt = isVoterCorrupt();
+        if (!plan.mayCorruptMetadataOf(server.id()) || server.isController() && isVoterCorrupt) {
+            return FaultOutcome.skipped("the fault budget forbids it, because the quorum cannot spare this voter");
+        }
+        MetadataFiles files = new MetadataFiles(server.node().disk(), server.directories().get(0));
+        String name = random.nextInt(SNAPSHOT_ONE_IN) == 0 ? files.corruptSnapshot(random) : null;
+        if (name == null && keepsCheckpoints) {
+            // After a power failure, only the checkpoint distinguishes a corrupt batch from a torn write.
+            name = files.corruptSegment(random, files.checkpointedHighWatermark());
+        }
+        if (name != null && server.isController()) {
+            corruptVoter = files;
+            corruptFile = name;
+            quarantineBefore = files.quarantine();
+            healedAtNanos = Long.MAX_VALUE;
+        }
+        return name != null ? FaultOutcome.HIT : FaultOutcome.skipped("its variant found no file that may be damaged");
+    }
+
+    private boolean isVoterCorrupt() {
+        if (corruptVoter == null) {
+            return false;
+        }
+        boolean isHealed = !corruptVoter.isUnderRepair()
+                && (corruptVoter.quarantine() > quarantineBefore || !corruptVoter.has(corruptFile));
+        long now = site.world().nowNanos();
+        healedAtNanos = isHealed ? Math.min(healedAtNanos, now) : Long.MAX_VALUE;
+        return !isHealed || now - healedAtNanos < SETTLE_NANOS;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.seedlog.sim.plan;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.workload.operator.BalancerProgram;
+
+/**
+ * Generates clusters in which brokers are added and removed, to test the balancer. A plan that contains these balancer
+ * settings also runs a {@link BalancerProgram}. Replication throttles are low and brokers are considered dead within
+ * seconds, so that faults overlap with reassignments.
+ */
+public final class BalancerGenerator {
+
+    static final String AUTOMATIC = BrokerConfigKeys.SEEDLOG_BALANCER_AUTO_ENABLE.name();
+
+    /** Half of the seeds have several nodes, so these are a fifth of all. */
+    private static final int BALANCED_PERCENT = 40;
+
+    private BalancerGenerator() {
+    }
+
+    /** Replaces some topologies with several nodes by one that has replicas, a spare broker and the balancer. */
+    static SimTopology applyTo(SimTopology generated, RandomSource random) {
+        if (generated.isSole() || random.nextInt(100) >= BALANCED_PERCENT) {
+            return generated;
+        }
+        SimTopology topology = generated;
+        while (!hasSpareBroker(topology)) {
+            topology = SimTopology.generate(random);
+        }
+        return topology.withReplication(AUTOMATIC, pick(random, "true", "false"))
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS.name(),
+                        pick(random, "500", "3000", "10000"))
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER.name(),
+                        pick(random, "1", "2", "5"))
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND.name(),
+                        pick(random, "500", "5000", "500000"));
+    }
+
+    /** Whether an operator uses the balancer in this cluster. */
+    public static boolean isIn(SimTopology topology) {
+        return topology.replication().containsKey(AUTOMATIC) && hasSpareBroker(topology);
+    }
+
+    private static boolean hasSpareBroker(SimTopology topology) {
+        return topology.replicas() > 1 && topology.nodes().brokers().size() > topology.replicas();
+    }
+
+    private static String pick(RandomSource random, String... values) {
+        return values[random.nextInt(values.length)];
+    }
+}

@@ -1,0 +1,45 @@
+package dev.seedlog.sim.plan;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.metadata.SupportedFeatures;
+import java.util.Map;
+
+/**
+ * Randomly decides whether a run stays within the fault budget, that is, injects only faults that records acknowledged
+ * with acks=all must survive. If so, adjusts the cluster configuration so that the cluster can tolerate the run's
+ * faults.
+ */
+final class BudgetGenerator {
+
+    private static final int BEYOND_PERCENT = 25;
+    private static final String MIN_ISR = "min.insync.replicas";
+
+    private BudgetGenerator() {
+    }
+
+    static Plan generate(RandomSource random, Plan plan, FaultMix mix) {
+        RunSettings settings = plan.settings();
+        if (random.nextInt(100) < BEYOND_PERCENT) {
+            return plan.withSettings(settings.withBeyondBudget(true));
+        }
+        ClusterFeatures features = settings.features();
+        boolean losesDisks = mix.mean(FaultKind.LOST_DISK) > 0 || mix.mean(FaultKind.CARELESS_OPERATOR) > 0;
+        if (plan.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(features.version()))
+                && (!settings.flushedAcks() || losesDisks)) {
+            ClusterFeatures eligible = isEligibleKept(features) ? features
+                    : features.with(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, 1);
+            return plan.withTopology(plan.topology().withReplication(MIN_ISR, "2"))
+                    .withSettings(settings.withFeatures(eligible));
+        }
+        if (mix.mean(FaultKind.POWER_CUT) > 0 || mix.mean(FaultKind.POWER_CUT_AFTER_RESTART) > 0) {
+            return plan.withSettings(settings.with(Map.of(RunSettings.FLUSHED_ACKS, "true")));
+        }
+        return plan;
+    }
+
+    private static boolean isEligibleKept(ClusterFeatures features) {
+        Short level = features.levels().get(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS);
+        return level != null && level > 0;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.seedlog.sim.plan;
+
+import dev.seedlog.simworld.Hits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kinds of faults that the simulator can inject. The seed determines which kinds occur in a run and how often, and
+ * {@code --without} disables selected kinds. See specs/FAULTS.md.
+ */
+public enum FaultKind {
+    /** A node is killed, either between event loop iterations or during an iteration. */
+    KILL("kill", null, Scope.NODE, 3_000),
+    /** A host loses power, either between event loop iterations or during an iteration. */
+    POWER_CUT("power-cut", null, Scope.NODE, 3_000),
+    /** A node is shut down and started again. */
+    CLEAN_RESTART("clean-restart", null, Scope.NODE, 3_000),
+    /** A node is paused. */
+    PAUSE("pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.NODE, 15_000),
+    /** A client is paused. */
+    CLIENT_PAUSE("client-pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.CLIENT, 15_000),
+    /** Clocks run fast or slow. */
+    CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED, Scope.MACHINE, 0),
+    /** A wall clock is set forward, by up to some hours. */
+    CLOCK_FORWARD("clock-forth", Hits.Kind.WALL_FORWARD, Scope.MACHINE, 0),
+    /** A wall clock is set back, by up to some hours. */
+    CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK, Scope.MACHINE, 0),
+    /** One direction between a node and a client is blocked briefly. */
+    CLOG("clog", Hits.Kind.CLOGGED, Scope.NODE, 4_000),
+    /** A node is partitioned from one client, some or all. */
+    PARTITION("partition", Hits.Kind.PARTITIONED, Scope.NODE, 20_000),
+    /** The same in one direction. */
+    ONE_WAY_PARTITION("one-way-partition", Hits.Kind.ONE_WAY, Scope.NODE, 20_000),
+    /** Connections are reset. */
+    RESET("reset", Hits.Kind.RESET, Scope.NODE, 0),
+    /** Connections become half-open. */
+    HALF_OPEN("half-open", Hits.Kind.HALF_OPEN, Scope.NODE, 0),
+    /** A host refuses new connections for a while. */
+    REFUSE("refuse", Hits.Kind.REFUSED, Scope.NODE, 5_000),
+    /** Links are slow for a while. */
+    SLOW_LINK("slow-link", Hits.Kind.DEGRADED, Scope.NODE, 10_000),
+    /** Links have random slow periods during the whole run. */
+    SLOW_PERIODS("slow-periods", Hits.Kind.SLOW_PERIOD, Scope.WHOLE_RUN, 0),
+    /** Some connections deliver bytes in small pieces. */
+    CHUNKS("chunks", Hits.Kind.CHUNKED, Scope.WHOLE_RUN, 0),
+    /** Flushes are slow for a while. */
+    SLOW_DISK("slow-disk", Hits.Kind.SLOW_FLUSH, Scope.NODE, 5_000),
+    /** Flushes are blocked for a while. */
+    STUCK_DISK("stuck-disk", Hits.Kind.STUCK_FLUSH, Scope.NODE, 8_000),
+    /** Reads of a log directory fail. */
+    READ_ERROR("read-error", Hits.Kind.FAILED_READ, Scope.NODE, 15_000),
+    /** Writes to a log directory fail. */
+    WRITE_ERROR("write-error", Hits.Kind.FAILED_WRITE, Scope.NODE, 15_000),
+    /** Flushes of a log directory fail. */
+    FLUSH_ERROR("flush-error", Hits.Kind.FAILED_FLUSH, Scope.NODE, 15_000),
+    /** The disk is full for a while. */
+    FULL_DISK("full-disk", Hits.Kind.DISK_FULL, Scope.NODE, 15_000),
+    /** Production code takes rare paths ({@code Faults.at}). */
+    RARE_PATHS("rare-paths", null, Scope.WHOLE_RUN, 0),
+    /** A client is killed and started again without its state. */
+    CLIENT_KILL("client-kill", null, Scope.KILLABLE_CLIENT, 12_000),
+    /** A bit of a log flips, until it is repaired. */
+    BIT_ROT("bit-rot", Hits.Kind.BIT_ROT, Scope.NODE, 12_000),
+    /** A part of a log was written to another place, until both places are repaired. */
+    MISDIRECTED_WRITE("misdirected-write", Hits.Kind.MISDIRECTED, Scope.NODE, 12_000),
+    /** A node loses one or all of its log directories. */
+    LOST_DISK("lost-disk", null, Scope.NODE, 3_000),
+    /** The leader of a partition fails, then the next one. */
+    FAILOVER_CHAIN("failover-chain", null, Scope.PARTITION_LEADER, 0),
+    /** A leader is partitioned from other nodes but not from clients. Another one is elected, and fails later. */
+    ISOLATED_LEADER("isolated-leader", null, Scope.PARTITION_LEADER, 0),
+    /** The active controller fails, then the next one or a node that has elected it. */
+    CONTROLLER_CHAIN("controller-chain", null, Scope.ACTIVE_CONTROLLER, 0),
+    /** All controllers lose their power during a commit. */
+    BLACKOUT("blackout", null, Scope.ALL_CONTROLLERS, 0),
+    /** A node is killed, and its host loses power soon after the restart. */
+    POWER_CUT_AFTER_RESTART("relapse", null, Scope.NODE, 0),
+    /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
+    LOST_CHECKPOINTS("lost-checkpoints", null, Scope.NODE, 0),
+    /** An operator empties, deletes or restores a log, a segment or a log directory of a stopped broker. */
+    CARELESS_OPERATOR("careless-operator", null, Scope.BROKER, 3_000),
+    /** The object store is down or full, throttles, or rejects requests. */
+    STORE_OUTAGE("store-outage", Hits.Kind.STORE_FAILED, Scope.BROKER, 20_000),
+    /** The object store is slow, loses responses, or applies writes after their timeout. */
+    SLOW_STORE("slow-store", Hits.Kind.STORE_DELAYED, Scope.BROKER, 15_000),
+    /** Object store responses have a flipped bit or are truncated. */
+    BAD_STORE_READ("bad-store-read", Hits.Kind.STORE_MISREAD, Scope.BROKER, 10_000),
+    /** Deletes or corrupts either a manifest or an object whose records the leader still has locally. */
+    CORRUPT_OBJECT("damaged-object", null, Scope.BROKER, 12_000),
+    /** One or all brokers restart with an empty object store or an outdated copy of it. */
+    WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000);
+
+    /** The set of targets from which the generator chooses for a fault kind. */
+    enum Scope {
+        NODE, BROKER, PARTITION_LEADER, ACTIVE_CONTROLLER, ALL_CONTROLLERS, CLIENT, KILLABLE_CLIENT, MACHINE, WHOLE_RUN
+    }
+
+    private final String id;
+    private final Hits.@Nullable Kind hit;
+    private final Scope scope;
+    private final int maxDurationMs;
+
+    FaultKind(String id, Hits.@Nullable Kind hit, Scope scope, int maxDurationMs) {
+        this.id = id;
+        this.hit = hit;
+        this.scope = scope;
+        this.maxDurationMs = maxDurationMs;
+    }
+
+    /** The name on the command line. */
+    public String id() {
+        return id;
+    }
+
+    /** The effect that the simulated world counts; null if the fault always has one. */
+    public Hits.@Nullable Kind hit() {
+        return hit;
+    }
+
+    /** Whether faults of this kind apply to the entire run. */
+    public boolean lasting() {
+        return scope == Scope.WHOLE_RUN;
+    }
+
+    Scope scope() {
+        return scope;
+    }
+
+    /** The longest duration that is generated. */
+    int maxDurationMs() {
+        return maxDurationMs;
+    }
+
+    boolean hasDuration() {
+        return maxDurationMs > 0;
+    }
+
+    /** Whether it may wait for a write or a rare path. */
+    boolean hasTiming() {
+        return this == KILL || this == POWER_CUT;
+    }
+
+    /** Whether it has random details besides its target, time and duration. */
+    boolean hasVariants() {
+        return switch (this) {
+            case KILL, POWER_CUT, CLEAN_RESTART, PAUSE, CLIENT_PAUSE, CLIENT_KILL, STUCK_DISK -> false;
+            default -> true;
+        };
+    }
+
+    /** Whether a fault of this kind can have a target. */
+    boolean accepts(Target target) {
+        if (target instanceof Window) {
+            return this == KILL || this == POWER_CUT || this == PARTITION;
+        }
+        boolean isNode = target instanceof Target.Node || target instanceof Target.Leader
+                || target instanceof Target.ActiveController;
+        return switch (scope) {
+            case NODE, BROKER -> isNode || this == BIT_ROT && target instanceof Target.MetadataLog;
+            case PARTITION_LEADER -> target instanceof Target.Leader;
+            case ACTIVE_CONTROLLER -> target instanceof Target.ActiveController;
+            case ALL_CONTROLLERS -> target instanceof Target.AllControllers;
+            case CLIENT, KILLABLE_CLIENT -> target instanceof Target.Client;
+            case MACHINE -> isNode || target instanceof Target.Client;
+            case WHOLE_RUN -> false;
+        };
+    }
+
+    /** The mean interval between generated faults of this kind, as a percentage of the usual interval. */
+    int gapPercent() {
+        return switch (this) {
+            // The fault budget often forbids the first two at their moment, and rotten bytes often stay unread.
+            case LOST_DISK, CARELESS_OPERATOR, BIT_ROT -> 50;
+            // It lasts until two elections are over, and the next one would be skipped meanwhile.
+            case ISOLATED_LEADER -> 150;
+            default -> 100;
+        };
+    }
+
+    /** Whether it is a compound fault of clusters. */
+    public boolean isOfClusters() {
+        return this == FAILOVER_CHAIN || this == ISOLATED_LEADER || this == CONTROLLER_CHAIN || this == BLACKOUT;
+    }
+
+    /** Whether it needs tiered storage. */
+    public boolean isOfStore() {
+        return this == STORE_OUTAGE || this == SLOW_STORE || this == BAD_STORE_READ || this == CORRUPT_OBJECT
+                || this == WRONG_STORE;
+    }
+
+    /** The kind with this name. */
+    public static @Nullable FaultKind of(String id) {
+        for (FaultKind kind : values()) {
+            if (kind.id.equals(id)) {
+                return kind;
+            }
+        }
+        return null;
+    }
+}

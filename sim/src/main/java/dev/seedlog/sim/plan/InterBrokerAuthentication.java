@@ -1,0 +1,37 @@
+package dev.seedlog.sim.plan;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.node.Topology;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Configures inter-broker authentication on a dedicated listener. */
+final class InterBrokerAuthentication {
+
+    static final String LISTENER_KEY = "inter.broker.listener.name";
+    static final Map<String, String> SETTINGS;
+
+    private static final int PORT = 9095;
+
+    static {
+        Map<String, String> settings = new TreeMap<>();
+        settings.put(LISTENER_KEY, "NODES");
+        settings.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,NODES:SASL_PLAINTEXT");
+        settings.put("sasl.mechanism.inter.broker.protocol", "PLAIN");
+        settings.put("sasl.enabled.mechanisms", "PLAIN");
+        settings.put("listener.name.nodes.plain.sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=node password=secret"
+                        + " user_node=secret;");
+        // Connections must re-authenticate when their session expires.
+        settings.put("connections.max.reauth.ms", "20000");
+        SETTINGS = Collections.unmodifiableMap(settings);
+    }
+
+    private InterBrokerAuthentication() {
+    }
+
+    static Topology.Listener listener(String host) {
+        return new Topology.Listener("NODES", new HostPort(host, PORT));
+    }
+}

@@ -1,0 +1,308 @@
+package dev.seedlog.sim.plan;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.SeededRandom;
+import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.sim.workload.hostile.StateFlood;
+import dev.seedlog.sim.workload.plan.ClusterPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.stubborn.StubbornProgram;
+import dev.seedlog.simworld.SimOptions;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Generates a plan from a seed. Each seed disables a random subset of features and faults, so that the remaining ones
+ * are exercised more heavily (swarm testing).
+ */
+public final class PlanGenerator {
+
+    static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";
+
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1_000_000_000;
+    private static final int MAX_SHARDS = 4;
+    private static final int DEFAULT_OPEN_FILES = 16_384;
+    private static final int MAX_FEW_FILES = 60;
+    private static final int SENDS_PER_RUN = 260;
+    private static final int TRANSACTIONS_PERCENT = 30;
+    /** One in so many runs has an authorizer. */
+    private static final int AUTHORIZED_RUNS = 3;
+    /** In one of so many runs, clients have quotas. */
+    private static final int QUOTA_RUNS = 4;
+    /** One in so many runs within the fault budget has stubborn clients. */
+    private static final int STUBBORN_RUNS = 5;
+
+    /** One in so many runs has tiered storage. */
+    private static final int TIERED_RUNS = 3;
+    /** In one of so many clusters without tiered storage, nodes imitate Kafka. */
+    private static final int MIXED_RUNS = 5;
+    private static final int KAFKA_PERCENT = 50;
+
+    private final RandomSource random;
+
+    private PlanGenerator(RandomSource random) {
+        this.random = random;
+    }
+
+    /** Half of the runs with a hostile client have a memory budget and deadlines that it reaches. */
+    private static void generateMemory(RandomSource random, int shards, Map<String, String> node) {
+        if (random.nextInt(2) == 0) {
+            node.put("socket.request.max.bytes", "400000");
+            node.put("queued.max.request.bytes", String.valueOf(shards * (500_000 + random.nextInt(500_000))));
+            for (String deadline : List.of("login", "request.receive", "response.send")) {
+                node.put("seedlog." + deadline + ".timeout.ms", String.valueOf(3_000 + random.nextInt(10_000)));
+            }
+        }
+    }
+
+    /** Generates the plan for a seed. The same value becomes the plan's noise seed. */
+    public static Plan generate(long seed) {
+        SeededRandom root = new SeededRandom(seed);
+        PlanGenerator generate = new PlanGenerator(root.fork("swarm"));
+        SimOptions world = SimOptions.generated(root.fork("world"));
+        int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
+        SimTopology topology =
+                BalancerGenerator.applyTo(SimTopology.generate(root.fork("topology")), root.fork("balancer"))
+                        .generateVoters(root.fork("voters")).generateRacks(root.fork("racks"))
+                        .generateRoles(root.fork("roles"));
+        long durationNanos = SECOND * generate.between(60, 85);
+        RunSettings settings = new RunSettings(generate.nodeSettings(shards, openFiles(root.fork("open files"))),
+                ClusterFeatures.LATEST, world, durationNanos, false, List.of());
+        settings = settings.withFeatures(
+                FeatureGenerator.generate(root.fork("features"), root.fork("versions"), topology, settings));
+        FaultMix mix = OperatorPlanGenerator.faults(root.fork("disks of voters"), generate.faults(world), topology);
+        Plan plan = BudgetGenerator.generate(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
+        plan = plan.withSettings(generateTuning(root, plan, mix, shards));
+        plan = GroupProtocolGenerator.applyTo(plan.withWorkload(generateWorkload(root, plan)),
+                root.fork("group protocols"));
+        RandomSource tiers = root.fork("tiers");
+        if (tiers.nextInt(TIERED_RUNS) == 0) {
+            plan = TierGenerator.applyTo(plan, tiers);
+            mix = TierGenerator.addFaults(mix, root.fork("faults of the store"));
+        } else if (!topology.isSole() && !BalancerGenerator.isIn(topology)
+                && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
+            plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
+        }
+        plan = ShareWorkloadGenerator.applyTo(plan, root.fork("queues"));
+        List<Fault> faults =
+                new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
+        return WindowGenerator.addTo(plan.withFaults(PossibleFaults.of(plan, faults)), root.fork("windows"));
+    }
+
+    /** Adds the configurations that the fault budget does not depend on. */
+    private static RunSettings generateTuning(RandomSource root, Plan plan, FaultMix mix, int shards) {
+        Map<String, String> node = new TreeMap<>(plan.settings().node());
+        RandomSource quorum = root.fork("quorum");
+        node.put("controller.quorum.retry.backoff.ms", String.valueOf(20 * (1 + 4 * quorum.nextInt(3))));
+        if (quorum.nextInt(3) == 0) {
+            // With one batch per fetch, the logs of the voters differ more often.
+            node.put("controller.quorum.fetch.max.bytes", "1");
+        }
+        generateRareSettings(root.fork("rare settings"), node);
+        if (mix.mean(FaultKind.BIT_ROT) > 0 || mix.mean(FaultKind.MISDIRECTED_WRITE) > 0) {
+            generateForCorruption(root.fork("damage"), node);
+        }
+        generateSnapshots(root.fork("snapshots"), node);
+        if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
+            // Nodes and other clients do not authenticate, and have all permissions.
+            node.put(RunSettings.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            node.put("super.users", "User:ANONYMOUS;User:node");
+            generateMemory(root.fork("memory"), shards, node);
+            StateFlood.configure(node);
+        }
+        generateDeleteRetention(root.fork("delete retention"), plan, mix, node);
+        RandomSource moves = root.fork("throttled moves");
+        if (plan.settings().logDirs().size() > 1 && moves.nextInt(2) == 0) {
+            // Throttle log directory moves so that they overlap with elections and truncations.
+            node.put("replica.alter.log.dirs.io.max.bytes.per.second", String.valueOf(100 + moves.nextInt(1_000)));
+        }
+        generateTurnBudget(root.fork("turn budget"), node);
+        if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
+            // With two windows, clients accumulate the unused quota of a second.
+            node.put(RunSettings.QUOTA_WINDOWS, "2");
+        }
+        if (!plan.settings().beyondBudget() && root.fork("stubborn clients").nextInt(STUBBORN_RUNS) == 0) {
+            node.put(StubbornProgram.ABORT_INTERVAL_MS, "1000");
+        }
+        return plan.settings().with(node);
+    }
+
+    /** Only batches below the checkpointed recovery point are corrupted, and often only the scrubber reads them. */
+    private static void generateForCorruption(RandomSource random, Map<String, String> node) {
+        node.put("log.flush.offset.checkpoint.interval.ms", "2000");
+        node.put("log.initial.task.delay.ms", "100");
+        if (random.nextInt(4) > 0) {
+            node.put("seedlog.scrub.pause.ms", "1000");
+        }
+    }
+
+    private static WorkloadPlan generateWorkload(RandomSource root, Plan plan) {
+        SimTopology topology = plan.topology();
+        long durationNanos = plan.settings().durationNanos();
+        WorkloadPlan work = new WorkloadGenerator(root.fork("work"), durationNanos, SENDS_PER_RUN, "").generate();
+        if (topology.replicas() > 1) {
+            work = work.forReplicas();
+        }
+        ClusterPlan operator = OperatorPlanGenerator.generate(root.fork("cluster"), topology, plan.settings());
+        if (operator != null) {
+            work = work.withOperators(List.of(operator));
+        }
+        RandomSource transactions = root.fork("transactions");
+        if (!plan.settings().beyondBudget() && transactions.nextInt(100) < TRANSACTIONS_PERCENT) {
+            work = work.plus(new TransactionGenerator(transactions, durationNanos, "").generate());
+        }
+        return topology.racks() > 0 ? work.inRacks(root.fork("racks of clients"), topology.racks()) : work;
+    }
+
+    /** A third of the runs write metadata snapshots. Most keep only the latest, so a lagging node must fetch it. */
+    private static void generateSnapshots(RandomSource random, Map<String, String> node) {
+        if (random.nextInt(3) == 0) {
+            node.put(SNAPSHOT_BYTES, String.valueOf(500 + random.nextInt(4_000)));
+            node.put("metadata.log.segment.ms", String.valueOf(2_000 + random.nextInt(15_000)));
+            node.put("metadata.max.retention.bytes", random.nextInt(4) == 0 ? "20000" : "0");
+        }
+    }
+
+    /**
+     * In a quarter of the runs, limits the work per event loop iteration so much that ordinary batches take several
+     * iterations.
+     */
+    private static void generateTurnBudget(RandomSource random, Map<String, String> node) {
+        if (random.nextInt(4) == 0) {
+            node.put("seedlog.turn.max.work", String.valueOf(300 + random.nextInt(2_000)));
+        }
+    }
+
+    /**
+     * Lets tombstones and markers expire within a run, and in some runs rolls the coordinators' logs so that they are
+     * compacted. As in Kafka, a replica must not return to a state that is older than {@code delete.retention.ms}. So
+     * replicated runs with faults that do this keep the default.
+     */
+    private static void generateDeleteRetention(RandomSource random, Plan plan, FaultMix mix,
+            Map<String, String> node) {
+        boolean mayRewind = !plan.settings().flushedAcks() || Stream.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTED_WRITE,
+                FaultKind.CARELESS_OPERATOR).anyMatch(kind -> mix.mean(kind) > 0);
+        if (!plan.settings().beyondBudget() && (plan.topology().replicas() == 1 || !mayRewind)
+                && random.nextInt(3) > 0) {
+            node.put("log.cleaner.delete.retention.ms", String.valueOf(1_000 * random.nextInt(10)));
+        }
+        if (random.nextInt(4) == 0) {
+            node.put("log.roll.ms", "10000");
+        }
+    }
+
+    /** Randomizes settings that most runs leave at their defaults. */
+    private static void generateRareSettings(RandomSource random, Map<String, String> node) {
+        // No-op records in an idle cluster cost every run a tenth more events.
+        node.put("metadata.max.idle.interval.ms", random.nextInt(4) == 0 ? "500" : "0");
+        if (random.nextInt(8) == 0) {
+            node.put("controller.quorum.append.linger.ms", "25");
+        }
+        if (random.nextInt(4) == 0) {
+            node.put("controller.quorum.fetch.snapshot.max.bytes", "500");
+        }
+        if (random.nextInt(4) == 0) {
+            node.put("offsets.topic.compression.codec", String.valueOf(random.nextInt(5)));
+            node.put("offsets.load.buffer.size", "100");
+        }
+        if (random.nextInt(4) == 0) {
+            node.put("log.flush.offset.checkpoint.interval.ms", String.valueOf(1_000 * random.nextInt(10)));
+            node.put("log.flush.start.offset.checkpoint.interval.ms", String.valueOf(1_000 * random.nextInt(10)));
+        }
+        if (random.nextInt(4) == 0) {
+            node.put("queued.max.requests", "1");
+        }
+        // The scrubber may be the only reader of a corrupt batch. Scrubbing adds simulation events, so most runs scrub
+        // infrequently.
+        node.put("seedlog.scrub.pause.ms", random.nextInt(4) == 0 ? "2000" : "20000");
+        node.put("seedlog.directory.epoch.interval.ms", random.nextInt(2) == 0 ? "3000" : "60000");
+        // The logs of a run are far smaller than the default.
+        RandomSource quarantine = random.fork("set-aside limit");
+        if (quarantine.nextInt(2) == 0) {
+            node.put("seedlog.set.aside.max.bytes", String.valueOf(500 * quarantine.nextInt(3)));
+        }
+    }
+
+    /** Picks the limit on open log files. In half of the runs it is low enough that files are closed and reopened. */
+    private static int openFiles(RandomSource random) {
+        return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MAX_FEW_FILES);
+    }
+
+    private Map<String, String> nodeSettings(int shards, int openFiles) {
+        Map<String, String> node = new TreeMap<>();
+        node.put(RunSettings.SHARDS, String.valueOf(shards));
+        node.put("seedlog.log.open.files", String.valueOf(openFiles));
+        if (openFiles != DEFAULT_OPEN_FILES) {
+            node.put("seedlog.max.open.files", "1024");
+        }
+        node.put(RunSettings.FLUSHED_ACKS, String.valueOf(chance(50)));
+        // Records of a client whose clock is ahead by hours must be accepted.
+        node.put("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE));
+        if (chance(30)) {
+            node.put(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR + ",/more");
+        }
+        // Retention must run often enough to have an effect within a run.
+        String checkIntervalMs = String.valueOf(pick(500, 3_000, 15_000));
+        node.put("log.retention.check.interval.ms", checkIntervalMs);
+        node.put("producer.id.expiration.check.interval.ms", checkIntervalMs);
+        node.put("replica.high.watermark.checkpoint.interval.ms", checkIntervalMs);
+        node.put("log.initial.task.delay.ms", String.valueOf(pick(100, 5_000)));
+        node.put("log.cleaner.backoff.ms", String.valueOf(pick(500, 5_000, 15_000)));
+        if (chance(25)) {
+            // The cleaner's buffer holds fewer keys than the records have.
+            node.put("log.cleaner.dedupe.buffer.size", "384");
+            node.put("log.cleaner.io.buffer.load.factor", "0.6");
+        }
+        node.put("log.segment.delete.delay.ms", String.valueOf(pick(0, 1_000, 60_000)));
+        node.put("offsets.topic.num.partitions", String.valueOf(between(1, 5)));
+        node.put("group.initial.rebalance.delay.ms", String.valueOf(pick(0, 500, 3_000)));
+        return node;
+    }
+
+    private FaultMix faults(SimOptions world) {
+        int kind = generate(20);
+        boolean kills = kind < 13;
+        boolean cuts = kind >= 7 && kind < 19;
+        boolean both = kills && cuts;
+        long mean = SECOND * between(4, 12) * (both ? 2 : 1);
+        Map<FaultKind, Long> means = new EnumMap<>(FaultKind.class);
+        if (kills) {
+            means.put(FaultKind.KILL, mean);
+        }
+        if (cuts) {
+            means.put(FaultKind.POWER_CUT, mean);
+        }
+        for (FaultKind each : Stream.of(FaultKind.values()).filter(any -> !any.isOfStore()).toList()) {
+            // Always consume random numbers for each kind, so that adding a kind affects only the later kinds.
+            long other = SECOND * between(6, 40);
+            boolean wanted = chance(each.isOfClusters() ? 50 : 35);
+            if (wanted && !each.lasting() && each != FaultKind.KILL && each != FaultKind.POWER_CUT) {
+                means.put(each, other * each.gapPercent() / 100);
+            }
+        }
+        Map<FaultKind, Integer> lasting = Map.of(FaultKind.RARE_PATHS, world.buggifyPermille(),
+                FaultKind.SLOW_PERIODS, world.network().slowLinkPermille(),
+                FaultKind.CHUNKS, world.network().chunkedPermille());
+        return new FaultMix(means, lasting, pick(0, 300, 700), MILLI * pick(20, 500, 3_000));
+    }
+
+    private int between(int lowest, int highest) {
+        return lowest + random.nextInt(highest - lowest + 1);
+    }
+
+    private boolean chance(int percent) {
+        return random.nextInt(100) < percent;
+    }
+
+    private int generate(int bound) {
+        return random.nextInt(bound);
+    }
+
+    private int pick(int... values) {
+        return values[random.nextInt(values.length)];
+    }
+}

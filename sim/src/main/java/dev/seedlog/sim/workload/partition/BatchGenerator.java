@@ -1,0 +1,47 @@
+package dev.seedlog.sim.workload.partition;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.record.Compression;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Values;
+import dev.seedlog.sim.workload.plan.ProducerPlan;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Generates a producer's random batches and the pauses between them. */
+public record BatchGenerator(Workload workload, ProducerPlan plan, RandomSource random) {
+
+    /** One batch in this many consists of tombstones, if the topic is compacted. */
+    private static final int TOMBSTONES_ONE_IN = 8;
+    private static final int KEYS = 12;
+
+    /** Generates a batch of consecutive {@link Values}, or of tombstones in their place. */
+    public ProducerBatch batch(TopicPartition partition, long firstValue, long timestampMs) {
+        Compression compression = plan.compressions().get(random.nextInt(plan.compressions().size()));
+        int count = 1 + random.nextInt(plan.sizes().maxRecords());
+        List<BufferSlice> keys = new ArrayList<>();
+        boolean compacted = workload.topic(partition.topic()).compacted();
+        boolean keyed = plan.sizes().keys() || compacted;
+        boolean tombstones = compacted && random.nextInt(TOMBSTONES_ONE_IN) == 0;
+        List<BufferSlice> values = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int size = RecordBytes.MIN_BYTES + random.nextInt(plan.sizes().maxValueBytes());
+            values.add(tombstones ? null : RecordBytes.encode(firstValue + i, size));
+            if (keyed) {
+                keys.add(RecordBytes.encode(random.nextInt(KEYS), RecordBytes.MIN_BYTES));
+            }
+        }
+        return new ProducerBatch(partition, compression, timestampMs, keys, values);
+    }
+
+    /** Short pauses, and a long one now and then, cause both bursts and idle times. */
+    public long pauseNanos() {
+        long mean = plan.meanPauseNanos();
+        int part = random.nextInt(10);
+        return part == 0 ? 4 * mean : part < 4 ? mean / 10 : mean * (1 + random.nextInt(10)) / 8;
+    }
+}

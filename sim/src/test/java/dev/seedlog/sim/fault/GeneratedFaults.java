@@ -1,0 +1,32 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.plan.Window;
+
+/**
+ * Selects the seeds that can show the purpose of a compound fault: they have drawn it, and have enough nodes for it.
+ */
+public final class GeneratedFaults {
+
+    private GeneratedFaults() {
+    }
+
+    /** Whether a kind of fault may hit something in a seed's run. */
+    public static boolean mayHit(FaultKind kind, long seed) {
+        Plan plan = PlanGenerator.generate(seed);
+        boolean ofQuorum = kind == FaultKind.CONTROLLER_CHAIN || kind == FaultKind.BLACKOUT;
+        boolean enough = ofQuorum ? plan.topology().members().stream()
+                .filter(each -> each.is(ProcessRole.CONTROLLER)).count() > 1 : plan.topology().replicas() > 1;
+        return enough && plan.has(kind);
+    }
+
+    /** Whether a fault of a seed waits for a window. */
+    public static boolean aimsAt(Window window, long seed) {
+        return PlanGenerator.generate(seed).faults().stream()
+                .anyMatch(fault -> fault instanceof Fault.Scheduled scheduled && scheduled.target() == window);
+    }
+}

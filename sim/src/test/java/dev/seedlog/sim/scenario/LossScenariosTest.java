@@ -1,0 +1,91 @@
+package dev.seedlog.sim.scenario;
+
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
+import static dev.seedlog.sim.scenario.TopicOption.minIsr;
+import static dev.seedlog.sim.scenario.TopicOption.setting;
+
+import dev.seedlog.sim.driver.SimulatedCluster;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Scenarios with more faults than the fault budget allows, in which records may be lost. The simulator must notice
+ * that. Otherwise it would check the history as if nothing could be lost.
+ */
+class LossScenariosTest {
+
+    private static SimulatedCluster.Builder twoBrokers(long seed) {
+        return simulated(seed).brokers(2).controllers(1);
+    }
+
+    @Test
+    void aReplacedLeaderServesReadsUntilItLearnsOfTheNewEpoch() {
+        try (var t = Scenario.on(twoBrokers(1).feature("eligible.leader.replicas.version", 0))
+                .topic("orders", minIsr(1), setting("unclean.leader.election.enable", "true"))) {
+            t.producer().send(10).expectAcked(10);
+            var old = t.leaderOf("orders-0").isolate();
+            var next = t.expectLeaderOtherThan("orders-0", old);
+            next.loseDisk().start().awaitServing();
+            t.producer().send(5).expectAcked(5);
+            t.consumerPinnedTo(old).expectReadsExactly(10);
+            t.expect(old.heal()).caughtUp();
+            t.consumer().expectReadsExactly(5);
+        }
+    }
+
+    /** Apache Kafka elects the empty replica, and the other one is truncated. */
+    @Test
+    void aReplacedDiskDoesNotEraseTheOtherReplica() {
+        try (var t = Scenario.on(twoBrokers(1)).topic("orders", minIsr(1))) {
+            t.producer().send(10).expectAcked(10);
+            var old = t.leaderOf("orders-0").isolate();
+            t.expectLeaderOtherThan("orders-0", old).loseDisk().start().awaitServing();
+            old.heal();
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void aFencedReplicaLeavesTheIsrDespiteAQuickReturn() {
+        try (var t =
+                Scenario.on(twoBrokers(2).feature("eligible.leader.replicas.version", 0)).topic("orders", minIsr(1))) {
+            t.producer().send(10).expectAcked(10);
+            var leader = t.leaderOf("orders-0");
+            var follower = t.followersOf("orders-0").get(0);
+            t.expect(follower).caughtUp();
+            t.controller().stickDisk();
+            // Entries that arrive during this flush are flushed together, and so committed at once.
+            var creation = t.beginTopic("payments");
+            follower.kill();
+            t.runFor(3_000);
+            follower.start();
+            t.runFor(1_000);
+            leader.loseDisk();
+            t.controller().unstickDisk();
+            creation.expectCreated();
+            leader.start().awaitServing();
+            // The last ISR member is empty, so the other replica leads.
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void aQuarantinedLogFromAnEarlierAssignmentDoesNotBlockRecovery() {
+        try (var t = Scenario.on(twoBrokers(1)).topic("orders", minIsr(1))) {
+            t.producer().send(10).expectAcked(10);
+            var intact = t.leaderOf("orders-0");
+            var reassigned = t.followersOf("orders-0").get(0).stop();
+            t.operator().move("orders-0", intact);
+            // The broker quarantines its log at startup, and then replicates the partition again.
+            reassigned.start().awaitServing();
+            t.operator().move("orders-0", intact, reassigned);
+            t.expectIsr("orders-0", intact, reassigned).producer().send(5).expectAcked(5);
+
+            intact.stop();
+            reassigned.stop().disk().loseDirectory("/data/orders-0");
+            reassigned.start();
+            intact.start();
+            t.expectLeader("orders-0", intact);
+            t.consumer().expectReadsExactly(15);
+        }
+    }
+}
