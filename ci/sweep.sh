@@ -4,7 +4,7 @@
 #
 #   ci/sweep.sh                                 runs each kind of file, field and fault, and writes specs/results/file-faults.md
 #   ci/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
-#   ci/sweep.sh --slips [PATTERN]               the same for slips, and specs/results/operator-errors.md
+#   ci/sweep.sh --operator-errors [PATTERN]               the same for slips, and specs/results/operator-errors.md
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
@@ -14,7 +14,7 @@ source ci/lib/sim-tests.sh
 
 LIMIT_MINUTES=40
 program=Sweep page=file-faults.md
-if [[ ${1:-} == --slips ]]; then
+if [[ ${1:-} == --operator-errors ]]; then
     program=OperatorErrorSweep page=operator-errors.md
     shift
 fi

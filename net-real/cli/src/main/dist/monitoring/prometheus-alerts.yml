@@ -56,8 +56,8 @@ groups:
           description: >-
             Some followers are out of sync. Run 'seedlog status' to find the affected brokers. See
             specs/guides/alerts.md.
-      - alert: SeedlogDamagedReplicas
-        expr: sum by (instance) (kafka_server_replicamanager_damagedreplicacount) > 0
+      - alert: SeedlogCorruptReplicas
+        expr: sum by (instance) (kafka_server_replicamanager_corruptreplicacount) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -82,10 +82,10 @@ groups:
           description: >-
             A write or flush failed, or reads failed repeatedly. Check the disk, then restart the broker. See
             specs/guides/alerts.md.
-      - alert: SeedlogCommittedRecordsSetAside
+      - alert: SeedlogCommittedRecordsQuarantined
         expr: >
-          kafka_server_replicamanager_setasidecommittedrecords > 0 unless
-          kafka_server_replicamanager_setasidecommittedrecords == kafka_server_replicamanager_setasidecommittedrecords offset 1d
+          kafka_server_replicamanager_quarantinedcommittedrecords > 0 unless
+          kafka_server_replicamanager_quarantinedcommittedrecords == kafka_server_replicamanager_quarantinedcommittedrecords offset 1d
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} quarantined {{ $value }} committed records that the leader was missing"
@@ -100,8 +100,8 @@ groups:
           summary: "Log directory {{ $labels.logDirectory }} on {{ $labels.instance }} has only {{ $value | humanizePercentage }} free space"
           description: >-
             Reduce retention, move replicas or enlarge the volume before the disk fills up. See specs/guides/alerts.md.
-      - alert: SeedlogDirectoryShortOfRoom
-        expr: kafka_log_logmanager_logdirectoryshortofroom > 0
+      - alert: SeedlogLogDirectoryLowOnSpace
+        expr: kafka_log_logmanager_logdirectorylowonspace > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -109,7 +109,7 @@ groups:
           description: >-
             Free space fell below seedlog.disk.reserve.bytes. Replicas in this directory leave the ISR or reject writes
             until space is freed. See specs/guides/alerts.md.
-      - alert: SeedlogConsumerLagGrows
+      - alert: SeedlogConsumerLagGrowing
         expr: kafka_consumergroup_lag_sum > 10000 and deriv(kafka_consumergroup_lag_sum[15m]) > 0
         for: 15m
         labels: {severity: warning}
@@ -143,7 +143,7 @@ groups:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection"
           description: >-
             The heap may be too small. Increase it, for example with KAFKA_HEAP_OPTS=-Xmx4g. See specs/guides/alerts.md.
-      - alert: SeedlogBudgetNearlyUsed
+      - alert: SeedlogBudgetNearlyExhausted
         expr: kafka_server_budget_used{resource!~"remote-.*"} / kafka_server_budget_max > 0.7
         for: 5m
         labels: {severity: warning}
@@ -152,14 +152,14 @@ groups:
           description: >-
             The node will reject new state or connections when the budget is exhausted. Reduce usage or raise the limit.
             See specs/guides/alerts.md.
-      - alert: SeedlogBudgetRejects
+      - alert: SeedlogBudgetRejections
         expr: increase(kafka_server_budget_rejections[10m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is rejecting requests or connections that exceed its {{ $labels.resource }} budget"
           description: >-
             Reduce usage of this resource or raise the limit. See specs/guides/alerts.md.
-      - alert: SeedlogRequestsWaitForTurns
+      - alert: SeedlogEventLoopOverloaded
         expr: min_over_time(kafka_server_budget_waiting{resource="turn-work"}[5m]) > 0
         labels: {severity: warning}
         annotations:
@@ -167,7 +167,7 @@ groups:
           description: >-
             Check for batches with extreme compression ratios, and for topics whose compression.type forces
             recompression. See specs/guides/alerts.md.
-      - alert: SeedlogBalancerStalls
+      - alert: SeedlogBalancerStalled
         expr: kafka_controller_balancer_stalls > 0
         for: 30m
         labels: {severity: warning}
@@ -185,7 +185,7 @@ groups:
           description: >-
             Segments of tiered topics are accumulating on disk. Run 'seedlog status' to check for an outage, invalid
             credentials, or a mismatch with the cluster metadata. See specs/guides/alerts.md.
-      - alert: SeedlogTieringFails
+      - alert: SeedlogTieredStorageErrors
         expr: kafka_server_tieredstorage_failingpartitioncount > 0
         for: 10m
         labels: {severity: warning}
@@ -194,7 +194,7 @@ groups:
           description: >-
             These partitions keep their segments on disk, so disk usage grows. Check 'seedlog status' and the broker's
             log for errors and missing records. See specs/guides/alerts.md.
-      - alert: SeedlogUploadsFallBehind
+      - alert: SeedlogRemoteCopyLag
         expr: min_over_time(kafka_server_brokertopicmetrics_remotecopylagsegments{topic!=""}[30m]) > 0 and delta(kafka_server_brokertopicmetrics_remotecopylagbytes[30m]) > 0
         labels: {severity: warning}
         annotations:

@@ -201,7 +201,7 @@ public final class CorruptRanges {
     void add(Segment segment, CorruptRange range) {
         context.probes().report(LOGGER,
                 new RepairEvent.FoundCorruption(partition, range.toString(), segment.file().path()));
-        context.probes().hit("log.damage.found");
+        context.probes().hit("log.corruption.found");
         segment.corruption().add(range);
         lastSuspected = null;
         refresh();

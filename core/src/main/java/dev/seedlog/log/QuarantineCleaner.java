@@ -83,8 +83,8 @@ public final class QuarantineCleaner {
 
     /** Reports the total size of quarantined data, and the size of the re-fetched portion that the limit applies to. */
     public void report(MetricReport report) {
-        report.gauge(MetricName.of("kafka.log", "LogManager", "SetAsideBytes"), sizeBytes());
-        report.gauge(MetricName.of("kafka.log", "LogManager", "SetAsideRefetchedBytes"),
+        report.gauge(MetricName.of("kafka.log", "LogManager", "QuarantinedBytes"), sizeBytes());
+        report.gauge(MetricName.of("kafka.log", "LogManager", "QuarantinedRefetchedBytes"),
                 files.values().stream().mapToLong(QuarantinedFiles::refetchedBytes).sum());
     }
 

@@ -145,7 +145,7 @@ public final class RangeRepair {
     private void quarantine() {
         byte[] corrupted = readCorrupt();
         copyPath = LogFileNames.file(log.directory, range.startOffset(), LogFileNames.LOG)
-                + log.context.newStrayEnding(log.directory, "damaged");
+                + log.context.newStrayEnding(log.directory, "corrupt");
         DiskFile copy = log.context.disk().open(copyPath, OpenMode.CREATE_NEW);
         try {
             copy.write(0, new BufferSlice[] {BufferSlice.of(corrupted)}, 1);
@@ -166,7 +166,7 @@ public final class RangeRepair {
 
     private void complete() {
         log.context.probes().report(LOGGER, new RepairEvent.RepairedRange(log.partition, range.toString(), copyPath));
-        log.context.probes().hit("log.damage.overwritten");
+        log.context.probes().hit("log.corruption.overwritten");
         segment.corruption().remove(range);
         log.corruption.endOverwrite();
     }

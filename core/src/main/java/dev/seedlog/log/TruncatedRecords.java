@@ -127,7 +127,7 @@ final class TruncatedRecords {
             }
         }
         if (isPending()) {
-            log.context.probes().hit("log.truncation.set-aside");
+            log.context.probes().hit("log.truncation.quarantined");
         }
         fromOffset = NOTHING;
         flushedEndOffset = NOTHING;

@@ -54,7 +54,7 @@ final class BackgroundTasks {
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
         quarantine = new QuarantineCleaner(env, replicas::compactableLogs,
                 env.shards().self() == 0 ? directories : List.of(), replicas::isTopicDeleted,
-                config.config().getLong(BrokerConfigKeys.SEEDLOG_SET_ASIDE_MAX_BYTES));
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_QUARANTINE_MAX_BYTES));
         IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
                 controller);
         repairs = new ReplicaRepairs(env, config.nodeId(), replicas, replication.following(), resignations, scrubber,

@@ -94,7 +94,7 @@ final class ControllerRole {
         this.counts = new ConnectionCounts(env.network(), limits,
                 NodeLimits.of(env, config).connections(ProcessRole.CONTROLLER));
         this.memory = MemoryBudgets.ofController(env, config);
-        this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK), env.timers(),
+        this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
         this.apis = ControllerApis.emptyTable(env);
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,

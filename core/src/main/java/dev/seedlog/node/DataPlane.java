@@ -76,7 +76,7 @@ final class DataPlane {
         throttles = ReplicationThrottles.of(env, config, owners);
         ProducerBudget producers =
                 new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
-        turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK),
+        turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK),
                 env.timers(), env.faults(), env.probes());
         LeaderAppender appender = new LeaderAppender(env.clock(), env.probes(), codecs, turns, producers);
         Replication replication =

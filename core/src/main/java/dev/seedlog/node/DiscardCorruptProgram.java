@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Implements {@code seedlog give-up}, which discards the corrupt records of one replica on a stopped broker. See
- * {@link CorruptBatchDiscarder}.
+ * Implements {@code seedlog discard-corrupt}, which discards the corrupt records of one replica on a stopped broker.
+ * See {@link CorruptBatchDiscarder}.
  *
  * @param partitionName the topic and the partition, such as {@code orders-0}
  * @param execute false to show the plan only

@@ -133,7 +133,8 @@ final class NodeDirectories implements LogDirectory.Listener {
                 && DirectoryIdentity.isOfZooKeeper(env.disk(), path)) {
             throw new IllegalStateException("log directory " + path + " belongs to a Kafka broker with ZooKeeper, and"
                     + " Seedlog only has KRaft. Node " + config.nodeId() + " keeps all files. Migrate the cluster with"
-                    + " Kafka 3.9 first, or use another directory; see specs/guides/move.md, \"From ZooKeeper\"");
+                    + " Kafka 3.9 first, or use another directory; see specs/guides/migrate.md, \"Migrate from"
+                    + " ZooKeeper\"");
         }
     }
 
@@ -259,7 +260,8 @@ final class NodeDirectories implements LogDirectory.Listener {
             throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
                     + " has no metadata log, but there are partitions in " + String.join(", ", used)
                     + ". They may be the only copy of their records, so keep them. Mount or restore the metadata log,"
-                    + " or see specs/guides/repair.md, \"A lost quorum\". An empty cluster needs other directories");
+                    + " or see specs/guides/repair.md, \"Recover a lost quorum\". An empty cluster needs other"
+                    + " directories");
         }
     }
 

@@ -49,7 +49,7 @@ final class NodeListeners {
                 config.getInt(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP),
                 HostLimits.parse(config.getRequiredString(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES)),
                 new ConnectionTimeouts(config.getLong(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS),
-                        config.getLong(BrokerConfigKeys.SEEDLOG_LOGIN_TIMEOUT_MS),
+                        config.getLong(BrokerConfigKeys.SEEDLOG_AUTHENTICATION_TIMEOUT_MS),
                         config.getLong(BrokerConfigKeys.SEEDLOG_REQUEST_RECEIVE_TIMEOUT_MS),
                         config.getLong(BrokerConfigKeys.SEEDLOG_RESPONSE_SEND_TIMEOUT_MS)),
                 config.getInt(BrokerConfigKeys.QUEUED_MAX_REQUESTS));

@@ -16,6 +16,6 @@ final class ConflictingHistoryException extends RuntimeException {
         super(leader + " has another history of the metadata under this cluster's id: " + evidence + ". Controllers"
                 + " were probably formatted again or restored from old copies. This node has kept its files, which may"
                 + " be the only copy. Stop all nodes, and compare their copies with 'seedlog recover'"
-                + " (specs/guides/repair.md, \"A lost quorum\")");
+                + " (specs/guides/repair.md, \"Recover a lost quorum\")");
     }
 }

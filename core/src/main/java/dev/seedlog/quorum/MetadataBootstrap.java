@@ -91,7 +91,7 @@ public final class MetadataBootstrap {
                         + " start (seedlog format --cluster-id ID), or set seedlog.cluster.id"
                         : "run 'seedlog format --standalone --cluster-id"
                                 + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
-                + ". If this node has lost its disk, see specs/guides/repair.md, \"A lost disk\"");
+                + ". If this node has lost its disk, see specs/guides/repair.md, \"Replace a lost disk\"");
     }
 
     /** Returns whether this node is a controller whose configuration lists no other controllers. */

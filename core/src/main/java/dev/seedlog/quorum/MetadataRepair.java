@@ -45,7 +45,7 @@ final class MetadataRepair {
     /** The name of the marker in the directory of the metadata log. Kafka ignores it. */
     static final String MARKER = ".seedlog_repair";
     /** The reason label that is included in the names of quarantined files. */
-    static final String REASON = "damaged";
+    static final String REASON = "corrupt";
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataRepair.class);
 
@@ -163,6 +163,6 @@ final class MetadataRepair {
     static String withoutOtherVoter(String corruption) {
         return "the metadata log is damaged, and no other voter has a copy: " + corruption + ". All files are kept."
                 + " 'seedlog recover' shows what can be saved from them or from a broker's copy"
-                + " (specs/guides/repair.md, \"A lost quorum\")";
+                + " (specs/guides/repair.md, \"Recover a lost quorum\")";
     }
 }

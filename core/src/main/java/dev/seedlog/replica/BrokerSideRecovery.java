@@ -129,7 +129,7 @@ public final class BrokerSideRecovery {
             env.probes().hit("replica.recovery.other-log-is-best");
             warnings.add(env.clock().nanoTime(), "Partition " + replica.name() + ": offline, because broker " + brokerId
                     + " has lost records that broker " + best.get().getKey() + " may have",
-                    ". Kafka's controller does not elect that broker by itself; see specs/guides/move.md,"
+                    ". Kafka's controller does not elect that broker by itself; see specs/guides/migrate.md,"
                             + " \"A partition has no leader\"");
         }
     }

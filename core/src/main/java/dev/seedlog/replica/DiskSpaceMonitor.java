@@ -84,7 +84,7 @@ public final class DiskSpaceMonitor {
     /** Reports the disk reserve metrics. A directory counts as low on disk space if any shard reports it as low. */
     public void report(MetricReport report) {
         for (DirectorySpace space : spaces()) {
-            report.gauge(metric("LogDirectoryShortOfRoom", space), space.isShort() ? 1L : 0L, MetricValue.Merge.MAX);
+            report.gauge(metric("LogDirectoryLowOnSpace", space), space.isShort() ? 1L : 0L, MetricValue.Merge.MAX);
             report.gauge(metric("ReserveBytes", space), space.reserveBytes(), MetricValue.Merge.MAX);
         }
     }

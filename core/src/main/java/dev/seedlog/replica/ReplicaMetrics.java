@@ -131,7 +131,7 @@ public final class ReplicaMetrics {
             report.gauge(name("ReassigningPartitions"), reassigned);
             report.gauge(name("ProducerIdCount"), producerIds);
             report.gauge(name("PartitionsWithLateTransactionsCount"), lateTransactions);
-            report.gauge(name("SetAsideCommittedRecords"), quarantinedRecords);
+            report.gauge(name("QuarantinedCommittedRecords"), quarantinedRecords);
         }
 
         private static MetricName name(String metric) {

@@ -307,7 +307,7 @@ public final class ReplicaRepairs implements CorruptionListener {
     /** Reports the scrubber metrics and the number of corrupt replicas. */
     public void report(MetricReport report) {
         scrubber.report(report);
-        report.gauge(MetricName.of("kafka.server", "ReplicaManager", "DamagedReplicaCount"), repairs.size());
+        report.gauge(MetricName.of("kafka.server", "ReplicaManager", "CorruptReplicaCount"), repairs.size());
     }
 
     /** Stops permanently. */

@@ -115,7 +115,7 @@ final class FencingTokenWriter {
         // Check again: a mounted file system may have disappeared before the token was written.
         context.check.confirm(steps, isPassed -> {
             if (isPassed && context.check.tokens().contains(own.token)) {
-                context.env.probes().hit("tier.store.stamped");
+                context.env.probes().hit("tier.store.token-written");
                 propose.accept(reserved.confirm(context.store.url()));
                 context.check.tokens().stream().filter(token -> token.epoch() < reserved.written().epoch())
                         .forEach(this::delete);

@@ -58,14 +58,14 @@ record ManifestRebuild(PartitionTier tier, StoredManifest stored, @Nullable Part
     private void report(RemoteSegments segments, boolean hasEarlier) {
         Probes probes = tier.context.env.probes();
         if (found.maxLeaderEpoch() >= 0) {
-            String state = stored.isMissing() ? "missing" : stored.decoded() == null ? "damaged" : "out of date";
+            String state = stored.isMissing() ? "missing" : stored.decoded() == null ? "corrupt" : "out of date";
             probes.hit("tier.manifest.rebuilt");
             probes.report(LOG, new TierEvent.RebuiltManifest(tier.log.partition(),
                     tier.objects.url() + "/" + BucketLayout.MANIFEST + " is " + state, segments.startOffset(),
                     segments.endOffset()));
         }
         if (hasEarlier) {
-            probes.hit("tier.objects.set-aside");
+            probes.hit("tier.objects.quarantined");
             probes.report(LOG,
                     new TierEvent.QuarantinedObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
         }

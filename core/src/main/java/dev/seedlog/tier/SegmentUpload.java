@@ -108,7 +108,7 @@ final class SegmentUpload {
                 complete();
             }
         } catch (CorruptFileException e) {
-            tier.context.env.probes().hit("tier.upload.damaged");
+            tier.context.env.probes().hit("tier.upload.corrupt");
             fail(String.valueOf(e.getMessage()));
         }
     }

@@ -41,7 +41,7 @@ final class ShardClock implements Clock {
     /** Each call takes as long as the shortest turn. */
     @Override
     public long workNanos() {
-        workedNanos += options.turns().minTurnNanos();
+        workedNanos += options.eventLoop().minIterationNanos();
         return nanoTime + workedNanos;
     }
 

@@ -7,13 +7,13 @@ import dev.seedlog.env.RandomSource;
  *
  * @param network the links and connections
  * @param disk the disks
- * @param turns the timing of event loop iterations and cross-shard messages
+ * @param eventLoop the timing of event loop iterations and cross-shard messages
  * @param buggifyPermille the probability that a rare code path is selected to be forced in this simulation, in
  *     thousandths
  * @param serviceNanosPerByte a shard's processing time per received byte, in addition to the base duration of an
  *     iteration
  */
-public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions turns, int buggifyPermille,
+public record SimOptions(NetworkOptions network, DiskOptions disk, EventLoopOptions eventLoop, int buggifyPermille,
         long serviceNanosPerByte) {
 
     private static final long MICRO = 1_000;
@@ -48,13 +48,14 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
     /**
      * Settings for event loop iterations (turns) and cross-shard messages (mail).
      *
-     * @param minTurnNanos the minimum duration of an iteration
-     * @param maxTurnNanos the maximum duration of an iteration
-     * @param maxMailNanos the maximum delay of a normal message
-     * @param slowMailPermille the probability that a message takes a hundred times as long, in thousandths
+     * @param minIterationNanos the minimum duration of an iteration
+     * @param maxIterationNanos the maximum duration of an iteration
+     * @param maxShardMessageNanos the maximum delay of a normal message
+     * @param slowShardMessagePermille the probability that a message takes a hundred times as long, in thousandths
      * @param mailboxCapacity how many requests may be outstanding between two shards
      */
-    public record TurnOptions(long minTurnNanos, long maxTurnNanos, long maxMailNanos, int slowMailPermille,
+    public record EventLoopOptions(long minIterationNanos, long maxIterationNanos, long maxShardMessageNanos,
+            int slowShardMessagePermille,
             int mailboxCapacity) {
     }
 
@@ -63,7 +64,7 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
         return new SimOptions(
                 new NetworkOptions(100 * MICRO, 500 * MICRO, 0, 0, 125_000, 256 * 1024, 1024 * 1024),
                 new DiskOptions(200 * MICRO, 2 * MILLI, 0, 1L << 33),
-                new TurnOptions(2 * MICRO, 20 * MICRO, 10 * MICRO, 0, 1024),
+                new EventLoopOptions(2 * MICRO, 20 * MICRO, 10 * MICRO, 0, 1024),
                 0, 0);
     }
 
@@ -75,14 +76,14 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
                 pick(random, 4 * 1024, 64 * 1024, 256 * 1024), pick(random, 16 * 1024, 256 * 1024, 1024 * 1024));
         long flush = 50 * MICRO * (1 + random.nextInt(100));
         DiskOptions disk = new DiskOptions(flush, flush * (1 + random.nextInt(8)), pick(random, 0, 5, 50), 1L << 33);
-        TurnOptions turns = new TurnOptions(2 * MICRO, MICRO * pick(random, 10, 50, 500),
+        EventLoopOptions eventLoop = new EventLoopOptions(2 * MICRO, MICRO * pick(random, 10, 50, 500),
                 MICRO * pick(random, 5, 50), pick(random, 0, 10, 50), pick(random, 4, 64, 1024));
-        return new SimOptions(network, disk, turns, pick(random, 0, 250, 500), 0);
+        return new SimOptions(network, disk, eventLoop, pick(random, 0, 250, 500), 0);
     }
 
     /** These options with another network. */
     public SimOptions withNetwork(NetworkOptions other) {
-        return new SimOptions(other, disk, turns, buggifyPermille, serviceNanosPerByte);
+        return new SimOptions(other, disk, eventLoop, buggifyPermille, serviceNanosPerByte);
     }
 
     /** These options with other probabilities of slow periods and of chunked connections, in thousandths. */
@@ -93,22 +94,22 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
 
     /** These options with other disks. */
     public SimOptions withDisk(DiskOptions other) {
-        return new SimOptions(network, other, turns, buggifyPermille, serviceNanosPerByte);
+        return new SimOptions(network, other, eventLoop, buggifyPermille, serviceNanosPerByte);
     }
 
     /** Returns a copy with different event loop settings. */
-    public SimOptions withTurns(TurnOptions other) {
+    public SimOptions withTurns(EventLoopOptions other) {
         return new SimOptions(network, disk, other, buggifyPermille, serviceNanosPerByte);
     }
 
     /** These options with another probability of rare paths. */
     public SimOptions withBuggify(int permille) {
-        return new SimOptions(network, disk, turns, permille, serviceNanosPerByte);
+        return new SimOptions(network, disk, eventLoop, permille, serviceNanosPerByte);
     }
 
     /** These options with another time for each received byte. */
     public SimOptions withServiceNanosPerByte(long nanos) {
-        return new SimOptions(network, disk, turns, buggifyPermille, nanos);
+        return new SimOptions(network, disk, eventLoop, buggifyPermille, nanos);
     }
 
     private static int pick(RandomSource random, int... values) {

@@ -157,9 +157,10 @@ final class SimShard implements NodeControl {
         context.setRunningTurn(probes);
         guarded(phases);
         context.setRunningTurn(null);
-        SimOptions.TurnOptions options = context.options().turns();
+        SimOptions.EventLoopOptions options = context.options().eventLoop();
         long duration =
-                RandomValues.between(random, options.minTurnNanos(), options.maxTurnNanos()) + clock.workedNanos();
+                RandomValues.between(random, options.minIterationNanos(), options.maxIterationNanos())
+                        + clock.workedNanos();
         process.turnRan(!disk.journal().isEmpty(), duration);
         if (leavesNothing()) {
             inTurn = false;

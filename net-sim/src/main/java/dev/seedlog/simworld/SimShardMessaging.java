@@ -78,7 +78,7 @@ final class SimShardMessaging implements Shards {
 
     @Override
     public int capacity() {
-        return context.options().turns().mailboxCapacity();
+        return context.options().eventLoop().mailboxCapacity();
     }
 
     @Override
@@ -106,10 +106,10 @@ final class SimShardMessaging implements Shards {
     }
 
     void release() {
-        SimOptions.TurnOptions options = context.options().turns();
+        SimOptions.EventLoopOptions options = context.options().eventLoop();
         for (Mail mail : leaving) {
-            long delay = RandomValues.between(random, 1, options.maxMailNanos());
-            if (RandomValues.chance(random, options.slowMailPermille())) {
+            long delay = RandomValues.between(random, 1, options.maxShardMessageNanos());
+            if (RandomValues.chance(random, options.slowShardMessagePermille())) {
                 delay *= SLOW_FACTOR;
             }
             lastArrival[mail.to] = Math.max(lastArrival[mail.to], context.nowNanos() + delay);

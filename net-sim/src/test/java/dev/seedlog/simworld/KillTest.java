@@ -123,7 +123,8 @@ class KillTest {
     void aKillTruncatesTheWritesOfEachShardIndependently() {
         TreeSet<String> states = new TreeSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
-            SimOptions.TurnOptions longTurns = new SimOptions.TurnOptions(Stages.MILLI, 2 * Stages.MILLI, 1000, 0, 64);
+            SimOptions.EventLoopOptions longTurns =
+                    new SimOptions.EventLoopOptions(Stages.MILLI, 2 * Stages.MILLI, 1000, 0, 64);
             Stages.Stage stage = new Stages.Stage(new SimWorld(seed, SimOptions.calm().withTurns(longTurns)));
             SimNode node = stage.world.node("a");
             node.disk().provide("/data");

@@ -69,7 +69,7 @@ final class Stages {
                 ran[0] = true;
             });
             assertTrue(world.runUntil(() -> ran[0], SECOND));
-            world.runFor(world.options().turns().maxTurnNanos());
+            world.runFor(world.options().eventLoop().maxIterationNanos());
         }
 
         /** Runs code in a later turn, which may be the last one. */

@@ -217,7 +217,8 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS =
             key("seedlog.balancer.dead.broker.timeout.ms");
     public static final ConfigKey SEEDLOG_BALANCER_MAX_DISK_PERCENT = key("seedlog.balancer.max.disk.percent");
-    public static final ConfigKey SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER = key("seedlog.balancer.max.moves.per.broker");
+    public static final ConfigKey SEEDLOG_BALANCER_MAX_REASSIGNMENTS_PER_BROKER =
+            key("seedlog.balancer.max.reassignments.per.broker");
     public static final ConfigKey SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND =
             key("seedlog.balancer.throttle.bytes.per.second");
     public static final ConfigKey SEEDLOG_BROKER_MAX_REPLICAS = key("seedlog.broker.max.replicas");
@@ -230,7 +231,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_GROUP_STATE_MAX_BYTES = key("seedlog.group.state.max.bytes");
     public static final ConfigKey SEEDLOG_INTERNAL_TOPICS_WRITABLE = key("seedlog.internal.topics.writable");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");
-    public static final ConfigKey SEEDLOG_LOGIN_TIMEOUT_MS = key("seedlog.login.timeout.ms");
+    public static final ConfigKey SEEDLOG_AUTHENTICATION_TIMEOUT_MS = key("seedlog.authentication.timeout.ms");
     public static final ConfigKey SEEDLOG_MAX_OPEN_FILES = key("seedlog.max.open.files");
     public static final ConfigKey SEEDLOG_METADATA_MAX_BYTES = key("seedlog.metadata.max.bytes");
     public static final ConfigKey SEEDLOG_METRICS_HOST = key("seedlog.metrics.host");
@@ -252,11 +253,11 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_RESPONSE_SEND_TIMEOUT_MS = key("seedlog.response.send.timeout.ms");
     public static final ConfigKey SEEDLOG_SCRUB_BYTES_PER_SECOND = key("seedlog.scrub.bytes.per.second");
     public static final ConfigKey SEEDLOG_SCRUB_PAUSE_MS = key("seedlog.scrub.pause.ms");
-    public static final ConfigKey SEEDLOG_SET_ASIDE_MAX_BYTES = key("seedlog.set.aside.max.bytes");
+    public static final ConfigKey SEEDLOG_QUARANTINE_MAX_BYTES = key("seedlog.quarantine.max.bytes");
     public static final ConfigKey SEEDLOG_SHARDS = key("seedlog.shards");
     public static final ConfigKey SEEDLOG_SHARE_STATE_MAX_BYTES = key("seedlog.share.state.max.bytes");
     public static final ConfigKey SEEDLOG_TRANSACTION_STATE_MAX_BYTES = key("seedlog.transaction.state.max.bytes");
-    public static final ConfigKey SEEDLOG_TURN_MAX_WORK = key("seedlog.turn.max.work");
+    public static final ConfigKey SEEDLOG_EVENT_LOOP_MAX_WORK = key("seedlog.event.loop.max.work");
     public static final ConfigKey SERVER_MAX_STARTUP_TIME_MS = key("server.max.startup.time.ms");
     public static final ConfigKey SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS =
             key("share.coordinator.cold.partition.snapshot.interval.ms");

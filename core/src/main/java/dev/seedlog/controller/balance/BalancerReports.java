@@ -116,8 +116,8 @@ final class BalancerReports {
 
     static void report(BalancerStatusField status, MetricReport report) {
         long missingBytes = status.moves().stream().mapToLong(move -> move.sizeBytes() - move.copiedBytes()).sum();
-        report.gauge(metric("RunningMoves"), status.moves().size());
-        report.gauge(metric("WaitingMoves"), Math.max(0, status.waitingMoves()));
+        report.gauge(metric("RunningReassignments"), status.moves().size());
+        report.gauge(metric("WaitingReassignments"), Math.max(0, status.waitingMoves()));
         report.gauge(metric("RemainingBytes"), status.waitingBytes() + missingBytes);
         report.gauge(metric("Stalls"), status.stallCount());
     }

@@ -168,7 +168,7 @@ final class Reassignments {
     }
 
     private boolean hasSlot(Move move) {
-        int maxMoves = survey.settings().maxMovesPerBroker();
+        int maxMoves = survey.settings().maxReassignmentsPerBroker();
         return maxMoves > 0 && (running < MAX_RUNNING || continuing.containsKey(move.id()))
                 && started < MAX_STARTS_AT_ONCE
                 && move.change().added().stream().allMatch(broker -> inflow(broker).moves < maxMoves);

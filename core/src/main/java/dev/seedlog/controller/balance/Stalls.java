@@ -119,9 +119,9 @@ final class Stalls {
 
     private void ofWaiting(Schedule schedule) {
         Move next = schedule.waiting().get(0);
-        if (survey.settings().maxMovesPerBroker() == 0) {
+        if (survey.settings().maxReassignmentsPerBroker() == 0) {
             add(next.partition().toString(),
-                    "cannot begin to move, because seedlog.balancer.max.moves.per.broker is 0");
+                    "cannot begin to move, because seedlog.balancer.max.reassignments.per.broker is 0");
         } else if (!schedule.hasBegun() && survey.nowNanos() - schedule.plannedNanos() > Balancer.IDLE_STEP_NANOS) {
             add(next.partition().toString(), "waits for room on brokers " + next.change().added());
         }

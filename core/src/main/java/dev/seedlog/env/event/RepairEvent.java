@@ -73,7 +73,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record DeletedRefetchedFile(TopicPartition partition, String path, long sizeBytes) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: deleted {} ({} bytes), which exceeds seedlog.set.aside.max.bytes; the log has"
+            to.info("Partition {}: deleted {} ({} bytes), which exceeds seedlog.quarantine.max.bytes; the log has"
                     + " all its records again", partition, path, sizeBytes);
         }
     }
@@ -99,7 +99,8 @@ public sealed interface RepairEvent extends PartitionEvent {
         @Override
         public void log(Logger to) {
             to.warn("Partition {}: leader {} is damaged too and cannot repair {}; broker {} rejoins the ISR and"
-                    + " retries later. If this lasts, see 'seedlog give-up'", partition, leaderId, range, brokerId);
+                    + " retries later. If this lasts, see 'seedlog discard-corrupt'", partition, leaderId, range,
+                    brokerId);
         }
     }
 

@@ -72,7 +72,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
             to.error("Partition {}: offline, because its log directory with id {} is missing, and no other replica"
                     + " leads. Stop the broker, mount the disk, and start it. If the disk is lost and no replica in"
                     + " sync will return, give up its records with 'touch {}' and a restart; see"
-                    + " specs/guides/repair.md, \"A lost disk\"", partition, directoryId, markerPath);
+                    + " specs/guides/repair.md, \"Replace a lost disk\"", partition, directoryId, markerPath);
         }
     }
 
@@ -92,7 +92,8 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         public void log(Logger to) {
             to.error("Partition {}: not served, because its log has records of leader epoch {}, and this broker is"
                     + " elected in epoch {}. The metadata is probably an earlier copy. Stop all nodes, and raise its"
-                    + " epochs with 'seedlog recover'; see specs/guides/repair.md, \"A lost quorum\"", partition,
+                    + " epochs with 'seedlog recover'; see specs/guides/repair.md, \"Recover a lost quorum\"",
+                    partition,
                     logEpoch, leaderEpoch);
         }
     }

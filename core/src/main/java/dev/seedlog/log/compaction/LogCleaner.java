@@ -57,7 +57,7 @@ public final class LogCleaner {
     /**
      * Creates a cleaner that is not started yet.
      *
-     * @param sliceWork {@code seedlog.turn.max.work}
+     * @param sliceWork {@code seedlog.event.loop.max.work}
      * @param logs returns all logs of the shard
      */
     public LogCleaner(ShardEnv env, Codecs codecs, long sliceWork, Supplier<List<PartitionLog>> logs,

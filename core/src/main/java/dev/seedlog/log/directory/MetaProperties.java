@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable Uuid directoryId) {
 
     /** Troubleshooting advice appended to errors about an unreadable or mismatched node identity. */
-    public static final String ADVICE = "see specs/guides/repair.md, \"A damaged identity\"";
+    public static final String ADVICE = "see specs/guides/repair.md, \"Repair corrupt node identity files\"";
 
     private static final String VERSION = "version";
     private static final String CLUSTER_ID = "cluster.id";

@@ -18,7 +18,7 @@ public record CorruptionMarker(Kind kind, long offset) {
     /** The kind of problem that the marker records. */
     public enum Kind {
         /** The segment contains corrupt bytes. */
-        CORRUPT(".seedlog_damaged"),
+        CORRUPT(".seedlog_corrupt"),
         /** The segment contains corrupt batches that were skipped when the producer state was rebuilt. */
         UNREPLAYED(".seedlog_unreplayed"),
         /** The records from this offset up to the next existing segment are missing. */

@@ -173,7 +173,8 @@ public final class LogFileNames {
     }
 
     /**
-     * The suffix for a quarantined segment file, such as {@code .after-damage-<hex>-stray}. Kafka ignores such files.
+     * The suffix for a quarantined segment file, such as {@code .after-corruption-<hex>-stray}. Kafka ignores such
+     * files.
      *
      * @param why the reason in one word
      */

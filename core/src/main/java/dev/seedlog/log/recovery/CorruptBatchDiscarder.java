@@ -85,7 +85,7 @@ public final class CorruptBatchDiscarder {
      * @return the file name suffix of the quarantined data
      */
     public String execute(DiskDone done) {
-        String ending = log.context.newStrayEnding(log.directory(), "given-up");
+        String ending = log.context.newStrayEnding(log.directory(), "discarded");
         excisions.forEach(excision -> excision.prepare(ending, written));
         written.forEach(file -> steps.add(next -> file.flush((generation, end, failure) -> next.onDone(failure))));
         steps.add(this::flushDirectory);

@@ -48,7 +48,7 @@ final class CorruptTail {
         this.log = log;
         this.shared = shared;
         this.sharedPosition = sharedPosition;
-        this.ending = log.context.newStrayEnding(log.directory, "after-damage");
+        this.ending = log.context.newStrayEnding(log.directory, "after-corruption");
         if (shared != null) {
             searched.add(shared);
         }
@@ -125,7 +125,7 @@ final class CorruptTail {
     /** Logs where and why the log is truncated, and what was quarantined. */
     void announce(long endOffset, String problem) {
         if (quarantinedBytes > 0) {
-            log.context.probes().hit("log.recovery.set-aside");
+            log.context.probes().hit("log.recovery.quarantined");
             log.context.probes().report(LOGGER,
                     new RecoveryEvent.QuarantinedTail(log.partition, log.directory, endOffset,
                             problem, quarantinedBytes, ending));

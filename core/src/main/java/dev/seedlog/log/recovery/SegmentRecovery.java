@@ -228,7 +228,7 @@ final class SegmentRecovery {
         if (log.context.badSectors().wereFoundIn(segment.file().path())) {
             if (!log.isReplicated) {
                 throw new CorruptFileException(segment.file().path(), "it has unreadable sectors, and may be the only"
-                        + " copy; see specs/guides/repair.md, \"A damaged disk\"");
+                        + " copy; see specs/guides/repair.md, \"Repair a corrupt log\"");
             }
             missing.found(Loss.Finding.VANISHED);
         }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the work that requests do in one iteration (a "turn") of a shard's event loop, so that an expensive request
  * cannot delay the others for long. Work is measured in {@code RecordWork} units, and a <i>slice</i> is
- * {@code seedlog.turn.max.work} units.
+ * {@code seedlog.event.loop.max.work} units.
  *
  * <p>A request step, such as validating one batch, is attempted immediately unless the iteration has already used up
  * its slice. If the attempt needs more than one slice, it is abandoned. The step then restarts and runs incrementally,

@@ -237,7 +237,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             servedSinceNanos = nowNanos;
         }
         if (isAuthenticating() && nowNanos - servedSinceNanos >= Nanos.ofMillis(timeouts.authenticationMs())) {
-            timeOut("it has not logged in within seedlog.login.timeout.ms");
+            timeOut("it has not logged in within seedlog.authentication.timeout.ms");
         } else if (!readsHeld && input.hasTimedOut(nowNanos, timeouts.receiveMs())) {
             timeOut("its request has stalled for seedlog.request.receive.timeout.ms");
         } else if (output.hasTimedOut(nowNanos, timeouts.sendMs())) {

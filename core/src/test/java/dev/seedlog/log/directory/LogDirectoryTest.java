@@ -209,7 +209,8 @@ class LogDirectoryTest {
             disk.operationsUntilFailure = start == 0 ? 1 : 2;
             assertNull(world.load());
             disk.kill();
-            assertEquals(1, disk.list(directory).stream().filter(file -> file.name().contains("after-damage")).count());
+            assertEquals(1,
+                    disk.list(directory).stream().filter(file -> file.name().contains("after-corruption")).count());
         }
         world.start();
         assertNotNull(world.load());
@@ -379,7 +380,7 @@ class LogDirectoryTest {
         PartitionLog log = recovered(Batches.at(1).offset(0, 4).records(2, 5));
         assertEquals(2, log.logEndOffset());
         assertEquals(1, log.segmentCount());
-        assertEquals(List.of("00000000000000000003.log.after-damage", "00000000000000000005.log.after-damage"),
+        assertEquals(List.of("00000000000000000003.log.after-corruption", "00000000000000000005.log.after-corruption"),
                 disk.list(log.directory()).stream().map(DirectoryEntry::name).filter(name -> name.endsWith("-stray"))
                         .map(name -> name.replaceAll("-[0-9a-f]{16}-stray", "")).toList());
     }

@@ -14,16 +14,17 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code seedlog give-up}, which discards corrupt records that cannot be repaired from any other replica.
- * The corrupt bytes are quarantined, leaving a gap in the log.
+ * Implements {@code seedlog discard-corrupt}, which discards corrupt records that cannot be repaired from any other
+ * replica. The corrupt bytes are quarantined, leaving a gap in the log.
  */
-@Command(name = "give-up", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
+@Command(name = "discard-corrupt", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
+        sortOptions = false,
         description = {"Gives up damaged records that no replica can repair.", "",
             "This command shows the damaged batches of a partition on this broker. With --execute, it sets their bytes"
                     + " aside and leaves a gap, so that the replica counts as whole. The damaged replicas then fetch"
                     + " its log. See specs/guides/repair.md."},
         footer = {"Exit status: 0 shown or done, 2 usage or configuration, 5 the log cannot be read or written."})
-@Examples("seedlog give-up --config server.properties orders-0")
+@Examples("seedlog discard-corrupt --config server.properties orders-0")
 public final class DiscardCorruptCommand implements Callable<Integer> {
 
     @Spec
@@ -45,7 +46,8 @@ public final class DiscardCorruptCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         return OfflineTool.exitStatusOf(spec, () -> {
             NodeConfig config = options.configure(System.getenv(), spec.commandLine().getErr());
-            OfflineTool.run("give-up", config, new DiscardCorruptProgram(config, partition, execute, out::println));
+            OfflineTool.run("discard-corrupt", config,
+                    new DiscardCorruptProgram(config, partition, execute, out::println));
         });
     }
 }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
     @Section(title = "Topics and records", commands = {"topic", "produce", "consume", "group"}),
     @Section(title = "Operate a cluster",
             commands = {"status", "broker", "balance", "config", "user", "acl", "tier", "migrate"}),
-    @Section(title = "Prepare and repair disks", commands = {"format", "info", "random-uuid", "recover", "give-up"}),
+    @Section(title = "Prepare and repair disks",
+            commands = {"format", "info", "random-uuid", "recover", "discard-corrupt"}),
     @Section(title = "Test", commands = {"sim", "replay", "storm", "workload", "check"})})
 @Examples({"seedlog start",
     "seedlog topic create orders",

@@ -1,6 +1,6 @@
 /**
  * The command line interface. Contains the code shared by all commands, and implements {@code seedlog start},
- * {@code format}, {@code recover}, {@code give-up} and {@code cluster}.
+ * {@code format}, {@code recover}, {@code discard-corrupt} and {@code cluster}.
  */
 @NullMarked
 package dev.seedlog.cli;

@@ -256,7 +256,7 @@ public final class ServerNode {
         if (!node.running()) {
             if (node.incarnation() > 0) {
                 totals.add(Totals.Count.RESTARTS, 1);
-                if (topology.movingController() == id() && mayMove.getAsBoolean()) {
+                if (topology.portChangingController() == id() && mayMove.getAsBoolean()) {
                     moveController();
                 }
             }

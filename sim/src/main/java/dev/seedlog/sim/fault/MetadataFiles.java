@@ -93,7 +93,7 @@ public final class MetadataFiles {
 
     /** The number of corrupt files that the node has quarantined. */
     public long quarantine() {
-        return names(LogFileNames.STRAY).stream().filter(name -> name.contains(".damaged-")).count();
+        return names(LogFileNames.STRAY).stream().filter(name -> name.contains(".corrupt-")).count();
     }
 
     /** The content of all segments and snapshots in use, by name. */

@@ -43,7 +43,7 @@ final class ReserveWatch {
                 takenBytes += cursor.batch().isControl() ? 0 : cursor.batch().sizeBytes();
             }
             if (takenBytes > reserveBytes / UNNOTICED_PART) {
-                recorder.broken("reserve-taken", Scope.of(Subject.node(server.node().name())), server.node()
+                recorder.broken("disk-reserve-used", Scope.of(Subject.node(server.node().name())), server.node()
                         + " wrote " + takenBytes + " bytes of records into its reserve, the last to " + path);
                 takenBytes = 0;
             }

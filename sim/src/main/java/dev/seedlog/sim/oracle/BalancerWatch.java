@@ -60,8 +60,9 @@ final class BalancerWatch implements MetadataReplay.Observer {
             if (problem != null) {
                 TopicPartition name =
                         new TopicPartition(requireNonNull(image.topics().topic(id.topicId())).name(), id.partitionId());
-                recorder.broken("unsafe-move", Scope.of(name), "the balancer moves " + name + " from " + move.from()
-                        + " to " + move.to() + " (" + move.reason().label() + "), " + problem);
+                recorder.broken("unsafe-reassignment", Scope.of(name),
+                        "the balancer moves " + name + " from " + move.from()
+                                + " to " + move.to() + " (" + move.reason().label() + "), " + problem);
             }
         });
     }

@@ -96,7 +96,7 @@ final class PromiseWatch {
     }
 
     private void report(Exchange sent, Scope scope, String fact) {
-        recorder.broken("uncommitted-promise", scope, "the " + sent.api().apiName()
+        recorder.broken("sent-before-commit", scope, "the " + sent.api().apiName()
                 + (sent.response() == null ? " request of " : " response of ") + sent.sender() + " confirms " + fact
                 + ", but no such record is committed yet");
     }

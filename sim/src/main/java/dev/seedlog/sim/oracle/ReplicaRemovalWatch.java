@@ -31,9 +31,10 @@ final class ReplicaRemovalWatch implements MetadataReplay.Observer {
         ChangedPartition.forEach(before, after, change -> {
             String problem = findProblem(change, after);
             if (problem != null) {
-                recorder.broken("unsafe-move", Scope.of(change.partition()), "the replicas of " + change.partition()
-                        + " changed from " + change.was().replicas() + " to " + change.is().replicas()
-                        + " with the ISR " + change.is().isr() + ", although " + problem);
+                recorder.broken("unsafe-reassignment", Scope.of(change.partition()),
+                        "the replicas of " + change.partition()
+                                + " changed from " + change.was().replicas() + " to " + change.is().replicas()
+                                + " with the ISR " + change.is().isr() + ", although " + problem);
             }
         });
     }

@@ -31,7 +31,7 @@ public final class BalancerGenerator {
         return topology.withReplication(AUTOMATIC, pick(random, "true", "false"))
                 .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS.name(),
                         pick(random, "500", "3000", "10000"))
-                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER.name(),
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_REASSIGNMENTS_PER_BROKER.name(),
                         pick(random, "1", "2", "5"))
                 .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND.name(),
                         pick(random, "500", "5000", "500000"));

@@ -21,7 +21,7 @@ public enum FaultKind {
     /** Clocks run fast or slow. */
     CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED, Scope.MACHINE, 0),
     /** A wall clock is set forward, by up to some hours. */
-    CLOCK_FORWARD("clock-forth", Hits.Kind.WALL_FORWARD, Scope.MACHINE, 0),
+    CLOCK_FORWARD("clock-forward", Hits.Kind.WALL_FORWARD, Scope.MACHINE, 0),
     /** A wall clock is set back, by up to some hours. */
     CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK, Scope.MACHINE, 0),
     /** One direction between a node and a client is blocked briefly. */
@@ -73,7 +73,7 @@ public enum FaultKind {
     /** All controllers lose their power during a commit. */
     BLACKOUT("blackout", null, Scope.ALL_CONTROLLERS, 0),
     /** A node is killed, and its host loses power soon after the restart. */
-    POWER_CUT_AFTER_RESTART("relapse", null, Scope.NODE, 0),
+    POWER_CUT_AFTER_RESTART("power-cut-after-restart", null, Scope.NODE, 0),
     /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
     LOST_CHECKPOINTS("lost-checkpoints", null, Scope.NODE, 0),
     /** An operator empties, deletes or restores a log, a segment or a log directory of a stopped broker. */
@@ -85,7 +85,7 @@ public enum FaultKind {
     /** Object store responses have a flipped bit or are truncated. */
     BAD_STORE_READ("bad-store-read", Hits.Kind.STORE_MISREAD, Scope.BROKER, 10_000),
     /** Deletes or corrupts either a manifest or an object whose records the leader still has locally. */
-    CORRUPT_OBJECT("damaged-object", null, Scope.BROKER, 12_000),
+    CORRUPT_OBJECT("corrupt-object", null, Scope.BROKER, 12_000),
     /** One or all brokers restart with an empty object store or an outdated copy of it. */
     WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000);
 

@@ -78,7 +78,7 @@ final class OperatorPlanGenerator {
     static FaultMix faults(RandomSource random, FaultMix generated, SimTopology topology) {
         boolean wanted = random.nextInt(2) == 0;
         long meanNanos = 1_000 * MILLI * (2 + random.nextInt(7));
-        return wanted && topology.changingVoters() && topology.movingController() == 0
+        return wanted && topology.changingVoters() && topology.portChangingController() == 0
                 ? generated.with(FaultKind.LOST_DISK, meanNanos) : generated;
     }
 
@@ -118,6 +118,6 @@ final class OperatorPlanGenerator {
         }
         int min = Integer.parseInt(topology.replication().getOrDefault("min.insync.replicas", "1"));
         return new ClusterPlan.Shape(brokers, min, topology.replicas(), controllers,
-                topology.movingController() > 0 ? VOTERS_WHERE_ONE_MOVES : 1);
+                topology.portChangingController() > 0 ? VOTERS_WHERE_ONE_MOVES : 1);
     }
 }

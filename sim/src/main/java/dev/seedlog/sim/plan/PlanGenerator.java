@@ -173,7 +173,7 @@ public final class PlanGenerator {
      */
     private static void generateTurnBudget(RandomSource random, Map<String, String> node) {
         if (random.nextInt(4) == 0) {
-            node.put("seedlog.turn.max.work", String.valueOf(300 + random.nextInt(2_000)));
+            node.put("seedlog.event.loop.max.work", String.valueOf(300 + random.nextInt(2_000)));
         }
     }
 
@@ -223,7 +223,7 @@ public final class PlanGenerator {
         // The logs of a run are far smaller than the default.
         RandomSource quarantine = random.fork("set-aside limit");
         if (quarantine.nextInt(2) == 0) {
-            node.put("seedlog.set.aside.max.bytes", String.valueOf(500 * quarantine.nextInt(3)));
+            node.put("seedlog.quarantine.max.bytes", String.valueOf(500 * quarantine.nextInt(3)));
         }
     }
 

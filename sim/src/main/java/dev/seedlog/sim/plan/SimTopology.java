@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes and their roles
  * @param replicas the replication factor
  * @param replication the replication settings
- * @param movingController the id of the controller that may change its port on restart, or 0. Only one controller may
- *     do so, because voters locate each other by the addresses in the metadata log
+ * @param portChangingController the id of the controller that may change its port on restart, or 0. Only one controller
+ *     may do so, because voters locate each other by the addresses in the metadata log
  * @param racks the number of racks, or 0
  * @param roles the settings that differ between brokers and controllers
  * @param kafkaPercent the probability that a node imitates Apache Kafka, evaluated each time the node starts
  */
 public record SimTopology(Topology nodes, int replicas, Map<String, String> replication,
-        int movingController, int racks, @Nullable RoleSettings roles, int kafkaPercent) {
+        int portChangingController, int racks, @Nullable RoleSettings roles, int kafkaPercent) {
 
     /** One node with both roles. */
     public static final SimTopology SOLE = new SimTopology(Topology.combined(1), 1, Map.of());
@@ -58,7 +58,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     public SimTopology withReplication(String key, @Nullable String value) {
         Map<String, String> more = new TreeMap<>(replication);
         more.compute(key, (same, replaced) -> value);
-        return new SimTopology(nodes, replicas, more, movingController, racks, roles, kafkaPercent);
+        return new SimTopology(nodes, replicas, more, portChangingController, racks, roles, kafkaPercent);
     }
 
     /** The nodes. */
@@ -157,7 +157,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         boolean wanted = random.nextInt(100) < RACKS_PERCENT;
         int count = 2 + random.nextInt(2);
         return wanted && replicas > 1
-                ? new SimTopology(nodes, replicas, replication, movingController, count, roles, kafkaPercent)
+                ? new SimTopology(nodes, replicas, replication, portChangingController, count, roles, kafkaPercent)
                 : this;
     }
 
@@ -169,11 +169,11 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
 
     /** This topology with differences between brokers and controllers. */
     public SimTopology withRoles(RoleSettings others) {
-        return new SimTopology(nodes, replicas, replication, movingController, racks, others, kafkaPercent);
+        return new SimTopology(nodes, replicas, replication, portChangingController, racks, others, kafkaPercent);
     }
 
     SimTopology withKafkaPercent(int percent) {
-        return new SimTopology(nodes, replicas, replication, movingController, racks, roles, percent);
+        return new SimTopology(nodes, replicas, replication, portChangingController, racks, roles, percent);
     }
 
     /** Whether nodes may imitate Kafka. The cluster then has only Kafka's guarantees. */
@@ -235,7 +235,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     /** Every address that a controller may have during the run. */
     private String controllerAddresses(Member controller) {
         String first = host(controller) + ":" + CONTROLLER_PORT;
-        return controller.id() == movingController ? first + "," + host(controller) + ":" + OTHER_CONTROLLER_PORT
+        return controller.id() == portChangingController ? first + "," + host(controller) + ":" + OTHER_CONTROLLER_PORT
                 : first;
     }
 

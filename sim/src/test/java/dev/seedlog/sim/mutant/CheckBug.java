@@ -15,7 +15,7 @@ enum CheckBug {
     TOMBSTONES_GONE_EARLY("wrong-compaction", VerdictOfSeed.NONE,
             Mutant.TOMBSTONES_REMOVED.bug()),
     /** A coordinator sends markers before their outcome is committed. */
-    MARKERS_BEFORE_THE_COMMIT("uncommitted-promise", VerdictOfSeed.NONE,
+    MARKERS_BEFORE_THE_COMMIT("sent-before-commit", VerdictOfSeed.NONE,
             Bug.in("machine.CommitQueue", "whenCommitted/2", PlantedClusterBugs.NoCommitAwaited.class)),
     /** A vote is sent before it is durable. */
     VOTE_NOT_DURABLE("vote-forgotten", VerdictOfSeed.ALL,
@@ -107,7 +107,7 @@ enum CheckBug {
     REGISTERED_SOON_OR_NEVER("node-exit", "kill",
             Bug.in("node.BrokerTiming", "registrationTimeoutMs/0", PlantedBugs.FortyMillis.class)),
     /** A broker never measures its free space. */
-    SPACE_NEVER_MEASURED("reserve-taken", "full-disk",
+    SPACE_NEVER_MEASURED("disk-reserve-used", "full-disk",
             Bug.in("log.segment.DirectorySpace", "measure/0", PlantedBugs.Nothing.class)),
     /** A client stops when it receives a corrupt batch. */
     CORRUPTION_IS_FATAL("client-failed", "bit-rot",
@@ -166,10 +166,10 @@ enum CheckBug {
     GRANT_NEVER_RENEWED("denied-read", VerdictOfSeed.NONE,
             Bug.in("request.grant.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
     /** No budget of stored state rejects a request. */
-    STATE_UNLIMITED("over-budget", VerdictOfSeed.NONE,
+    STATE_UNLIMITED("state-limit-exceeded", VerdictOfSeed.NONE,
             Bug.in("machine.StateBudget", "admit/4", PlantedBugs.Nothing.class)),
     /** A partition admits any number of producer ids. */
-    PRODUCERS_UNLIMITED("over-budget", VerdictOfSeed.NONE,
+    PRODUCERS_UNLIMITED("state-limit-exceeded", VerdictOfSeed.NONE,
             Bug.in("replica.leader.ProducerBudget", "rejectionOfNewProducer/1", PlantedBugs.Nothing.class)),
     /** A fetch session accepts any epoch. */
     ANY_SESSION_EPOCH("wrong-session-epoch", VerdictOfSeed.NONE,
@@ -193,7 +193,7 @@ enum CheckBug {
     FORMER_PASSWORD_KEPT("wrong-password", VerdictOfSeed.ALL,
             Bug.in("server.sasl.ScramCredentials", "ofUser/2", PlantedAuthenticationBugs.FormerPasswordKept.class)),
     /** About half of all logins with the correct password are rejected. */
-    HALF_OF_PROOFS_REJECTED("login-rejected", VerdictOfSeed.NONE,
+    HALF_OF_PROOFS_REJECTED("authentication-rejected", VerdictOfSeed.NONE,
             Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedAuthenticationBugs.HalfOfProofsRejected.class)),
     /** A client gets a throttle time, but its connection is not muted. */
     THROTTLED_BUT_READ("quota-exceeded", VerdictOfSeed.NONE,
@@ -238,10 +238,10 @@ enum CheckBug {
     SNAPSHOTS_PRUNED("deleted-too-early", VerdictOfSeed.NONE,
             Bug.in("share.ShareStateMachine", "firstNeededOffset/1", PlantedShareBugs.NothingNeeded.class)),
     /** A requested balance gives replicas to a broker that is being decommissioned. */
-    BALANCED_ONTO_LEAVING("unsafe-move", VerdictOfSeed.ALL,
+    BALANCED_ONTO_LEAVING("unsafe-reassignment", VerdictOfSeed.ALL,
             Bug.in("controller.balance.ClusterSurvey", "availability/1", PlantedBalancerBugs.OpenInABalance.class)),
     /** A move drops a replica that is out of sync before the new one has caught up. */
-    SUCCESSOR_NOT_AWAITED("unsafe-move", VerdictOfSeed.ALL,
+    SUCCESSOR_NOT_AWAITED("unsafe-reassignment", VerdictOfSeed.ALL,
             Bug.in("controller.partition.PartitionChangeBuilder", "completeReassignment/0",
                     PlantedBalancerBugs.CompletedAtOnce.class)),
     /** A decommission unregisters a broker that still has replicas. */

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class BalancerScenariosTest {
     private static final String AUTO = "seedlog.balancer.auto.enable";
     static final String THROTTLE = "seedlog.balancer.throttle.bytes.per.second";
-    static final String MAX_MOVES = "seedlog.balancer.max.moves.per.broker";
+    static final String MAX_MOVES = "seedlog.balancer.max.reassignments.per.broker";
     private static final String DEAD_TIMEOUT = "seedlog.balancer.dead.broker.timeout.ms";
     static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
     private static final String FOLLOWERS = "follower.replication.throttled.replicas";
@@ -153,7 +153,8 @@ class BalancerScenariosTest {
             t.runFor(30_000).balancer().expectStall("does not catch up on broker 3");
 
             assertEquals(2, allPartitions(t).stream().filter(each -> each.assignment().isChanging()).count());
-            assertEquals(List.of(2.0, 4.0), List.of(metric(t, "RunningMoves"), metric(t, "WaitingMoves")));
+            assertEquals(List.of(2.0, 4.0),
+                    List.of(metric(t, "RunningReassignments"), metric(t, "WaitingReassignments")));
             assertTrue(metric(t, "RemainingBytes") > 0 && metric(t, "Stalls") > 0);
 
             t.operator().configure(THROTTLE, FAST);

@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The program behind {@code ci/sweep.sh --slips}. */
+/** The program behind {@code ci/sweep.sh --operator-errors}. */
 public final class OperatorErrorSweep {
     private static final String HEAD =
             """
                     # The sweep of slips
 
-                    `ci/sweep.sh --slips` has written this page from %d runs, one for each row and past.
+                    `ci/sweep.sh --operator-errors` has written this page from %d runs, one for each row and past.
                     [FAULTS.md](FAULTS.md#an-operators-slip) says what a run does and checks.
 
                     An outcome begins with the reaction to the slip. The remedies that the nodes asked for follow.

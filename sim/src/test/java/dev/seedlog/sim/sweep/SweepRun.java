@@ -23,9 +23,9 @@ final class SweepRun {
     private static final List<Map.Entry<String, String>> REACTIONS = List.of(
             Map.entry("quorum.repair.begun", "metadata fetched again"),
             Map.entry("replica.repair.truncated", "records fetched again"),
-            Map.entry("log.damage.overwritten", "batches overwritten"),
+            Map.entry("log.corruption.overwritten", "batches overwritten"),
             Map.entry("log.stray", "records fetched again"),
-            Map.entry("log.truncation.set-aside", "records fetched again"),
+            Map.entry("log.truncation.quarantined", "records fetched again"),
             Map.entry("log.recovery.cut", "records fetched again"),
             Map.entry("log.scrub.segment-restored", "written again"),
             Map.entry("log.scrub.rewritten", "written again"),

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes specs/SWEEP.md: a row for each kind of file and of fault, with the outcomes of its runs. */
+/** Writes specs/results/file-faults.md: a row for each kind of file and of fault, with the outcomes of its runs. */
 final class SweepTable {
 
     private static final String HEAD =

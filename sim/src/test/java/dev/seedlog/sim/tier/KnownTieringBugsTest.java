@@ -284,7 +284,7 @@ class KnownTieringBugsTest {
             leader.disk().media().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000000.log", 490, 1);
             t.store.clearFaults();
             t.awaitLocalStart(10).expectReadsFrom(0);
-            assertTrue(t.hits("tier.upload.damaged") > 0);
+            assertTrue(t.hits("tier.upload.corrupt") > 0);
         }
     }
 }

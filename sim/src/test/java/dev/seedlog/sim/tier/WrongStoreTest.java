@@ -173,8 +173,8 @@ class WrongStoreTest {
         try (var t = TieredTopic.on(1)) {
             t.cluster.allowCorruptObjects(NAME);
             SimObjectStore earlier = t.produce(15).awaitLocalStart(10).store.copy();
-            long tokens = t.hits("tier.store.stamped");
-            t.cluster.awaitUntil(() -> t.hits("tier.store.stamped") > tokens);
+            long tokens = t.hits("tier.store.token-written");
+            t.cluster.awaitUntil(() -> t.hits("tier.store.token-written") > tokens);
             t.runFor(500);
 
             t.store.mount(t.leader().host(), earlier);

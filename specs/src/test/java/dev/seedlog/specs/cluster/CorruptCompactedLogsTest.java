@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CorruptCompactedLogsTest {
 
-    private static final String CORRUPT = "kafka.server:type=ReplicaManager,name=DamagedReplicaCount";
+    private static final String CORRUPT = "kafka.server:type=ReplicaManager,name=CorruptReplicaCount";
     private static final String OFFSETS = "__consumer_offsets";
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final int IN_BASE_OFFSET = 0;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CorruptReplicasTest {
 
     private static final String LOG = "/data/orders-0";
-    private static final String CORRUPT = "kafka.server:type=ReplicaManager,name=DamagedReplicaCount";
+    private static final String CORRUPT = "kafka.server:type=ReplicaManager,name=CorruptReplicaCount";
     private static final String VERIFIED = "kafka.log:type=LogScrubber,name=VerifiedBytesPerSec";
     private static final int BATCHES = 20;
     private static final int SEGMENT_BATCHES = 5;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiskReserveTest {
 
     private static final String RESERVE = "seedlog.disk.reserve.bytes";
-    private static final String IS_SHORT = "kafka.log:type=LogManager,name=LogDirectoryShortOfRoom,logDirectory=";
+    private static final String IS_SHORT = "kafka.log:type=LogManager,name=LogDirectoryLowOnSpace,logDirectory=";
     private static final String BALLAST = "/data/" + LogFileNames.BALLAST;
     private static final int DISK_BYTES = 4_000_000;
     private static final int RESERVE_BYTES = DISK_BYTES / 10;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IncompleteReplicasTest {
 
     private static final String LOG = "/data/orders-0";
-    private static final String QUARANTINED = "kafka.server:type=ReplicaManager,name=SetAsideCommittedRecords";
+    private static final String QUARANTINED = "kafka.server:type=ReplicaManager,name=QuarantinedCommittedRecords";
     private static final int NO_LEADER = -1;
 
     @AutoClose

@@ -27,7 +27,7 @@ class LargeTopicTest {
 
     @AutoClose
     private final SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(1)
-            .config("seedlog.turn.max.work", "100000").config("log.segment.delete.delay.ms", "100").start();
+            .config("seedlog.event.loop.max.work", "100000").config("log.segment.delete.delay.ms", "100").start();
     private final SimulatedNode node = cluster.node(1);
 
     @BeforeEach

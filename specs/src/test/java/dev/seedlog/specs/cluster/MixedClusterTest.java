@@ -138,7 +138,7 @@ class MixedClusterTest {
         cluster.node(2).isolateFrom(cluster.node(1));
         new ReplicaFiles(cluster.node(2).disk(), "/data/wide-0").flip(3, IN_RECORD);
         cluster.awaitUntil("it finds the damage",
-                () -> cluster.node(2).metric("kafka.server:type=ReplicaManager,name=DamagedReplicaCount") == 1);
+                () -> cluster.node(2).metric("kafka.server:type=ReplicaManager,name=CorruptReplicaCount") == 1);
         cluster.node(1).stop();
         cluster.awaitLeader("wide", 0, 2);
         cluster.runFor(Duration.ofSeconds(1));

@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuarantinedBytesTest {
 
     private static final String LOG = "/data/orders-0";
-    private static final String LIMIT = "seedlog.set.aside.max.bytes";
-    private static final String QUARANTINED = "kafka.log:type=LogManager,name=SetAsideBytes";
-    private static final String REFETCHED = "kafka.log:type=LogManager,name=SetAsideRefetchedBytes";
+    private static final String LIMIT = "seedlog.quarantine.max.bytes";
+    private static final String QUARANTINED = "kafka.log:type=LogManager,name=QuarantinedBytes";
+    private static final String REFETCHED = "kafka.log:type=LogManager,name=QuarantinedRefetchedBytes";
     private static final Duration SEVERAL_ROUNDS = Duration.ofSeconds(25);
     private static final Duration DELETION_AND_MEASUREMENT = Duration.ofSeconds(130);
     private static final int BATCHES = 20;

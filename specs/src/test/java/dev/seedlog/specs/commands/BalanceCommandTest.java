@@ -40,8 +40,8 @@ class BalanceCommandTest {
                     .contains("\"replicas\":{\"before\":0,\"after\":1}"));
             assertTrue(CommandRun.of(cluster, "balance status --json").succeeds().startsWith("{\"state\":\"idle\""));
 
-            CommandRun.of(cluster, "config set --cluster seedlog.balancer.max.moves.per.broker=0").succeeds();
-            CommandRun move = stalled(cluster, "topic move-partition orders 0 --to 3 --execute");
+            CommandRun.of(cluster, "config set --cluster seedlog.balancer.max.reassignments.per.broker=0").succeeds();
+            CommandRun move = stalled(cluster, "topic reassign-partition orders 0 --to 3 --execute");
             assertTrue(CommandRun.of(cluster, "status").succeeds().contains("stalled; see 'seedlog balance status'"));
             assertCancelSays(cluster, "cancelled: move partition orders-0");
             assertEquals(ExitStatus.FAILURE, move.status());
@@ -53,7 +53,7 @@ class BalanceCommandTest {
             assertCancelSays(cluster, "the decommission of broker 2 continues");
             assertTrue(CommandRun.of(cluster, "status --json").succeeds().contains("\"decommissioning\":[2]"));
             assertTrue(CommandRun.of(cluster, "broker maintenance 3 --end").succeeds().contains("was not in"));
-            CommandRun.of(cluster, "config unset --cluster seedlog.balancer.max.moves.per.broker").succeeds();
+            CommandRun.of(cluster, "config unset --cluster seedlog.balancer.max.reassignments.per.broker").succeeds();
             CommandRun.of(cluster, "balance status --wait").succeeds();
             assertEquals(List.of(3), cluster.isrOf("orders", 0));
             assertNull(cluster.metadata().cluster().broker(2));

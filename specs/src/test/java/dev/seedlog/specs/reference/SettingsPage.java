@@ -53,7 +53,7 @@ final class SettingsPage {
                 %s
                 ## Groups
 
-                A consumer, share or streams group can [override](../guides/groups.md#settings-of-one-group) these,
+                A consumer, share or streams group can [override](../guides/groups.md#per-group-configuration) these,
                 within the node's limits, such as `group.consumer.min.session.timeout.ms`.
 
                 %s

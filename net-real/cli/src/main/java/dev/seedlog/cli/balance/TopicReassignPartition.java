@@ -13,9 +13,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Reassigns one partition to brokers that the operator chooses. */
-@Command(name = "move-partition", description = {"Moves the replicas of one partition to other brokers.",
+@Command(name = "reassign-partition", description = {"Moves the replicas of one partition to other brokers.",
     "The command shows the plan, and acts only with --execute. A later balance may move the partition again."})
-@Examples("seedlog topic move-partition orders 0 --to 4,2,3 --execute")
+@Examples("seedlog topic reassign-partition orders 0 --to 4,2,3 --execute")
 public final class TopicReassignPartition extends PlannedCommand {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The name of the topic.")
     @LateInit

@@ -64,7 +64,7 @@ public final class Main {
         commands.put("info", InfoCommand::new);
         commands.put("random-uuid", RandomUuidCommand::new);
         commands.put("recover", RecoverCommand::new);
-        commands.put("give-up", DiscardCorruptCommand::new);
+        commands.put("discard-corrupt", DiscardCorruptCommand::new);
         return commands;
     }
 }

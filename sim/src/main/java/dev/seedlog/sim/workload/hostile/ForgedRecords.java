@@ -48,7 +48,7 @@ final class ForgedRecords implements HostileAction {
 
     private static void expectRejection(HostileClient client, String what, short error) {
         if (error == ErrorCode.NONE.code()) {
-            client.broken("over-budget", Scope.CLUSTER,
+            client.broken("state-limit-exceeded", Scope.CLUSTER,
                     "a client " + what + ", which bypasses the budget of its coordinators");
         }
     }

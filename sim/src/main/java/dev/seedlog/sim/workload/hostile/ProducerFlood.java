@@ -82,7 +82,7 @@ final class ProducerFlood implements HostileAction {
                     int producers = ((DescribeProducersResponse) response).topics().get(0).partitions().get(0)
                             .activeProducers().size();
                     if (producers > MAX_PRODUCERS) {
-                        client.broken("over-budget", Scope.of(Subject.of(FLOODED)),
+                        client.broken("state-limit-exceeded", Scope.of(Subject.of(FLOODED)),
                                 FLOODED + " keeps " + producers + " producer ids; the limit is " + MAX_PRODUCERS);
                     }
                     connection.close();

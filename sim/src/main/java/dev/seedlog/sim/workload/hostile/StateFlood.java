@@ -71,7 +71,7 @@ public final class StateFlood implements HostileAction {
                             .flatMap(token -> token.renewers().stream())
                             .mapToLong(renewer -> (long) Character.BYTES * renewer.principalName().length()).sum();
                     if (sizeBytes > OWNER_TOKEN_BYTES) {
-                        client.broken("over-budget", Scope.CLUSTER,
+                        client.broken("state-limit-exceeded", Scope.CLUSTER,
                                 "the tokens of the hostile user have " + sizeBytes + " bytes");
                     }
                     connection.close();
@@ -82,7 +82,8 @@ public final class StateFlood implements HostileAction {
         HostileConnection connection = client.connect();
         join(connection, HostileUser.NAME + "-large", GROUP_BYTES, error -> {
             if (error == ErrorCode.NONE) {
-                client.broken("over-budget", Scope.CLUSTER, "a member has joined that is larger than its budget");
+                client.broken("state-limit-exceeded", Scope.CLUSTER,
+                        "a member has joined that is larger than its budget");
             }
             connection.close();
         });
@@ -105,7 +106,7 @@ public final class StateFlood implements HostileAction {
                         .numPartitions(partitions).replicationFactor((short) 1).build()))
                 .build(), response -> {
                     if (((CreateTopicsResponse) response).topics().get(0).errorCode() == 0) {
-                        client.broken("over-budget", Scope.CLUSTER,
+                        client.broken("state-limit-exceeded", Scope.CLUSTER,
                                 "a topic with " + partitions + " partitions was created");
                     }
                     connection.close();

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 final class GoalActions {
 
     private static final String AUTOMATIC = BrokerConfigKeys.SEEDLOG_BALANCER_AUTO_ENABLE.name();
-    private static final String MAX_MOVES = BrokerConfigKeys.SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER.name();
+    private static final String MAX_MOVES = BrokerConfigKeys.SEEDLOG_BALANCER_MAX_REASSIGNMENTS_PER_BROKER.name();
     private static final String THROTTLE = BrokerConfigKeys.SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND.name();
 
     /** Other operators and faults change the cluster, so any goal may be out of reach when it arrives. */

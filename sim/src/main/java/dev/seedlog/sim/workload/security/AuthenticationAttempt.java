@@ -108,7 +108,7 @@ final class AuthenticationAttempt {
         recorder.counts().authenticated(accepted);
         boolean isRight = password != PasswordCalls.NONE && password == requireNonNull(before);
         if (accepted != isRight) {
-            recorder.broken(accepted ? "wrong-password" : "login-rejected", Scope.of(Subject.CREDENTIALS),
+            recorder.broken(accepted ? "wrong-password" : "authentication-rejected", Scope.of(Subject.CREDENTIALS),
                     "a broker with password " + before
                             + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");
         }

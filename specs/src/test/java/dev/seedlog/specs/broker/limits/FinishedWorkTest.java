@@ -54,7 +54,7 @@ class FinishedWorkTest {
     @ValueSource(strings = {"8000000", "100000"})
     void recordsLeaveNoBufferBehind(String turnWork) throws IOException {
         try (var cluster = simulated().config("seedlog.remote.storage.url", "s3://bucket/cluster")
-                .config("seedlog.turn.max.work", turnWork).start()) {
+                .config("seedlog.event.loop.max.work", turnWork).start()) {
             takeEachPath(cluster, VALUE_BYTES);
         }
     }

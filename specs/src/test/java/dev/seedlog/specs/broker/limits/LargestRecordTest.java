@@ -40,7 +40,7 @@ class LargestRecordTest {
     @BeforeEach
     void start() {
         cluster = ClusterDriver.simulated(1).brokers(2).shards(8).configs(LargeRecords.SETTINGS)
-                .config("seedlog.turn.max.work", "250000").config("seedlog.remote.chunk.bytes", "65536")
+                .config("seedlog.event.loop.max.work", "250000").config("seedlog.remote.chunk.bytes", "65536")
                 .config("seedlog.remote.storage.url", "s3://bucket/cluster").start();
         cluster.brokers().forEach(broker -> {
             broker.stop().machine().setMemory(HEAP_BYTES);

@@ -34,7 +34,7 @@ class TurnBudgetTest extends SingleNodeTest {
 
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
-        builder.config("seedlog.turn.max.work", "1000");
+        builder.config("seedlog.event.loop.max.work", "1000");
     }
 
     @BeforeEach

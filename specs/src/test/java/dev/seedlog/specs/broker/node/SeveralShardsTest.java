@@ -64,7 +64,8 @@ class SeveralShardsTest extends SingleNodeTest {
         builder.config("max.connections", String.valueOf(MAX_CONNECTIONS))
                 .config("offsets.topic.num.partitions", "5")
                 // Messages between shards are sometimes slow, and mailboxes are small.
-                .options(SimOptions.calm().withTurns(new SimOptions.TurnOptions(2_000, MILLI / 2, MILLI / 10, 50, 2)));
+                .options(SimOptions.calm()
+                        .withTurns(new SimOptions.EventLoopOptions(2_000, MILLI / 2, MILLI / 10, 50, 2)));
     }
 
     /** Opens a connection to each shard, because the node assigns connections in turn. */

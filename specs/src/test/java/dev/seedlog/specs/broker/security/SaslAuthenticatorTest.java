@@ -221,7 +221,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
 
     @Test
     void anAuthenticationHasADeadline() {
-        restartWith("seedlog.login.timeout.ms", "5000");
+        restartWith("seedlog.authentication.timeout.ms", "5000");
         authenticate(client, "alice", "secret");
         WireClient silent = node.connect();
         WireClient talking = node.connect();

@@ -4,8 +4,8 @@
 # transactions and groups runs throughout, and its history must be valid. From Kafka 4.2 on, a share group
 # runs beside it, and must catch up after each step.
 #
-#   ci/move.sh kafka VERSION [SEED]     such as 3.9.1
-#   ci/move.sh seedlog COMMIT [SEED]    an earlier commit of this repository
+#   ci/migrate.sh kafka VERSION [SEED]     such as 3.9.1
+#   ci/migrate.sh seedlog COMMIT [SEED]    an earlier commit of this repository
 #
 # The logs and the history stay in target/move.
 set -euo pipefail
@@ -157,7 +157,7 @@ workload=(bin/seedlog workload)
 clients=$!
 if [[ $system == kafka ]] && printf '%s\n' 4.2 "$version" | sort --version-sort --check=quiet; then
     "${jdk}java" "${NODE_KAFKA_OPTIONS[@]}" -cp "$(<"$work/classpath")" \
-        -Dorg.slf4j.simpleLogger.{showDateTime=true,dateTimeFormat=HH:mm:ss.SSS} ci/move/MovingQueue.java \
+        -Dorg.slf4j.simpleLogger.{showDateTime=true,dateTimeFormat=HH:mm:ss.SSS} ci/migrate/MovingQueue.java \
         "$SEEDLOG_BOOTSTRAP_SERVER" "$work/alice.properties" "$work/stop" >"$work/queue" 2>"$work/queue.log" &
     queue=$!
 fi
