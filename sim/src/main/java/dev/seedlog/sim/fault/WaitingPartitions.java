@@ -2,6 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.BrokerSideRecovery;
@@ -26,6 +27,11 @@ import java.util.function.Consumer;
  *     operator restarts the active controller as a Seedlog node. This happens only beyond the fault budget.
  *     Within the budget, such a partition is an availability defect and must fail the run.
  * </ul>
+ *
+ * <p>The operator also corrects a side effect of the Kafka imitation. Unlike Kafka, an imitating broker reports
+ * incomplete replicas. A Seedlog controller then waits for log ends, which only a Seedlog broker can send. If all
+ * brokers imitate Kafka, the operator restarts the incomplete replica's broker as a Seedlog node. In a real cluster,
+ * that broker would still run Seedlog, because {@code seedlog migrate check --back} rejects its rollback.
  */
 final class WaitingPartitions {
 
@@ -59,8 +65,34 @@ final class WaitingPartitions {
                 replaceActiveController();
             }
             restartCorruptLeaders();
+            restoreSeedlogBroker();
             watch();
         });
+    }
+
+    private void restoreSeedlogBroker() {
+        MetadataImage image = cluster.metadata().newest();
+        List<ServerNode> brokers = image.cluster().brokers().values().stream()
+                .flatMap(broker -> cluster.broker(broker.id()).stream()).toList();
+        if (isSeedlogControllerActive() && brokers.stream().allMatch(ServerNode::imitatesKafka)) {
+            brokers.stream().filter(broker -> hasIncompleteReplicaInRecovery(image, broker.id())).findFirst()
+                    .ifPresent(this::restartAsSeedlog);
+        }
+    }
+
+    private static boolean hasIncompleteReplicaInRecovery(MetadataImage image, int brokerId) {
+        return image.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
+                .anyMatch(partition -> partition.needsUncleanRecovery() && partition.replicas().containsInt(brokerId)
+                        && partition.isIncomplete(brokerId));
+    }
+
+    private boolean isSeedlogControllerActive() {
+        return cluster.nodes().stream().anyMatch(server -> server.isActiveController() && !server.imitatesKafka());
+    }
+
+    private void restartAsSeedlog(ServerNode server) {
+        server.speak(Dialect.SEEDLOG);
+        restart.accept(server);
     }
 
     private void restartCorruptLeaders() {
@@ -69,7 +101,7 @@ final class WaitingPartitions {
                         .filter(broker -> CorruptFiles.isCorrupt(broker, failed.partition())).stream())
                 .distinct().toList();
         failedResignations.clear();
-        if (cluster.nodes().stream().noneMatch(server -> server.isActiveController() && !server.imitatesKafka())) {
+        if (!isSeedlogControllerActive()) {
             brokers.forEach(restart);
         }
     }
@@ -83,8 +115,7 @@ final class WaitingPartitions {
     private void replaceActiveController() {
         for (ServerNode server : cluster.nodes()) {
             if (server.imitatesKafka() && server.isActiveController()) {
-                server.speak(Dialect.SEEDLOG);
-                restart.accept(server);
+                restartAsSeedlog(server);
             }
         }
     }

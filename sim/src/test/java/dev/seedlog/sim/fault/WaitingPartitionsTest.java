@@ -5,20 +5,24 @@ import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.scenario.Scenario;
 import dev.seedlog.wire.frame.Dialect;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks when the simulated operator intervenes within the fault budget. The controller imitates Kafka. */
+/** Checks when the simulated operator intervenes within the fault budget. The controller starts as Kafka. */
 class WaitingPartitionsTest {
     private static final int CONTROLLER = 3;
     private static final String LOG = "/data/orders-0";
 
+    private final List<Integer> restarted = new ArrayList<>();
     @AutoClose
     private Scenario t;
 
@@ -30,8 +34,10 @@ class WaitingPartitionsTest {
                 .build();
         cluster.node(CONTROLLER).speak(Dialect.KAFKA_3_9);
         t = Scenario.on(cluster.start());
-        new WaitingPartitions(cluster.world(), cluster.servers(), false,
-                server -> cluster.node(server.id()).kill().start()).watch();
+        new WaitingPartitions(cluster.world(), cluster.servers(), false, server -> {
+            restarted.add(server.id());
+            cluster.node(server.id()).kill().start();
+        }).watch();
     }
 
     @Test
@@ -73,5 +79,35 @@ class WaitingPartitionsTest {
 
         t.runFor(5_000).expectLeaderless("orders-0", 30_000);
         t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
+    }
+
+    /** Seed 65834337075: the controller waits for log ends, and no broker can report them. */
+    @Test
+    void restartsTheBrokerOfAnIncompleteReplicaAsSeedlogIfAllBrokersImitateKafka() {
+        loseLastLeadersLogOnKafkaBroker(Dialect.KAFKA_3_9);
+
+        t.expectIsr("orders-0", t.node(1), t.node(2));
+        t.consumer().expectReadsExactly(1);
+        assertEquals(List.of(2), restarted);
+    }
+
+    @Test
+    void doesNotInterveneIfASeedlogBrokerCanReportTheLogEnds() {
+        loseLastLeadersLogOnKafkaBroker(Dialect.SEEDLOG);
+
+        t.expectIsr("orders-0", t.node(1), t.node(2));
+        t.consumer().expectReadsExactly(1);
+        assertEquals(List.of(), restarted);
+    }
+
+    private void loseLastLeadersLogOnKafkaBroker(Dialect otherBrokerDialect) {
+        t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
+        t.topic("orders", partitions(1), replicas(2), minIsr(1)).producer().acksAll().send(1).expectAcked(1);
+        t.node(1).speak(otherBrokerDialect).restart();
+        t.node(1).stop();
+        t.node(2).stop().disk().loseDirectory(LOG);
+        t.node(2).speak(Dialect.KAFKA_3_9).start();
+        t.runFor(5_000).expectLeaderless("orders-0", 15_000);
+        t.node(1).start();
     }
 }
