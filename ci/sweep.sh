@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Runs a sweep of specs/FAULTS.md: one fault in one file of one node, or one slip of an operator. Each case prints one line
+# Runs a sweep of specs/FAULTS.md: one fault in one file of one node, or one operator error. Each case prints one line
 # as soon as it is decided.
 #
 #   ci/sweep.sh                                 runs each kind of file, field and fault, and writes specs/results/file-faults.md
 #   ci/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
-#   ci/sweep.sh --operator-errors [PATTERN]               the same for slips, and specs/results/operator-errors.md
+#   ci/sweep.sh --operator-errors [PATTERN]     the same for operator errors; writes specs/results/operator-errors.md
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh

@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 public final class OperatorErrorSweep {
     private static final String HEAD =
             """
-                    # The sweep of slips
+                    # Operator error sweep
 
-                    `ci/sweep.sh --operator-errors` has written this page from %d runs, one for each row and past.
-                    [FAULTS.md](FAULTS.md#an-operators-slip) says what a run does and checks.
+                    `ci/sweep.sh --operator-errors` generated this page from %d simulated runs. Each row runs once
+                    for each topic history. [The fault model](../FAULTS.md) describes what a run does and checks.
 
-                    An outcome begins with the reaction to the slip. The remedies that the nodes asked for follow.
-                    A number is that of the runs with this outcome.
-                    Lost metadata is always recovered, and its store adopted.
+                    Each outcome gives the cluster's reaction to the error, followed by the recovery steps that the
+                    nodes requested. A number counts the runs with that outcome. After a loss of the metadata, the
+                    operator always runs `seedlog recover` and adopts the object store.
 
-                    | holder of state | slip | for | outcomes |
+                    | component | operator error | affected nodes | outcomes |
                     |---|---|---|---|
                     """;
 

@@ -12,14 +12,14 @@ final class SweepTable {
 
     private static final String HEAD =
             """
-                    # The sweep
+                    # File fault sweep
 
-                    `ci/sweep.sh` has written this page. It ran %,d of %,d possible cases: each kind of file, fault
-                    and field, on a running, a stopped and a killed node. [FAULTS.md](FAULTS.md#one-bad-file) says what
-                    each run does and checks.
+                    `ci/sweep.sh` generated this page from %,d of %,d possible cases. The cases cover each kind of
+                    file, fault and field, on a running, a stopped and a killed node.
+                    [The fault model](../FAULTS.md) describes what each run does and checks.
 
-                    A number is that of the runs with this outcome. "No harm" means that the node had nothing to
-                    repair: the file is not read again, it is replaced anyway, or the node merely catches up.
+                    A number counts the runs with that outcome. "No harm" means that the node had nothing to repair:
+                    the file was not read again or was replaced anyway, or the node simply caught up.
 
                     | file | fault | outcomes |
                     |---|---|---|
