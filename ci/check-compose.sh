@@ -68,7 +68,7 @@ echo "ok: three nodes and Prometheus"
 compose rm --stop --force node1 &>/dev/null
 podman volume rm ${project}_data1 >/dev/null
 up node1
-has_logged $project-node1-1 'The metadata log is repaired' || fail "$(podman logs $project-node1-1 2>&1)"
+has_logged $project-node1-1 'The metadata log was repaired' || fail "$(podman logs $project-node1-1 2>&1)"
 compose stop node2 &>/dev/null
 eventually "the replaced node is in sync" client -P -t orders -X acks=all -X message.timeout.ms=5000 NOTICE
 [[ $(client -C -q -c 1000 -t orders) == "$(seq 1000)" ]] || fail "records are missing after the loss of a volume"

@@ -53,12 +53,12 @@ public interface Network {
      * request reports the error. Locations with the same connection settings share their connections.
      */
     default ObjectStore objectStore(ObjectStoreConfig config) {
-        throw new UnsupportedOperationException("no object store");
+        throw new UnsupportedOperationException("this network does not support object stores");
     }
 
     /** Reads a small document on another thread. */
     default void read(DocumentAddress address, DocumentHandler handler) {
-        throw new UnsupportedOperationException("no documents");
+        throw new UnsupportedOperationException("this network does not support documents");
     }
 
     /**
@@ -68,7 +68,7 @@ public interface Network {
      * @param form the form in URL encoding
      */
     default void post(DocumentAddress address, String authorization, String form, DocumentHandler handler) {
-        throw new UnsupportedOperationException("no documents");
+        throw new UnsupportedOperationException("this network does not support documents");
     }
 
     /**

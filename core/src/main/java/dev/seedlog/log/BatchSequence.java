@@ -52,8 +52,8 @@ public final class BatchSequence {
     public void checkEnd(long endOffset) {
         if (nextOffset > endOffset || log.isLoss(nextOffset, endOffset)
                 || SegmentSummary.differ(offsetsChecksum, segment.offsetsChecksum())) {
-            throw new CorruptFileException(segment.file().path(), "its batches, which end at offset " + nextOffset
-                    + ", are not those that were written");
+            throw new CorruptFileException(segment.file().path(), "its batches, which end at offset " + nextOffset + ","
+                    + " differ from the batches that were written");
         }
     }
 }

@@ -123,7 +123,7 @@ final class CompactableStorage implements CompactableLog {
         Invariant.check(number >= 0 && number + replaced.size() < log.segments.size()
                 && log.segments.all().subList(number, number + replaced.size()).equals(replaced),
                 "log-cleaning-pinned", log.partition,
-                "the segments that are compacted stay, and the active one is not among them");
+                "segments under compaction must remain in the log and must not include the active segment");
         log.segments.replace(number, replaced.size(), compacted);
         log.offsets.advanceCompactedBelow(compactedBelow);
         replaced.forEach(storage.retention::remove);

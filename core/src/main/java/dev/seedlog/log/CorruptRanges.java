@@ -296,7 +296,7 @@ public final class CorruptRanges {
         outdated &= log.logStartOffset() < log.logEndOffset();
         if (outdated) {
             now.add(new CorruptRange(log.logStartOffset(), log.logEndOffset(), 0, 0,
-                    "the log is of an earlier assignment"));
+                    "the log belongs to an earlier assignment"));
         }
         for (Segment segment : segments.all()) {
             for (CorruptRange range : segment.corruption().ranges()) {
@@ -310,7 +310,8 @@ public final class CorruptRanges {
             }
         }
         if (endMissing) {
-            now.add(new CorruptRange(log.logEndOffset(), Long.MAX_VALUE, 0, 0, "the log may have lost its end"));
+            now.add(new CorruptRange(log.logEndOffset(), Long.MAX_VALUE, 0, 0, "records may be missing from the end of"
+                    + " the log"));
             wanted.add(CorruptionMarker.INCOMPLETE);
         }
         if (!now.equals(ranges) || !wanted.equals(markers)) {
@@ -346,7 +347,7 @@ public final class CorruptRanges {
 
     private void onMarkersFlushed(@Nullable DiskException failure) {
         if (failure != null && !log.isClosed()) {
-            context.health().fail("marking the damage of " + log.directory(), failure);
+            context.health().fail("recording corruption in " + log.directory(), failure);
         }
     }
 }

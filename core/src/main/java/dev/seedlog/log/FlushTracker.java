@@ -453,7 +453,7 @@ final class FlushTracker {
                 inventory.update(this::onMetadata);
             }
         } catch (DiskException e) {
-            log.context.health().fail("writing beside " + log.directory, e);
+            log.context.health().fail("writing an auxiliary file in " + log.directory, e);
         }
         onMetadata(null);
     }
@@ -486,7 +486,7 @@ final class FlushTracker {
             return;
         }
         if (failure != null) {
-            log.context.health().fail("writing beside " + log.directory, failure);
+            log.context.health().fail("writing an auxiliary file in " + log.directory, failure);
         }
         if (--metadataOperations > 0 || !log.context.health().isOnline()) {
             return;

@@ -51,7 +51,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
             byte[] bytes = SmallFiles.read(disk, path);
             return bytes == null ? null : decode(path, bytes);
         } catch (CorruptFileException e) {
-            LOGGER.warn("{}; it is ignored", e.getMessage());
+            LOGGER.warn("{}; ignoring the file", e.getMessage());
             return null;
         }
     }

@@ -230,7 +230,7 @@ public final class LocalTier {
                 onBatch.accept(batch);
             }
             if (nextOffset < 0) {
-                throw new CorruptFileException(segment.file().path(), "the batch at offset " + offset + " is damaged");
+                throw new CorruptFileException(segment.file().path(), "the batch at offset " + offset + " is corrupt");
             }
             return nextOffset;
         });

@@ -120,7 +120,7 @@ final class LogAppender {
 
     private void checkWhole(int end, int batches) {
         if (cursor.position() != end || batches == 0) {
-            throw new IllegalArgumentException("not whole batches: " + cursor.problem());
+            throw new IllegalArgumentException("incomplete batches: " + cursor.problem());
         }
     }
 

@@ -187,7 +187,7 @@ public final class LogCopy {
                     copy.flushes().keep(snapshot);
                 }
             } catch (CorruptFileException e) {
-                LOGGER.warn("{}; the copy of {} knows producers by their batches only", e.getMessage(),
+                LOGGER.warn("{}; the copy of {} will rebuild its producer state from the batches alone", e.getMessage(),
                         log.partition());
             }
         }

@@ -245,7 +245,7 @@ final class LogTruncation {
      * identified the range to skip. Appends remain blocked in the meantime.
      */
     private void tryAgain(CorruptFileException corruption, Runnable again) {
-        LOGGER.error("Cannot truncate log {}: {}; retrying in 1 s", log.directory, corruption.getMessage());
+        LOGGER.error("Failed to truncate log {}: {}; retrying in 1 s", log.directory, corruption.getMessage());
         log.corruption.suspect(corruption);
         obstacle = corruption;
         step = again;
@@ -291,7 +291,7 @@ final class LogTruncation {
         if (generation != log.truncations || state != State.FLUSHING) {
             return;
         }
-        Invariant.check(waitingFor > 0, "log-truncation-steps", log.partition, "no step of a truncation ends twice");
+        Invariant.check(waitingFor > 0, "log-truncation-steps", log.partition, "a truncation step completed twice");
         if (--waitingFor == 0) {
             end();
         }

@@ -89,13 +89,14 @@ final class OrderedOffsets {
     }
 
     void advanceEnd(long offset) {
-        Invariant.check(offset >= end, "log-end", partition, "the end moves back from offset %d to %d", end, offset);
+        Invariant.check(offset >= end, "log-end", partition, "the log end offset moved back from %d to %d",
+                end, offset);
         end = offset;
     }
 
     /** Advances the log start offset. The records below the new offset must be committed. */
     void advanceStart(long offset) {
-        Invariant.check(offset >= start, "log-start", partition, "the start moves back from offset %d to %d", start,
+        Invariant.check(offset >= start, "log-start", partition, "the log start offset moved back from %d to %d", start,
                 offset);
         Invariant.check(offset <= highWatermark, "log-start", partition,
                 "records are deleted below offset %d, but only committed below %d", offset, highWatermark);

@@ -164,9 +164,9 @@ public final class PartitionLog {
 
     private void checkAppendable() {
         log.context.health().check();
-        Invariant.check(!log.closed, "log-open", log.partition, "nothing is appended to a closed log");
+        Invariant.check(!log.closed, "log-open", log.partition, "cannot append to a closed log");
         Invariant.check(isAppendable(), "log-truncation-flushed", log.partition,
-                "nothing is appended before a truncation is durable");
+                "cannot append before a truncation is durable");
     }
 
     /**
@@ -275,7 +275,7 @@ public final class PartitionLog {
     private void checkWritten() {
         log.context.health().check();
         Invariant.check(storage.appender.isQueueEmpty(), "log-truncate-written", log.partition,
-                "truncated records were written before");
+                "queued records must be written before a truncation");
     }
 
     /** Whether no truncation is pending. */
@@ -476,7 +476,7 @@ public final class PartitionLog {
      * @throws LogDirectoryOffline if that fails
      */
     public void rememberTopicId(Uuid id) {
-        Invariant.check(log.topicId.isZero(), "log-topic-id", log.partition, "a log belongs to one topic");
+        Invariant.check(log.topicId.isZero(), "log-topic-id", log.partition, "the topic id of a log cannot change");
         try {
             log.topicId = id;
             PartitionMetadata.write(log.context.disk(), log.directory, id);

@@ -98,7 +98,7 @@ final class QuarantinedDirectories {
             disk.delete(directory);
             return true;
         } catch (DiskException | CorruptFileException e) {
-            LOGGER.debug("{} stays: {}", directory, e.getMessage());
+            LOGGER.debug("Failed to delete {}: {}", directory, e.getMessage());
             return false;
         }
     }

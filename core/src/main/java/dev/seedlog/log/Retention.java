@@ -168,7 +168,7 @@ final class Retention {
             log.context.checkpoints().checkpoint(log.partition, offsets,
                     failure -> updateInventory(start, offsets.recoveryPoint(), failure));
         } catch (DiskException e) {
-            throw log.context.health().fail("writing the log start of " + log.directory, e);
+            throw log.context.health().fail("writing the log start offset of " + log.directory, e);
         }
     }
 
@@ -186,7 +186,7 @@ final class Retention {
     /** Whether a deletion continues after a write of the log start. A failure takes the directory offline. */
     private boolean mayProceed(@Nullable DiskException failure) {
         if (failure != null) {
-            log.context.health().fail("writing the log start of " + log.directory, failure);
+            log.context.health().fail("writing the log start offset of " + log.directory, failure);
             return false;
         }
         // A compaction or truncation reads these segments; retention resumes when it has ended.

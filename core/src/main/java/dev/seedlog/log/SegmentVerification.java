@@ -161,7 +161,7 @@ public final class SegmentVerification {
         if (offsetAfterGap != UNKNOWN) {
             Boundary before = requireNonNull(validBeforeLast);
             corruption.add(segment, new CorruptRange(before.offset, offsetAfterGap, before.position, before.position,
-                    "no batch has them"));
+                    "no batch contains these offsets"));
             offsetAfterGap = UNKNOWN;
         }
     }
@@ -177,11 +177,11 @@ public final class SegmentVerification {
         confirmGap();
         if (checksEnd && valid.offset != UNKNOWN && segment.corruption().skip(valid.position) == valid.position
                 && log.isLoss(knownEndOffset(), endOffset)) {
-            corruption.addMissing(knownEndOffset(), endOffset, "the segment ends before them");
+            corruption.addMissing(knownEndOffset(), endOffset, "the segment ends before these offsets");
         } else if (SegmentSummary.differ(offsetsChecksum, expectedOffsetsChecksum)
                 && segment.corruption().ranges().isEmpty()
                 && segment.baseOffset() < endOffset) {
-            corruption.addMissing(segment.baseOffset(), endOffset, "the segment has other offsets than it had");
+            corruption.addMissing(segment.baseOffset(), endOffset, "the segment's offsets have changed");
         }
         return true;
     }

@@ -113,7 +113,8 @@ public final class TieredLog {
      */
     public void installProducers(ProducerSnapshot snapshot, Runnable done) {
         Invariant.check(local.sizeBytes() == 0 && snapshot.offset() == local.logEndOffset(), "log-installed-producers",
-                local.partition(), "the producers at offset %d are installed in a log that ends at %d or has records",
+                local.partition(), "cannot install the producer state at offset %d in a log that ends at %d or has"
+                        + " records",
                 snapshot.offset(), local.logEndOffset());
         snapshot.loadInto(local.producers(), 0);
         local.flushes().keep(snapshot);

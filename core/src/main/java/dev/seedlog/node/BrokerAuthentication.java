@@ -66,7 +66,8 @@ final class BrokerAuthentication {
             listeners.configure(sasl);
             logInWith(sasl.brokerAuthentication());
         } catch (ConfigException e) {
-            LOG.error("Broker {} keeps its SASL configuration, because the newest one is invalid: {}", node.nodeId(),
+            LOG.error("Broker {}: keeping the previous SASL configuration, because the new configuration is invalid:"
+                    + " {}", node.nodeId(),
                     e.getMessage());
         }
     }

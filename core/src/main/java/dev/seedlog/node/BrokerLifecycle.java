@@ -224,7 +224,7 @@ public final class BrokerLifecycle {
         } else if (state != State.STOPPED) {
             become(State.UNREGISTERED);
             LOG.info(
-                    "Broker {} was unregistered, and can be stopped. If it is started again, it joins the cluster anew",
+                    "Broker {} was unregistered, and can be stopped. If it is restarted, it will rejoin the cluster",
                     brokerId);
         }
     }
@@ -281,12 +281,12 @@ public final class BrokerLifecycle {
     /** The reason why the broker is not unfenced yet. */
     public String waitingFor() {
         String what = switch (state) {
-            case NEW -> "the log directories to note that broker " + brokerId + " is about to register";
-            case REGISTERING -> "the active controller to register broker " + brokerId
-                    + ", until initial.broker.registration.timeout.ms=" + timing.registrationTimeoutMs() + " is over";
+            case NEW -> "the log directories to record that broker " + brokerId + " is about to register";
+            case REGISTERING -> "the active controller to register broker " + brokerId + ", until"
+                    + " initial.broker.registration.timeout.ms=" + timing.registrationTimeoutMs() + " expires";
             default -> ready ? "the active controller to unfence broker " + brokerId
                     + ", which it does when the broker has read the metadata up to its registration"
-                    : "the node's shards to follow the metadata";
+                    : "the node's shards to apply the metadata";
         };
         return lastProblem == null ? what : what + "; the last response was " + lastProblem;
     }
@@ -348,7 +348,7 @@ public final class BrokerLifecycle {
         if (response.errorCode() != ErrorCode.NONE.code()) {
             ErrorCode error = ErrorCode.forCode(response.errorCode());
             if (error == ErrorCode.UNSUPPORTED_VERSION) {
-                rejections.add(env.clock().nanoTime(), "Broker " + brokerId + ": the controller rejects its"
+                rejections.add(env.clock().nanoTime(), "Broker " + brokerId + ": the controller rejected its"
                         + " registration: " + explain(error), "");
             }
             retry(explain(error));
@@ -362,7 +362,7 @@ public final class BrokerLifecycle {
     /** Adds an explanation to an error code, because the registration response has no error message field. */
     private static String explain(ErrorCode error) {
         return error + switch (error) {
-            case INVALID_REGISTRATION -> ", usually because another broker has the directory.id of this one's"
+            case INVALID_REGISTRATION -> ", usually because another broker has the same directory.id in its"
                     + " meta.properties";
             case UNSUPPORTED_VERSION -> ", because the cluster has finalized a feature level outside of "
                     + SupportedFeatures.CURRENT.ranges() + ". Find it with kafka-features.sh describe, and lower it"
@@ -387,7 +387,7 @@ public final class BrokerLifecycle {
     private void onHeartbeat(BrokerHeartbeatResponse response) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
             String error = ErrorCode.forCode(response.errorCode()).toString();
-            rejections.add(env.clock().nanoTime(), "Broker " + brokerId + ": the controller rejects its heartbeats: "
+            rejections.add(env.clock().nanoTime(), "Broker " + brokerId + ": the controller rejected its heartbeat: "
                     + error, "");
             retry(error);
             return;

@@ -314,8 +314,8 @@ final class BrokerRole {
 
     /** The reason why recovery or registration is not complete. */
     String waitingFor() {
-        return lifecycle == null ? "logs to be loaded, which reads all that a crash may have damaged: "
-                + data.recovery().progress() + "; other shards that are not done: " + node.workers().left()
+        return lifecycle == null ? "logs to be loaded, which requires reading all data that a crash may have"
+                + " corrupted: " + data.recovery().progress() + "; other shards still loading: " + node.workers().left()
                 : lifecycle.waitingFor() + "; " + quorum.controllerReport();
     }
 

@@ -92,7 +92,7 @@ public final class ControllerRegistration {
 
     private void failed(ErrorCode error) {
         if (!stopped) {
-            LOG.debug("Controller {}: could not register: {}", request.controllerId(), error);
+            LOG.debug("Controller {}: failed to register: {}", request.controllerId(), error);
             retry.startIn(retryNanos);
             retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
         }

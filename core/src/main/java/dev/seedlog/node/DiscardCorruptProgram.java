@@ -31,10 +31,10 @@ public record DiscardCorruptProgram(NodeConfig config, String partitionName, boo
     private static final int CONFIGURATION = 2;
     private static final int FAILURE = 5;
     private static final List<String> CONSEQUENCES = List.of("",
-            "Consumers will skip these offsets, and the damaged replicas will fetch their logs from this one.",
-            "In a compacted topic, an earlier value of a lost key may count again, even of a deleted key.",
-            "A lost transaction marker leaves its transaction open, or joins it to the producer's next one.",
-            "Do this on one replica only, and only if no replica is whole.", "");
+            "Consumers will skip these offsets, and the corrupt replicas will fetch their logs from this replica.",
+            "In a compacted topic, an earlier value of a lost key may reappear, even if the key was deleted.",
+            "A lost transaction marker leaves its transaction open, or merges it with the producer's next transaction.",
+            "Do this on one replica only, and only if no replica is intact.", "");
 
     @Override
     public ShardProgram createShard(ShardEnv env, NodeControl control) {
@@ -55,7 +55,8 @@ public record DiscardCorruptProgram(NodeConfig config, String partitionName, boo
     private void giveUp(ShardEnv env, NodeControl control) {
         TopicPartition partition = LogFileNames.partitionOf(partitionName);
         if (partition == null || partition.isMetadata()) {
-            throw new ConfigException(partitionName + " is no partition of a topic; write it as in orders-0");
+            throw new ConfigException(partitionName + " is not a valid partition name; use TOPIC-PARTITION, such as"
+                    + " orders-0");
         }
         String directory = directoryOf(env.disk(), partition);
         DiskLock lock = execute ? lock(env.disk(), directory) : null;
@@ -81,18 +82,18 @@ public record DiscardCorruptProgram(NodeConfig config, String partitionName, boo
             out.accept("Done. Start the broker.");
             control.stopped();
         });
-        out.accept("Setting the bytes aside as " + directory + "/" + partition + "/*" + ending);
+        out.accept("Quarantining the bytes as " + directory + "/" + partition + "/*" + ending);
     }
 
     private void printPlan(CorruptBatchDiscarder giveUp, String path) {
         if (giveUp.ranges().isEmpty()) {
-            out.accept("The broker has found no damaged batch in " + path + " that can be given up.");
+            out.accept("The broker has found no corrupt batch in " + path + " that can be discarded.");
         } else {
-            out.accept("These records of " + path + " will be given up, and their bytes set aside:");
+            out.accept("These records of " + path + " will be discarded, and their bytes quarantined:");
             giveUp.ranges().forEach(range -> out.accept("  " + range));
             CONSEQUENCES.forEach(out);
         }
-        giveUp.remaining().forEach(corruption -> out.accept("This damage stays: " + corruption));
+        giveUp.remaining().forEach(corruption -> out.accept("This corruption will remain: " + corruption));
     }
 
     private String directoryOf(Disk disk, TopicPartition partition) {

@@ -28,7 +28,7 @@ public record FormatOptions(String clusterId, InitialVoters voters, boolean igno
      */
     public FormatOptions {
         if (clusterId.isBlank() || clusterId.chars().anyMatch(Character::isWhitespace)) {
-            throw new ConfigException("--cluster-id '" + clusterId + "' is empty or contains blanks");
+            throw new ConfigException("--cluster-id '" + clusterId + "' is empty or contains whitespace");
         }
         if (!credentials.isEmpty() && !features.version().hasScram()) {
             throw new ConfigException("--add-scram needs --release-version " + MetadataVersion.V3_5_IV2 + " or later");

@@ -40,8 +40,8 @@ public final class FormatProgram implements NodeProgram {
             throw new ConfigException(option + ": node " + config.nodeId() + " needs the controller role");
         }
         if (!config.voters().isEmpty()) {
-            throw new ConfigException(option + " and controller.quorum.voters exclude each other; for dynamic voters,"
-                    + " set controller.quorum.bootstrap.servers instead");
+            throw new ConfigException(option + " and controller.quorum.voters are mutually exclusive; for dynamic"
+                    + " voters, set controller.quorum.bootstrap.servers instead");
         }
         if (!voters.isStandalone() && QuorumSettings.isStandalone(config)) {
             throw new ConfigException(option + ": set controller.quorum.bootstrap.servers to these controllers");

@@ -92,7 +92,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         if (isSole && voters.equals(InitialVoters.NONE) && config.voters().isEmpty()
                 && !QuorumSettings.isStandalone(config)) {
             throw new ConfigException("controller.quorum.bootstrap.servers names only this node: use --standalone to"
-                    + " found a cluster, or add the controllers of the cluster that this node joins");
+                    + " bootstrap a cluster, or add the controllers of the cluster that this node joins");
         }
         if (isSole || voters.isStandalone() || voters.controllers().size() == 1
                 && voters.directoryId(config.nodeId()) != null) {
@@ -103,11 +103,11 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
     /** Validates that directories which are formatted already belong to the same cluster, and may be skipped. */
     private void requireSame() {
         if (!options.ignoreFormatted()) {
-            throw new ConfigException("a log directory is formatted already, for cluster " + directories.clusterId()
+            throw new ConfigException("a log directory is already formatted for cluster " + directories.clusterId()
                     + "; use --ignore-formatted to skip it");
         }
         if (!directories.requireClusterId().equals(options.clusterId())) {
-            throw new ConfigException("a log directory is formatted already, for cluster " + directories.clusterId()
+            throw new ConfigException("a log directory is already formatted for cluster " + directories.clusterId()
                     + ", not " + options.clusterId());
         }
     }
@@ -193,7 +193,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void onMail(int fromShard, ShardMessage message) {
-        throw new IllegalStateException("formatting uses no messages");
+        throw new IllegalStateException("formatting does not use shard messages");
     }
 
     @Override

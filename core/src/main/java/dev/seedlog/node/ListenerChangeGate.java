@@ -124,15 +124,15 @@ final class ListenerChangeGate implements ControllerGateway {
             throw new ConfigException("Cannot update " + name + " dynamically: " + why);
         });
         if (node.config().getList(PROVIDERS).stream().anyMatch(provider -> value.contains("${" + provider + ":"))) {
-            throw new ConfigException("Cannot update " + name + " dynamically with a reference to " + PROVIDERS
-                    + ", which are only resolved at the start; write the value itself");
+            throw new ConfigException("Cannot update " + name + " dynamically with a reference to " + PROVIDERS + ","
+                    + " which are only resolved at startup; specify the literal value");
         }
     }
 
     private void checkAuthentications(Config config) {
         if (node.sasl(config).rejectsOwnAuthentication()) {
-            throw new ConfigException("Listener " + node.interBrokerListenerName().orElseThrow() + " would reject the"
-                    + " login of this broker, so that replication would stop; keep user_NAME=\"PASSWORD\" for its"
+            throw new ConfigException("Listener " + node.interBrokerListenerName().orElseThrow() + " would fail to"
+                    + " authenticate this broker, which would stop replication; keep user_NAME=\"PASSWORD\" for its"
                     + " username and password in " + BrokerConfigKeys.SASL_JAAS_CONFIG);
         }
     }

@@ -67,13 +67,13 @@ final class MigrationToKafka implements MigrationCheck {
             findings.add(Kind.OBSTACLE, "The cluster has finalized " + SupportedFeatures.SEEDLOG + ", so Kafka cannot"
                     + " run in it. Copy the records to a new Kafka cluster, for example with MirrorMaker 2");
         } else if (!tiered.isEmpty()) {
-            findings.add(Kind.OBSTACLE, "Kafka cannot read the remote records of " + StartupChecks.names(tiered)
-                    + ". Copy each to a topic without tiering, and delete it");
+            findings.add(Kind.OBSTACLE, "Kafka cannot read the remote records of " + StartupChecks.names(tiered) + "."
+                    + " Copy each topic to a topic without tiering, and delete the original");
         }
         MetadataVersion version = image.features().metadataVersion();
         if (version != null) {
             findings.add(Kind.NOT_CHECKED,
-                    "The release of Kafka, which must support " + MetadataVersion.FEATURE + " " + version);
+                    "The Kafka version, which must support " + MetadataVersion.FEATURE + " " + version);
         }
     }
 
@@ -93,8 +93,8 @@ final class MigrationToKafka implements MigrationCheck {
         String path = logDirectory + "/" + name;
         TopicPartition partition = LogFileNames.partitionOf(name);
         if (LogFileNames.isEarlierStrayDirectory(name)) {
-            findings.add(Kind.OBSTACLE, "Kafka would load the set-aside log " + path + ", and may fail or truncate it."
-                    + " Move it out of " + logDirectory + ", or start this release of Seedlog once");
+            findings.add(Kind.OBSTACLE, "Kafka would load the quarantined log " + path + ", and may fail or truncate"
+                    + " it. Move it out of " + logDirectory + ", or start this release of Seedlog once");
         } else if (partition != null && !partition.isMetadata()) {
             for (DirectoryEntry file : disk.list(path)) {
                 if (CorruptionMarker.of(file.name()) != null) {
@@ -104,8 +104,8 @@ final class MigrationToKafka implements MigrationCheck {
                 }
             }
         } else if (partition == null && !isRenamedLog(name) && !name.equals(LogFileNames.KAFKA_REMOTE_INDEXES)) {
-            findings.add(Kind.OBSTACLE, "Kafka does not start with " + path + ", which is no partition. Move it out of "
-                    + logDirectory);
+            findings.add(Kind.OBSTACLE, "Kafka does not start with " + path + ", which is not a partition directory."
+                    + " Move it out of " + logDirectory);
         }
     }
 
@@ -122,11 +122,11 @@ final class MigrationToKafka implements MigrationCheck {
             }
         }));
         if (!underRepair.isEmpty()) {
-            findings.add(Kind.OBSTACLE, "Kafka would not know that these replicas lack records: "
+            findings.add(Kind.OBSTACLE, "Kafka would not know that these replicas are missing records: "
                     + StartupChecks.names(underRepair) + AWAIT_REPAIR);
         }
         if (!withQuarantinedFiles.isEmpty()) {
-            findings.add(Kind.CHANGE, "Kafka deletes set-aside files when it removes their replica. If you need them,"
+            findings.add(Kind.CHANGE, "Kafka deletes quarantined files when it removes their replica. If you need them,"
                     + " copy *" + LogFileNames.STRAY + " from " + StartupChecks.names(withQuarantinedFiles));
         }
     }

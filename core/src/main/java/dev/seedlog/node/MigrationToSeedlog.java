@@ -110,8 +110,9 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
                     .mapToLong(path -> countProducers(env.disk(), path)).sum();
             new StateBudget("producer-bytes", BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, limits::producerBytes,
                     env.clock()).excess(producerBytes).ifPresent(excesses::add);
-            findings.add(Kind.NOT_CHECKED, "The size of groups and transactional ids, which only a coordinator loads."
-                    + " Watch their budgets after the first node has moved; see specs/reference/budgets.md");
+            findings.add(Kind.NOT_CHECKED, "The memory needed for groups and transactional ids, which only a"
+                    + " coordinator loads. Monitor their budgets after migrating the first node; see"
+                    + " specs/reference/budgets.md");
         }
         excesses.forEach(text -> findings.add(Kind.CHANGE, text));
     }

@@ -132,8 +132,8 @@ final class NodeDirectories implements LogDirectory.Listener {
         if (!env.disk().exists(config.metadataLogDir() + "/" + METADATA_LOG)
                 && DirectoryIdentity.isOfZooKeeper(env.disk(), path)) {
             throw new IllegalStateException("log directory " + path + " belongs to a Kafka broker with ZooKeeper, and"
-                    + " Seedlog only has KRaft. Node " + config.nodeId() + " keeps all files. Migrate the cluster with"
-                    + " Kafka 3.9 first, or use another directory; see specs/guides/migrate.md, \"Migrate from"
+                    + " Seedlog supports only KRaft. Node " + config.nodeId() + " keeps all files. Migrate the cluster"
+                    + " with Kafka 3.9 first, or use another directory; see specs/guides/migrate.md, \"Migrate from"
                     + " ZooKeeper\"");
         }
     }
@@ -260,8 +260,8 @@ final class NodeDirectories implements LogDirectory.Listener {
             throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
                     + " has no metadata log, but there are partitions in " + String.join(", ", used)
                     + ". They may be the only copy of their records, so keep them. Mount or restore the metadata log,"
-                    + " or see specs/guides/repair.md, \"Recover a lost quorum\". An empty cluster needs other"
-                    + " directories");
+                    + " or see specs/guides/repair.md, \"Recover a lost quorum\". To start an empty cluster, use"
+                    + " different directories");
         }
     }
 
@@ -313,7 +313,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                 waiting.add(directory.path());
             }
         }
-        return "the disk to flush what opening a log directory writes: " + String.join(", ", waiting);
+        return "the disk to flush the files written while opening a log directory: " + String.join(", ", waiting);
     }
 
     /** The directory with this path. */

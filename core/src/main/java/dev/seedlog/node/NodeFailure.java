@@ -66,7 +66,7 @@ final class NodeFailure {
     void fail(String why) {
         if (!failed) {
             failed = true;
-            LOG.error("The node stops because of an error: {}", why);
+            LOG.error("Stopping the node because of an error: {}", why);
             reason = why;
             onFailure.run();
             flushLimit.startIn(FLUSH_LIMIT_NANOS);

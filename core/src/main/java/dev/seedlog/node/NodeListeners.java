@@ -69,7 +69,7 @@ final class NodeListeners {
                 HostPort address = advertised(listener, listener.bind(), network);
                 if (isOnlyVoter && address.port() == 0) {
                     throw new ConfigException("listeners: the listener " + listener.name() + " of the only voter needs"
-                            + " a port, so that others find it");
+                            + " a port, so that other nodes can connect to it");
                 }
                 endpoints.add(new Endpoints.Endpoint(listener.name(), address));
             }

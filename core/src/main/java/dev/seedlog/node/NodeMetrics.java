@@ -65,7 +65,7 @@ final class NodeMetrics {
             report.gauge(ofDirectory("UsableBytes", directory), disk.usableBytes(directory.path()));
             report.gauge(ofDirectory("TotalBytes", directory), disk.totalBytes(directory.path()));
         } catch (DiskException e) {
-            LOG.debug("Log directory {}: its size is not reported: {}", directory.path(), e.getMessage());
+            LOG.debug("Log directory {}: failed to read its size for metrics: {}", directory.path(), e.getMessage());
         }
     }
 

@@ -159,7 +159,7 @@ final class NodeQuorum {
 
     /** The reason why the metadata is not loaded. */
     String waitingFor() {
-        return quorum == null ? "the disk to flush the first metadata of this cluster" : quorum.waitingFor();
+        return quorum == null ? "the disk to flush the initial metadata of this cluster" : quorum.waitingFor();
     }
 
     /** The directory of the metadata log is offline. */

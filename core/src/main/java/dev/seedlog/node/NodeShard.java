@@ -226,7 +226,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
             metadata.directoryOffline(reason);
             fail(String.valueOf(reason.getMessage()));
         } else if (directories.data().stream().noneMatch(each -> each.health().isOnline())) {
-            fail("all log directories are offline; the last: " + reason.getMessage());
+            fail("all log directories are offline; last failure: " + reason.getMessage());
         } else if (closing != null) {
             closing.oneClosed();
         } else {

@@ -45,8 +45,8 @@ final class NodeTls {
             }
             String clients = node.config().forListener(listener).getRequiredString(SslConfigKeys.CLIENT_AUTH);
             if (!clients.equalsIgnoreCase(config.clientAuthentication().name())) {
-                LOG.warn("ssl.client.auth={} does not apply to listener {}, whose clients log in with SASL, unless it"
-                        + " is set with the prefix of that listener", clients, listener);
+                LOG.warn("ssl.client.auth={} does not apply to listener {}, whose clients authenticate with SASL,"
+                        + " unless it is set with the prefix of that listener", clients, listener);
             }
         }
     }
@@ -81,7 +81,7 @@ final class NodeTls {
                             changed.trustStore());
                 }
             } catch (ConfigException | NetworkException e) {
-                LOG.error("Listener {} does not use its newest TLS configuration, which fails: {}", listener,
+                LOG.error("Listener {}: failed to apply the new TLS configuration: {}", listener,
                         e.getMessage());
             }
         }

@@ -120,8 +120,8 @@ final class QuorumAutoJoin {
         if (error == ErrorCode.NONE) {
             LOG.info("Controller {}: the leader accepted its request to {}", settings.nodeId(), what);
         } else if (!isStopped) {
-            rejections.add(clock.nanoTime(), "Controller " + settings.nodeId() + ": could not " + what
-                    + ", and retries: " + error, "");
+            rejections.add(clock.nanoTime(), "Controller " + settings.nodeId() + ": failed to " + what + ", and will"
+                    + " retry: " + error, "");
         }
         schedule();
     }

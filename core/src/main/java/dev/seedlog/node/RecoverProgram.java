@@ -77,8 +77,8 @@ public final class RecoverProgram implements NodeProgram {
         Endpoints endpoints = NodeListeners.voterEndpoints(config, env.network(), recovery.needsEndpoints());
         print(recovery.plan());
         if (config.hasTieredStorage()) {
-            print(List.of("Tiered topics keep their objects. If the store is newer than this copy, brokers only read it"
-                    + " until you run seedlog tier adopt."));
+            print(List.of("Tiered topics keep their objects. If the object store is newer than this copy, brokers treat"
+                    + " it as read-only until you run seedlog tier adopt."));
         }
         if (lock == null) {
             out.accept("Nothing was changed. Stop all nodes of the cluster, then repeat this command with --execute.");

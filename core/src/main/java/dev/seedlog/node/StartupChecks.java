@@ -46,11 +46,12 @@ final class StartupChecks {
         obstacles.searchMetadata(disk, reader, node,
                 EnumSet.of(MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.ZK_MIGRATION_STATE,
                         MetadataRecordType.TOPIC, MetadataRecordType.REMOVE_TOPIC, MetadataRecordType.CONFIG));
-        obstacles.searchLogs(disk, node, e -> LOG.debug("Left to recovery: {}", e.getMessage()));
+        obstacles.searchLogs(disk, node, e -> LOG.debug("Failed to check a log before recovery: {}", e.getMessage()));
         if (!obstacles.found.isEmpty()) {
             throw new IllegalStateException("node " + node.nodeId() + " cannot use the directories of Apache Kafka or"
-                    + " another release. " + String.join(". ", obstacles.found) + ". All files are kept, so that"
-                    + " software can start again. 'seedlog migrate check' repeats these checks while it runs");
+                    + " another release. " + String.join(". ", obstacles.found) + ". All files are kept, so you can"
+                    + " restart the previous software. 'seedlog migrate check' repeats these checks while that software"
+                    + " is running");
         }
     }
 
@@ -67,7 +68,7 @@ final class StartupChecks {
             return image;
         } catch (MetadataReplayException e) {
             found.add("The metadata in " + node.metadataLogDir() + " is newer than " + MetadataVersion.LATEST + " ("
-                    + e.getMessage() + "). The move needs a later release of Seedlog");
+                    + e.getMessage() + "). The migration requires a later release of Seedlog");
             return MetadataImage.EMPTY;
         }
     }
@@ -81,9 +82,10 @@ final class StartupChecks {
         List<String> tiered = tieredTopics(image);
         if (!tiered.isEmpty() && image.features().level(SupportedFeatures.SEEDLOG) == 0
                 && (hasTraceOfKafka || image.topics().topic(KAFKA_TIER_TOPIC) != null)) {
-            found.add("Seedlog cannot read the remote records of topics that Kafka has tiered: " + names(tiered)
-                    + ". While Kafka runs, copy each to a topic without tiering and delete it, or give up its remote"
-                    + " records with remote.storage.enable=false,remote.log.delete.on.disable=true");
+            found.add("Seedlog cannot read the remote records of topics that Kafka has tiered: " + names(tiered) + "."
+                    + " While Kafka is still running, copy each topic to a topic without tiering and delete the"
+                    + " original, or discard its remote records with"
+                    + " remote.storage.enable=false,remote.log.delete.on.disable=true");
         }
     }
 
@@ -95,7 +97,8 @@ final class StartupChecks {
         }
         search.found().forEach((topic, path) -> found.add("Topic " + topic + " has records of message format 0 or 1,"
                 + " which Seedlog does not read, in " + path + ". " + (topic.equals("__consumer_offsets")
-                        ? "While Kafka runs, delete old groups or commit their offsets again, and wait for compaction"
+                        ? "While Kafka is still running, delete old groups or commit their offsets again, and wait for"
+                                + " compaction"
                         : OldMessages.REMEDY)));
     }
 

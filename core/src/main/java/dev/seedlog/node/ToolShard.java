@@ -17,7 +17,7 @@ public record ToolShard(Runnable work) implements ShardProgram {
 
     @Override
     public void onMail(int fromShard, ShardMessage message) {
-        throw new IllegalStateException("a tool uses no messages");
+        throw new IllegalStateException("offline tools do not use shard messages");
     }
 
     @Override

@@ -54,7 +54,8 @@ final class UnassignedLogFinder {
             return PartitionMetadata.read(directory.context().disk(), directory.context().probes(), path)
                     .equals(topic.id());
         } catch (DiskException e) {
-            LOG.warn("The log in {} is not offered to the controller: {}", path, e.getMessage());
+            LOG.warn("Not reporting the log in {} to the controller, because its topic id is unreadable: {}",
+                    path, e.getMessage());
             return false;
         }
     }

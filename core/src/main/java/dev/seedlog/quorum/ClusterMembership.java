@@ -49,8 +49,8 @@ final class ClusterMembership {
             return;
         }
         rejecting.add(from.toString());
-        String problem = "this node belongs to cluster " + clusterId + ", and the controller at " + from
-                + " to another";
+        String problem = "this node belongs to cluster " + clusterId + ", but the controller at " + from + " belongs to"
+                + " a different cluster";
         if (isAccepted || hasMetadata && rejecting.size() <= voters.getAsInt() / 2) {
             LOG.warn("{} does not belong to cluster {}", from, clusterId);
         } else {

@@ -13,9 +13,9 @@ final class ConflictingHistoryException extends RuntimeException {
      * @param evidence the difference between the histories
      */
     ConflictingHistoryException(String leader, String evidence) {
-        super(leader + " has another history of the metadata under this cluster's id: " + evidence + ". Controllers"
-                + " were probably formatted again or restored from old copies. This node has kept its files, which may"
-                + " be the only copy. Stop all nodes, and compare their copies with 'seedlog recover'"
+        super(leader + " has a conflicting metadata history with the same cluster id: " + evidence + ". Controllers"
+                + " were probably reformatted or restored from old copies. This node has kept its files, which may be"
+                + " the only copy. Stop all nodes, and compare their copies with 'seedlog recover'"
                 + " (specs/guides/repair.md, \"Recover a lost quorum\")");
     }
 }

@@ -52,7 +52,7 @@ final class ConflictingLeaders {
         }
         if (!timer.armed()) {
             error = String.valueOf(found.getMessage());
-            LOG.error("This node ignores a leader, and stops unless it finds another one: {}", error);
+            LOG.error("Ignoring a quorum leader; this node will stop unless it finds another leader: {}", error);
             timer.startIn(timeoutNanos);
         }
     }

@@ -47,7 +47,7 @@ final class FormerVoters {
         if (settings.staticVoters().size() > 0 || !ids(disk, directory).equals(List.of(settings.nodeId()))) {
             return settings.staticVoters();
         }
-        LOG.warn("controller.quorum.voters is not set, but was when {} was formatted; node {} remains the only"
+        LOG.warn("controller.quorum.voters is not set, but was set when {} was formatted; node {} remains the only"
                 + " voter", directory.path(), settings.nodeId());
         return onlyLocal(settings);
     }
@@ -58,8 +58,9 @@ final class FormerVoters {
         boolean hasGrown = voters.size() > 1 && voters.voter(settings.nodeId()) != null
                 && ids(disk, directory).equals(List.of(settings.nodeId()));
         if (hasGrown) {
-            LOG.info("Node {} was the only voter, and controller.quorum.voters now has {}. Added voters with empty"
-                    + " directories must all run before it can lead", settings.nodeId(), voters.size());
+            LOG.info("Node {} was the only voter, but controller.quorum.voters now lists {} voters. All added voters"
+                    + " with empty directories must be running before this node can become the leader",
+                    settings.nodeId(), voters.size());
         }
         return hasGrown;
     }

@@ -59,7 +59,7 @@ final class KernelRecovery {
             if (!settings.endpoints().equals(Endpoints.NONE)) {
                 throw e;
             }
-            LOG.warn("{}; it is ignored, because this node is no controller", e.getMessage());
+            LOG.warn("{}; ignoring the file, because this node is not a controller", e.getMessage());
             return QuorumState.INITIAL;
         }
         int lastEpoch = log.leaderEpochs().latestEpoch();
@@ -96,8 +96,8 @@ final class KernelRecovery {
     @Nullable String problemWith(ControlHistory controls) {
         boolean lost = controls.lastVoters().size() == 0 && settings.contacts().bootstrapServers().isEmpty();
         List<Integer> former = lost ? FormerVoters.ids(env.disk(), directory) : List.of();
-        return former.isEmpty() ? null : "controller.quorum.voters is not set, but was when " + directory.path()
-                + " was formatted: set it to what the other controllers have; the ids of its voters were " + former;
+        return former.isEmpty() ? null : "controller.quorum.voters is not set, but was set when " + directory.path()
+                + " was formatted: set it to the same value as on the other controllers; the voter ids were " + former;
     }
 
     /** Creates the kernel, starting in the last epoch that the replica knew. */

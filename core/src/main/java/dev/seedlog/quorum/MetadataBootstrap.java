@@ -201,7 +201,7 @@ public final class MetadataBootstrap {
             if (isUnused(env.disk(), directory.path())) {
                 throw e;
             }
-            LOG.warn("{}; it is ignored, because the metadata log has begun", e.getMessage());
+            LOG.warn("{}; ignoring the file, because the metadata log is already in use", e.getMessage());
             return BootstrapRecords.withoutCheckpoint();
         }
     }

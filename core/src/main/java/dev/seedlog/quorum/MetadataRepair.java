@@ -124,8 +124,8 @@ final class MetadataRepair {
             }
         }
         if (kept) {
-            LOG.warn("The segments and snapshots of the metadata log are set aside as {}/*{}. They can be deleted when"
-                    + " the repair is complete", path, ending);
+            LOG.warn("The segments and snapshots of the metadata log were quarantined as {}/*{}. They can be deleted"
+                    + " when the repair is complete", path, ending);
         }
         directory.forget(partition);
         env.disk().flushDirectory(path, afterDisk.apply(() -> directory.checkpoint(afterDisk.apply(done))));
@@ -150,7 +150,7 @@ final class MetadataRepair {
     /** Deletes the marker from a log's directory. If a power failure undoes that, the repair is repeated. */
     static void complete(ShardEnv env, PartitionLog log, DiskDone done) {
         if (log.logEndOffset() == 0) {
-            LOG.info("No other node has metadata of this cluster, so it is new");
+            LOG.info("No other node has metadata for this cluster; treating the cluster as new");
         } else {
             env.probes().report(LOG, new QuorumEvent.CompletedRepair(log.logEndOffset()));
         }
@@ -161,7 +161,7 @@ final class MetadataRepair {
 
     /** Returns the error message for a corrupt log that cannot be repaired because there is no other voter. */
     static String withoutOtherVoter(String corruption) {
-        return "the metadata log is damaged, and no other voter has a copy: " + corruption + ". All files are kept."
+        return "the metadata log is corrupt, and no other voter has a copy: " + corruption + ". All files are kept."
                 + " 'seedlog recover' shows what can be saved from them or from a broker's copy"
                 + " (specs/guides/repair.md, \"Recover a lost quorum\")";
     }

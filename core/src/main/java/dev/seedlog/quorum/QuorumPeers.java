@@ -348,8 +348,9 @@ final class QuorumPeers {
             call(asked, response -> {
                 verdict = HistoryCheck.evaluate(probe, response);
                 if (verdict == HistoryCheck.Verdict.OTHER) {
-                    otherLeaders.found(new ConflictingHistoryException("the controller at " + address, "it leads epoch "
-                            + asked.currentLeaderEpoch() + " without the record that this node has committed at offset "
+                    otherLeaders.found(new ConflictingHistoryException("the controller at " + address, "it is the"
+                            + " leader in epoch " + asked.currentLeaderEpoch() + " but is missing the record that this"
+                            + " node has committed at offset "
                             + asked.fetchOffset()), asked.currentLeaderEpoch() - asked.lastFetchedEpoch());
                 }
                 onResponse.accept(response);

@@ -78,8 +78,8 @@ public final class QuorumRecovery {
         for (String path : paths) {
             List<SurvivingCopy> found = disk.exists(path) ? SurvivingCopy.at(disk, records, path) : List.of();
             if (found.isEmpty() && !path.equals(config.metadataLogDir())) {
-                throw new ConfigException(path + " has no metadata log: name a directory with meta.properties and "
-                        + MetadataLogOpener.PARTITION);
+                throw new ConfigException(path + " has no metadata log: specify a directory that contains"
+                        + " meta.properties and " + MetadataLogOpener.PARTITION);
             }
             copies.addAll(found);
         }
@@ -113,25 +113,25 @@ public final class QuorumRecovery {
     /** Returns why recovery from these copies is impossible and what to do about it, or null if it can proceed. */
     public @Nullable String obstacle() {
         if (best == null) {
-            return "no copy has usable records. Copy meta.properties and " + MetadataLogOpener.PARTITION
-                    + " of a surviving"
-                    + " controller or broker into a directory on this machine, and name it with --from";
+            return "no copy has usable records. Copy meta.properties and " + MetadataLogOpener.PARTITION + " of a"
+                    + " surviving controller or broker into a directory on this host, and specify that directory with"
+                    + " --from";
         }
         for (SurvivingCopy copy : copies) {
             if (!isChosen && copy != best && copy.contradicts(best)) {
-                return best.name() + " and " + copy.name() + " have different histories. The newer one may be of"
-                        + " controllers that were formatted again. Choose the one that has your topics with --use DIR";
+                return best.name() + " and " + copy.name() + " have different histories. The newer copy may come from"
+                        + " controllers that were reformatted. Choose the copy that has your topics with --use DIR";
             }
         }
         if (!config.has(ProcessRole.CONTROLLER)) {
-            return "node " + config.nodeId() + " is no controller. To use its copy, run this command on a controller"
+            return "node " + config.nodeId() + " is not a controller. To use its copy, run this command on a controller"
                     + " with --from";
         }
         if (own != null && own.nodeId() != config.nodeId()) {
             return config.metadataLogDir() + " belongs to node " + own.nodeId() + ", not " + config.nodeId();
         }
         if (!isDynamic() && config.voters().isEmpty()) {
-            return "the copy is of a quorum with static voters: set controller.quorum.voters";
+            return "the copy comes from a quorum with static voters: set controller.quorum.voters";
         }
         return clusterId == null ? "the cluster id is unknown: copy meta.properties with the metadata log" : null;
     }
@@ -152,28 +152,30 @@ public final class QuorumRecovery {
         lines.add("  - take the metadata up to offset " + end + " from " + requireBest().name());
         if (copies.stream().anyMatch(copy -> copy.source().equals(config.metadataLogDir()))) {
             lines.add(
-                    "  - keep its present files as " + config.metadataLogDir() + "/" + MetadataLogOpener.PARTITION + "."
-                            + RecoveredLog.REASON + "-*" + LogFileNames.STRAY);
+                    "  - keep the controller's current files as " + config.metadataLogDir() + "/"
+                            + MetadataLogOpener.PARTITION + "." + RecoveredLog.REASON + "-*" + LogFileNames.STRAY);
         }
         lines.add("  - continue in epoch " + newEpoch() + ", which fences the old quorum");
         if (isDynamic()) {
-            lines.add("  - make it the only voter");
+            lines.add("  - make this controller the only voter");
         }
-        lines.add("  - continue leader epochs, broker epochs and producer ids far beyond those of the copy");
+        lines.add("  - advance leader epochs, broker epochs and producer ids far beyond the values in the copy");
         lines.add("  - elect no leader until the brokers " + requireBest().image().cluster().brokers().keySet()
-                + " have returned; then the most recent log of each partition leads");
+                + " have returned; then elect each partition's replica with the most recent log");
         long committed = copies.stream().filter(copy -> copy == best || !copy.contradicts(requireNonNull(best)))
                 .mapToLong(SurvivingCopy::committedOffset).max().orElseThrow();
         if (committed > end) {
-            lines.add("WARNING: the changes from offset " + end + " to " + committed + " were committed, and are not in"
+            lines.add("WARNING: the changes from offset " + end + " to " + committed + " were committed, but are not in"
                     + " this copy.");
         }
         if (outrunsSharedCopy()) {
-            lines.add("WARNING: this node's copy is newer than those of --from. All controllers need the same copy:"
-                    + " run this command with this one on each of them, also on those that are done.");
+            lines.add("WARNING: this node's copy is newer than the copies given with --from. All controllers need the"
+                    + " same copy: run this command with this node's copy on every controller, including controllers"
+                    + " that were already recovered.");
         }
         lines.addAll(possibleLosses());
-        lines.add("A newer copy loses less. Brokers have copies, too: run this command without --execute on each.");
+        lines.add("A newer copy loses fewer changes. Brokers also have copies: run this command without --execute on"
+                + " each broker.");
         return lines;
     }
 
@@ -190,11 +192,12 @@ public final class QuorumRecovery {
 
     private List<String> possibleLosses() {
         List<String> lines = new ArrayList<>(List.of("What may be lost:",
-                "  - topics that were created after the copy, with their records; brokers set their logs aside",
-                "  - later changes of settings, ACLs, users and quotas; an earlier, shorter retention deletes records",
-                "  - records that only a broker has which does not return, if you give it up",
-                "  - records that only a broker has which the copy does not list, unless it starts before the last"
-                        + " listed one"));
+                "  - topics that were created after the copy, with their records; brokers quarantine their logs",
+                "  - later changes to settings, ACLs, users and quotas; reverting to a shorter retention deletes"
+                        + " records",
+                "  - records stored only on a broker that does not return, if you continue without that broker",
+                "  - records stored only on a broker that the copy does not list, unless it starts before the last"
+                        + " listed broker"));
         if (requireBest().image().topics().topic(CONSUMER_OFFSETS) == null) {
             lines.add("  - all offsets of consumer groups, because the copy has no " + CONSUMER_OFFSETS);
         }

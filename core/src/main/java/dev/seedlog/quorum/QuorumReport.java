@@ -18,28 +18,28 @@ final class QuorumReport {
     /** Describes what the replica is waiting for and what the operator can do. */
     String waitingFor() {
         if (driver.state() != RaftDriver.State.RUNNING) {
-            return "the metadata log to be opened, which reads all of it that was not flushed";
+            return "the metadata log to be opened, which requires reading all unflushed records";
         }
         if (driver.isSurveying()) {
             return "all other voters, because its metadata directory was empty and only they know whether the cluster"
                     + " is new; they must list this node as a voter: " + voters() + unreached();
         }
         if (driver.isUnderRepair()) {
-            return "the leader's metadata log, which replaces the damaged or lost one; " + leader() + "; this node has"
-                    + " it up to offset " + driver.endOffset() + " and does not vote; if the other voters are no"
-                    + " majority, see 'seedlog recover'" + unreached();
+            return "the leader's metadata log, which replaces the corrupt or lost local log; " + leader() + "; this"
+                    + " node has the log up to offset " + driver.endOffset() + " and does not vote; if the other voters"
+                    + " are not a majority, see 'seedlog recover'" + unreached();
         }
         if (driver.quorumState().hasLeader()) {
-            return "what the metadata quorum has committed; " + leader() + "; this node has the log up to offset "
-                    + driver.endOffset() + unreached();
+            return "the records that the metadata quorum has committed; " + leader() + "; this node has the log up to"
+                    + " offset " + driver.endOffset() + unreached();
         }
         if (driver.voters().size() == 0) {
             return "a controller that knows the leader of the metadata quorum; one of"
-                    + " controller.quorum.bootstrap.servers must run, or controller.quorum.voters must name the voters"
-                    + " if they are fixed" + unreached();
+                    + " controller.quorum.bootstrap.servers must be running, or controller.quorum.voters must list the"
+                    + " voters of a static quorum" + unreached();
         }
-        return "the metadata quorum to elect a leader; a majority of its voters must run and reach each other: "
-                + voters() + unreached();
+        return "the metadata quorum to elect a leader; a majority of its voters must be running and able to reach each"
+                + " other: " + voters() + unreached();
     }
 
     /** Describes the leader of the quorum, which is the active controller. */
@@ -60,6 +60,6 @@ final class QuorumReport {
 
     private String unreached() {
         List<String> peers = driver.unreachedPeers();
-        return peers.isEmpty() ? "" : "; without a connection: " + String.join(", ", peers);
+        return peers.isEmpty() ? "" : "; not connected to: " + String.join(", ", peers);
     }
 }

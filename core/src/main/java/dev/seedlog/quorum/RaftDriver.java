@@ -67,7 +67,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /**
      * The replica lifecycle, normally NEW, OPENING, RUNNING, STOPPED. Corruption leads from OPENING or RUNNING to
-     * DAMAGED, and then back to OPENING. STOPPED and FAILED are terminal, and can be reached from any of the other
+     * CORRUPT, and then back to OPENING. STOPPED and FAILED are terminal, and can be reached from any of the other
      * four.
      */
     public enum State {
@@ -220,7 +220,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
         if (found.path().endsWith(QuorumStateFile.NAME)) {
             // The vote cannot be restored from another replica.
-            fail(found.getMessage() + ". This controller cannot know how it has voted; " + MetaProperties.ADVICE);
+            fail(found.getMessage() + ". This controller cannot determine its previous vote; " + MetaProperties.ADVICE);
         } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), state == State.RUNNING)) {
             fail(MetadataRepair.withoutOtherVoter(String.valueOf(found.getMessage())));
         } else if (onShutdown != null) {
@@ -346,8 +346,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
         if (!hasRejectedJoin) {
             hasRejectedJoin = true;
-            LOGGER.warn("Node {} cannot join: this node has no quorum settings, so it is a cluster of its own. To let"
-                    + " others join, restart it with controller.quorum.bootstrap.servers", fetch.replica().id());
+            LOGGER.warn("Node {} cannot join: this node has no quorum settings, so it is a single-node cluster. To let"
+                    + " other nodes join, restart this node with controller.quorum.bootstrap.servers",
+                    fetch.replica().id());
         }
         return true;
     }

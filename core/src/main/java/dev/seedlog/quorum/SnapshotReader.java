@@ -94,7 +94,7 @@ final class SnapshotReader {
         boolean[] complete = {false};
         forEachBatch(path, 0, batch -> {
             if (complete[0]) {
-                throw new CorruptFileException(path, "there is more behind its last record");
+                throw new CorruptFileException(path, "there is data after its last record");
             }
             if (batch.isControl()) {
                 ControlRecords.collect(reader, batch, controls);
@@ -212,7 +212,7 @@ final class SnapshotReader {
             return disk.open(path, OpenMode.READ);
         } catch (DiskException e) {
             if (e.kind() == DiskException.Kind.NOT_FOUND) {
-                throw new CorruptFileException(path, "it has vanished");
+                throw new CorruptFileException(path, "it no longer exists");
             }
             throw e;
         }

@@ -147,7 +147,7 @@ final class SurvivingCopy {
         try {
             files.requireIntact(committedOffset);
         } catch (CorruptFileException e) {
-            lines.add("      damaged: " + e.getMessage());
+            lines.add("      corrupt: " + e.getMessage());
         }
         return lines;
     }

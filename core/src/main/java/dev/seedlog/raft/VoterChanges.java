@@ -35,9 +35,9 @@ final class VoterChanges {
         }
         Voter voter = request.voter();
         if (!voter.key().isPresent() || voter.key().directoryId().isZero() || voter.endpoints().isEmpty()) {
-            reject(requestId, ErrorCode.INVALID_REQUEST, "A voter has an id, a directory id and a listener.");
+            reject(requestId, ErrorCode.INVALID_REQUEST, "A voter must have an id, a directory id and a listener.");
         } else if (state.voters().voter(voter.key().id()) != null) {
-            reject(requestId, ErrorCode.DUPLICATE_VOTER, "Node " + voter.key().id() + " is a voter already.");
+            reject(requestId, ErrorCode.DUPLICATE_VOTER, "Node " + voter.key().id() + " is already a voter.");
         } else if (!isCaughtUp(leader, voter.key())) {
             reject(requestId, ErrorCode.REQUEST_TIMED_OUT, "Node " + voter.key().id() + " with directory "
                     + voter.key().directoryId() + " has not caught up with the leader.");
@@ -58,10 +58,10 @@ final class VoterChanges {
         }
         Voter known = state.voters().voter(request.voter().id());
         if (!request.voter().isPresent() || request.voter().directoryId().isZero()) {
-            reject(requestId, ErrorCode.INVALID_REQUEST, "A voter has an id and a directory id.");
+            reject(requestId, ErrorCode.INVALID_REQUEST, "A voter must have an id and a directory id.");
         } else if (known == null || !known.key().equals(request.voter())) {
             reject(requestId, ErrorCode.VOTER_NOT_FOUND, "Node " + request.voter().id() + " with directory "
-                    + request.voter().directoryId() + " is no voter.");
+                    + request.voter().directoryId() + " is not a voter.");
         } else if (state.voters().size() == 1) {
             reject(requestId, ErrorCode.INVALID_REQUEST, "The only voter cannot be removed.");
         } else {
@@ -130,15 +130,15 @@ final class VoterChanges {
     /** The reason why a change cannot start now. */
     private @Nullable Rejection rejection(LeaderState leader) {
         if (leader.voterChange != null) {
-            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Another change of the voters is under way.");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Another voter change is in progress.");
         } else if (leader.highWatermark < 0) {
             return new Rejection(ErrorCode.REQUEST_TIMED_OUT,
                     "The leader has not committed anything in its epoch yet.");
         } else if (state.controls.lastVersion() < ControlHistory.DYNAMIC_VOTERS_VERSION) {
             return new Rejection(ErrorCode.UNSUPPORTED_VERSION,
-                    "The voters are fixed: kraft.version is " + state.controls.lastVersion() + ".");
+                    "The voter set is static: kraft.version is " + state.controls.lastVersion() + ".");
         } else if (state.controls.lastVotersOffset() >= leader.highWatermark) {
-            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The last change of the voters is not committed yet.");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The previous voter change is not committed yet.");
         }
         return null;
     }
@@ -199,8 +199,8 @@ final class VoterChanges {
             return RaftOutput.NO_DEADLINE;
         }
         if (state.isDue(change.deadline())) {
-            respond(leader, ErrorCode.REQUEST_TIMED_OUT, "The change of the voters was not committed in time; it may"
-                    + " still be.");
+            respond(leader, ErrorCode.REQUEST_TIMED_OUT, "The voter change was not committed in time; it may still be"
+                    + " committed later.");
             return RaftOutput.NO_DEADLINE;
         }
         return change.deadline();

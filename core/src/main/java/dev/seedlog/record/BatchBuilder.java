@@ -147,7 +147,7 @@ public final class BatchBuilder {
     public void append(long timestampMs, @Nullable BufferSlice key, @Nullable BufferSlice value,
             List<RecordHeader> headers) {
         if (control) {
-            throw new IllegalStateException("a batch has either control records or data");
+            throw new IllegalStateException("a batch cannot mix control records and data records");
         }
         put(timestampMs, key, value, headers);
     }
@@ -170,7 +170,7 @@ public final class BatchBuilder {
     /** Appends a control record. A batch cannot contain both control records and data. */
     public void appendControl(long timestampMs, ControlRecordType type, BufferSlice value) {
         if (recordCount > 0 && !control) {
-            throw new IllegalStateException("a batch has either control records or data");
+            throw new IllegalStateException("a batch cannot mix control records and data records");
         }
         if (type == ControlRecordType.UNKNOWN) {
             throw new IllegalArgumentException("an unknown control record cannot be written");
@@ -224,8 +224,8 @@ public final class BatchBuilder {
         }
         int sizeBytes = compression == Compression.NONE ? position : packedPosition;
         if (sizeBytes > maxSizeBytes) {
-            throw new BadBatchException(BatchError.TOO_LARGE, "the batch has more than the " + maxSizeBytes
-                    + " bytes that it may have as the topic stores it (max.message.bytes)");
+            throw new BadBatchException(BatchError.TOO_LARGE, "the batch exceeds " + maxSizeBytes + " bytes"
+                    + " (max.message.bytes) in the form in which the topic stores it");
         }
         if (hasCopies) {
             codecs.memory().requireRewritten(sizeBytes);

@@ -64,7 +64,7 @@ public final class BatchCursor {
         if (remaining >= RecordBatch.SIZE_UP_TO_MAGIC_BYTES && batchLength > 0) {
             byte magic = buffer.getByte(position + RecordBatch.MAGIC_AT);
             if (magic != RecordBatch.MAGIC) {
-                return stop(Step.CORRUPT, "a batch of magic ", magic, " where only 2 may be");
+                return stop(Step.CORRUPT, "a batch of magic ", magic, " where only 2 is supported");
             }
         }
         if (sizeBytes < RecordBatch.HEADER_SIZE_BYTES) {

@@ -58,7 +58,8 @@ public final class BatchValidation {
     }
 
     void defective(int defectCount) {
-        message = defectCount + " of " + recordCount + " records are rejected; the first: " + defects.get(0).message();
+        message = defectCount + " of " + recordCount + " records were rejected; first error: "
+                + defects.get(0).message();
     }
 
     void timestamps(long largest, int offsetDelta) {

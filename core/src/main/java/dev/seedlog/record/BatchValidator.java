@@ -121,17 +121,18 @@ public final class BatchValidator {
             return reject(BatchError.CORRUPT, cursor.problem());
         }
         if (first != BatchCursor.Step.BATCH) {
-            return reject(BatchError.INVALID, "there is no whole batch: "
+            return reject(BatchError.INVALID, "there is no complete batch: "
                     + (first == BatchCursor.Step.END ? "nothing was sent" : cursor.problem()));
         }
         int sizeBytes = cursor.batch().sizeBytes();
         validation.sized(sizeBytes, cursor.batch().recordCount());
         int compressionId = cursor.batch().compressionId();
         if (!Compression.isKnown(compressionId)) {
-            return reject(BatchError.BAD_COMPRESSION, "compression " + compressionId + " does not exist");
+            return reject(BatchError.BAD_COMPRESSION, "unknown compression type " + compressionId);
         }
         if (compressionId == Compression.ZSTD.id() && produceVersion < FIRST_PRODUCE_VERSION_WITH_ZSTD) {
-            return reject(BatchError.BAD_COMPRESSION, "zstd needs Produce 7 or later, this was " + produceVersion);
+            return reject(BatchError.BAD_COMPRESSION, "zstd requires Produce version 7 or later, but the request has"
+                    + " version " + produceVersion);
         }
         BatchCursor.Step second = cursor.next();
         if (second == BatchCursor.Step.BATCH) {
@@ -160,8 +161,8 @@ public final class BatchValidator {
                     + rules.maxBatchBytes() + " of max.message.bytes");
         }
         if (!batch.isCrcValid()) {
-            return reject(BatchError.CORRUPT, "the checksum is " + batch.computeCrc() + " where " + batch.crc()
-                    + " is stored");
+            return reject(BatchError.CORRUPT, "the computed checksum " + batch.computeCrc() + " does not match the"
+                    + " stored checksum " + batch.crc());
         }
         int count = batch.recordCount();
         if (count <= 0 || batch.lastOffsetDelta() < 0 || count != batch.lastOffsetDelta() + 1L) {
@@ -183,8 +184,8 @@ public final class BatchValidator {
             return !batch.isTransactional() || reject(BatchError.INVALID, "a transactional batch has no producer id");
         }
         if (batch.producerId() < 0 || batch.producerEpoch() < 0 || batch.baseSequence() < 0) {
-            return reject(BatchError.INVALID, "producer " + batch.producerId() + " gave the epoch "
-                    + batch.producerEpoch() + " and the sequence " + batch.baseSequence());
+            return reject(BatchError.INVALID, "producer " + batch.producerId() + " sent a negative id, epoch or"
+                    + " sequence: epoch " + batch.producerEpoch() + ", sequence " + batch.baseSequence());
         }
         return true;
     }

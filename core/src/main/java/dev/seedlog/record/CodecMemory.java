@@ -91,7 +91,8 @@ public final class CodecMemory {
 
     /** The error for a batch whose memory reservation was denied. */
     public static BadBatchException shortage() {
-        return new BadBatchException(BatchError.MEMORY_SHORT, "other large batches use the memory that this one needs");
+        return new BadBatchException(BatchError.MEMORY_SHORT, "not enough memory for this batch while other large"
+                + " batches are being processed");
     }
 
     void release() {

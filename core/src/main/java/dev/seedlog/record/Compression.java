@@ -46,7 +46,7 @@ public enum Compression {
      */
     public static Compression forId(int id) {
         if (!isKnown(id)) {
-            throw new IllegalArgumentException("compression " + id + " does not exist");
+            throw new IllegalArgumentException("unknown compression type " + id);
         }
         return BY_ID[id];
     }
@@ -63,6 +63,7 @@ public enum Compression {
                 return compression;
             }
         }
-        throw new IllegalArgumentException("'" + name + "' is not a compression: use none, gzip, snappy, lz4 or zstd");
+        throw new IllegalArgumentException("'" + name + "' is not a compression type: use none, gzip, snappy, lz4 or"
+                + " zstd");
     }
 }

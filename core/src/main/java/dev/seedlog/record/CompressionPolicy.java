@@ -32,7 +32,7 @@ public record CompressionPolicy(boolean keepsProducers, Compression target) {
             return of(Compression.NONE);
         }
         if (name.equals(Compression.NONE.configName())) {
-            throw new IllegalArgumentException("'none' is not a topic's compression: use uncompressed");
+            throw new IllegalArgumentException("'none' is not a valid compression type for a topic: use uncompressed");
         }
         return of(Compression.forConfigName(name));
     }

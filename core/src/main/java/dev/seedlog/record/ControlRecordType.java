@@ -59,7 +59,7 @@ public enum ControlRecordType {
         }
         short version = buffer.getShort(keyOffset, ByteOrder.BIG_ENDIAN);
         if (version < 0) {
-            throw new BadBatchException(BatchError.INVALID, "a control record's key is of version " + version);
+            throw new BadBatchException(BatchError.INVALID, "a control record's key has version " + version);
         }
         short number = buffer.getShort(keyOffset + Short.BYTES, ByteOrder.BIG_ENDIAN);
         return number >= 0 && number < UNKNOWN.ordinal() ? BY_TYPE[number] : UNKNOWN;

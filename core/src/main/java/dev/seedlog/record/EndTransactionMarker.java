@@ -23,11 +23,11 @@ public record EndTransactionMarker(int coordinatorEpoch) {
     public static EndTransactionMarker of(RecordReader record) {
         if (record.valueLength() < SIZE_BYTES) {
             throw new BadBatchException(BatchError.INVALID,
-                    "the marker of a transaction has " + record.valueLength() + " bytes");
+                    "a transaction marker has " + record.valueLength() + " bytes");
         }
         short version = record.buffer().getShort(record.valueOffset(), ByteOrder.BIG_ENDIAN);
         if (version < 0) {
-            throw new BadBatchException(BatchError.INVALID, "the marker of a transaction is of version " + version);
+            throw new BadBatchException(BatchError.INVALID, "a transaction marker has version " + version);
         }
         return new EndTransactionMarker(
                 record.buffer().getInt(record.valueOffset() + Short.BYTES, ByteOrder.BIG_ENDIAN));

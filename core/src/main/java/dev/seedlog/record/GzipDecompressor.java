@@ -76,7 +76,7 @@ final class GzipDecompressor extends Decompressor {
 
     private void readHeader() {
         if (source.takeByte() != MAGIC_FIRST || source.takeByte() != MAGIC_SECOND) {
-            throw malformed("gzip", "it does not begin as one");
+            throw malformed("gzip", "its magic number is wrong");
         }
         int method = source.takeByte();
         int flags = source.takeByte();

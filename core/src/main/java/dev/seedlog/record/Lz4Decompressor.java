@@ -72,7 +72,7 @@ final class Lz4Decompressor extends Decompressor {
         }
         int lengthBytes = field & ~STORED_BIT;
         if (lengthBytes > maxBlockBytes) {
-            throw malformed("lz4", "a block of " + lengthBytes + " bytes where " + maxBlockBytes + " are the most");
+            throw malformed("lz4", "a block of " + lengthBytes + " bytes exceeds the maximum of " + maxBlockBytes);
         }
         source.take(lengthBytes);
         int from = source.arrayOffset();
@@ -103,7 +103,7 @@ final class Lz4Decompressor extends Decompressor {
 
     private void readHeader() {
         if (source.takeIntLittleEndian() != MAGIC) {
-            throw malformed("lz4", "it does not begin as one");
+            throw malformed("lz4", "its magic number is wrong");
         }
         flags = source.takeByte();
         int descriptor = source.takeByte();

@@ -12,8 +12,8 @@ import java.util.zip.CRC32;
 public final class OldMessages {
 
     /** The way to remove such records. */
-    public static final String REMEDY = "While Kafka runs, wait until retention or compaction has removed their"
-            + " segments, or copy the records to a new topic and delete this one";
+    public static final String REMEDY = "While Kafka is still running, wait until retention or compaction has removed"
+            + " their segments, or copy the records to a new topic and delete the old topic";
 
     private static final int MIN_SIZE_BYTES = 26;
 

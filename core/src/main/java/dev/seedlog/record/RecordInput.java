@@ -134,7 +134,7 @@ final class RecordInput {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw new BadBatchException(BatchError.INVALID, "a number in a record has more than 5 bytes");
+        throw new BadBatchException(BatchError.INVALID, "a varint in a record has more than 5 bytes");
     }
 
     /** Reads a zigzag varint of at most 10 bytes. */
@@ -152,7 +152,7 @@ final class RecordInput {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw new BadBatchException(BatchError.INVALID, "a number in a record has more than 10 bytes");
+        throw new BadBatchException(BatchError.INVALID, "a varlong in a record has more than 10 bytes");
     }
 
     /** Consumes bytes, and passes them to the sink unless it is null. */
@@ -252,6 +252,6 @@ final class RecordInput {
     }
 
     private static BadBatchException endsEarly() {
-        return new BadBatchException(BatchError.INVALID, "the records end within a record");
+        return new BadBatchException(BatchError.INVALID, "the last record is truncated");
     }
 }

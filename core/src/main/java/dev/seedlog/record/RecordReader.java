@@ -81,7 +81,7 @@ public final class RecordReader {
     public RecordReader wrap(RecordBatch recordBatch) {
         if (!Compression.isKnown(recordBatch.compressionId())) {
             throw new BadBatchException(BatchError.BAD_COMPRESSION,
-                    "compression " + recordBatch.compressionId() + " does not exist");
+                    "unknown compression type " + recordBatch.compressionId());
         }
         batch = recordBatch;
         compression = batch.compression();

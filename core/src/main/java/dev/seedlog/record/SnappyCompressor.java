@@ -43,7 +43,7 @@ final class SnappyCompressor extends Compressor {
         try {
             return Snappy.compress(source, from, blockBytes, compressed, 0);
         } catch (IOException e) {
-            throw new UncheckedIOException("snappy rejected to compress " + blockBytes + " bytes", e);
+            throw new UncheckedIOException("snappy failed to compress " + blockBytes + " bytes", e);
         }
     }
 

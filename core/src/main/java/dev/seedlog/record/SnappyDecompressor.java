@@ -76,7 +76,7 @@ final class SnappyDecompressor extends Decompressor {
         }
         int version = source.takeIntBigEndian();
         if (version < 1) {
-            throw malformed("snappy", "its framing is of version " + version);
+            throw malformed("snappy", "unsupported framing version " + version);
         }
         source.skip(Integer.BYTES);
         return true;
@@ -89,11 +89,12 @@ final class SnappyDecompressor extends Decompressor {
         try {
             int size = Snappy.uncompressedLength(source.array(), source.arrayOffset(), lengthBytes);
             if (size < 0 || size > (long) HIGHEST_RATIO * lengthBytes) {
-                throw malformed("snappy", lengthBytes + " bytes claim to become " + Integer.toUnsignedLong(size));
+                throw malformed("snappy", lengthBytes + " bytes declare an uncompressed size of "
+                        + Integer.toUnsignedLong(size));
             }
             if (size > limitBytes) {
-                throw new BadBatchException(BatchError.TOO_LARGE, "a snappy block becomes " + size
-                        + " bytes, more than the " + limitBytes + " allowed");
+                throw new BadBatchException(BatchError.TOO_LARGE, "a snappy block decompresses to " + size + " bytes,"
+                        + " more than the " + limitBytes + " allowed");
             }
             memory.requireBlock(size);
             return Snappy.uncompress(source.array(), source.arrayOffset(), lengthBytes, block.atLeast(size), 0);

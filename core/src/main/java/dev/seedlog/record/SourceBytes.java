@@ -90,8 +90,8 @@ final class SourceBytes {
 
     private void need(int lengthBytes) {
         if (lengthBytes < 0 || lengthBytes > end - position) {
-            throw new BadBatchException(BatchError.INVALID, "the compressed records end early: " + lengthBytes
-                    + " more bytes are needed, " + (end - position) + " are there");
+            throw new BadBatchException(BatchError.INVALID, "the compressed records end early: " + lengthBytes + " more"
+                    + " bytes are needed, " + (end - position) + " are available");
         }
     }
 }

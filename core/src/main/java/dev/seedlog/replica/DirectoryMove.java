@@ -243,7 +243,7 @@ final class DirectoryMove {
         try {
             source.delete(copy.copy());
         } catch (LogDirectoryOffline e) {
-            LOG.debug("The former log of {} stays in {}: {}", replica, source.path(), e.getMessage());
+            LOG.debug("Failed to delete the old log of {} in {}: {}", replica, source.path(), e.getMessage());
         }
     }
 
@@ -294,7 +294,7 @@ final class DirectoryMove {
         try {
             target.delete(copy.copy());
         } catch (LogDirectoryOffline e) {
-            LOG.debug("The copy of {} stays in {}: {}", replica, target.path(), e.getMessage());
+            LOG.debug("Failed to delete the copy of {} in {}: {}", replica, target.path(), e.getMessage());
         }
     }
 

@@ -32,7 +32,7 @@ public final class DirectoryMoves {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMoves.class);
     private static final long RETRY_NANOS = 10_000_000_000L;
-    private static final String NO_SPACE = "the copy would not leave the reserve free";
+    private static final String NO_SPACE = "the copy would use reserved disk space";
     private static final PartitionLog.Listener NONE = new PartitionLog.Listener() {
     };
 
@@ -143,18 +143,19 @@ public final class DirectoryMoves {
         }
         if (target.hasDirectoryOf(replica.requireLog().partition())) {
             // The path holds a corrupt log that could not be loaded, so the copy could not be renamed to it.
-            LOG.warn("{} is not moved to {}, because there is a directory of this name", replica, target.path());
+            LOG.warn("Failed to move partition {} to log directory {}: a directory with the same name already exists",
+                    replica, target.path());
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (!target.space().hasSpare(replica.requireLog().sizeBytes())) {
-            LOG.warn("{} is not moved to {}: {}", replica, target.path(), NO_SPACE);
+            LOG.warn("Failed to move partition {} to log directory {}: {}", replica, target.path(), NO_SPACE);
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         try {
             begin(replica, target, target.createCopy(replica.requireLog(), NONE));
             return ErrorCode.NONE;
         } catch (LogDirectoryOffline e) {
-            LOG.warn("{} is not moved to {}: {}", replica, target.path(), e.getMessage());
+            LOG.warn("Failed to move partition {} to log directory {}: {}", replica, target.path(), e.getMessage());
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
     }
@@ -259,7 +260,7 @@ public final class DirectoryMoves {
             }
             return waitNanos;
         } catch (LogDirectoryOffline e) {
-            LOG.debug("{} is not moved on: {}", move.replica(), e.getMessage());
+            LOG.debug("Failed to continue moving partition {}: {}", move.replica(), e.getMessage());
             return DirectoryMove.NEXT_EVENT;
         } catch (CorruptFileException e) {
             return pause(move, e.getMessage());

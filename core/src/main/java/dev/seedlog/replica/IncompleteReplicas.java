@@ -117,7 +117,7 @@ final class IncompleteReplicas {
             updateDeferred(replica, partition);
         }
         if (log.corruption().isEndMissing() && mustReport(partition)) {
-            report(replica, "its log lacks records that it had");
+            report(replica, "its log has lost records");
             return false;
         }
         log.corruption().removeMissingEnd();

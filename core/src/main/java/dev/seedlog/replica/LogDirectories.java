@@ -156,7 +156,7 @@ public final class LogDirectories {
             of(log).quarantine(log, reason);
             return true;
         } catch (LogDirectoryOffline e) {
-            LOG.warn("{} is not renamed: {}", log.directory(), e.getMessage());
+            LOG.warn("Failed to rename {}: {}", log.directory(), e.getMessage());
             return false;
         }
     }
@@ -172,7 +172,7 @@ public final class LogDirectories {
                 of(log).delete(log);
             }
         } catch (LogDirectoryOffline e) {
-            LOG.warn("The deleted log of {} could not be renamed: {}", log.partition(), e.getMessage());
+            LOG.warn("Failed to rename the deleted log of {}: {}", log.partition(), e.getMessage());
         }
     }
 

@@ -178,7 +178,7 @@ public final class PartitionLookup {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (failure instanceof CorruptFileException) {
-            corruptReads.add(clock().nanoTime(), "A read has failed: " + failure.getMessage(), "");
+            corruptReads.add(clock().nanoTime(), "Failed to read a log: " + failure.getMessage(), "");
             return ErrorCode.CORRUPT_MESSAGE;
         }
         throw failure;

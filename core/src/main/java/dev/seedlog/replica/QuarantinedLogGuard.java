@@ -103,7 +103,7 @@ final class QuarantinedLogGuard {
                                     directory.path() + "/" + name)))
                     .toList();
         } catch (DiskException e) {
-            throw directory.health().fail("searching for a set-aside log of " + replica, e);
+            throw directory.health().fail("searching for a quarantined log of " + replica, e);
         }
     }
 

@@ -154,7 +154,7 @@ final class ReplicaLogOpener {
         try {
             return directory.create(name, replica.topicId(), configs.log(replica.topic()), replicas);
         } catch (LogDirectoryOffline e) {
-            LOG.warn("Partition {}: no log in {}: {}", replica, directory.path(), e.getMessage());
+            LOG.warn("Partition {}: failed to create the log in {}: {}", replica, directory.path(), e.getMessage());
             return create(replica, name, partition, null);
         }
     }

@@ -199,8 +199,8 @@ public final class ReplicaRepairs implements CorruptionListener {
         if (log.space().hasSpare(bytes)) {
             return true;
         }
-        waits.add(env.clock().nanoTime(), "Partition " + log.partition() + ": its repair waits for " + bytes
-                + " bytes beyond the reserve of " + log.space().directory(), "; free space there");
+        waits.add(env.clock().nanoTime(), "Partition " + log.partition() + ": the repair is waiting for " + bytes
+                + " free bytes in addition to the disk reserve of " + log.space().directory(), "; free up disk space");
         return false;
     }
 
@@ -209,7 +209,7 @@ public final class ReplicaRepairs implements CorruptionListener {
             log.acceptHoles();
             replicas.onStartMoved(log);
         } catch (LogDirectoryOffline e) {
-            LOG.debug("Partition {}: its new start is not written: {}", log.partition(), e.getMessage());
+            LOG.debug("Partition {}: failed to write the new log start offset: {}", log.partition(), e.getMessage());
         }
     }
 
@@ -294,7 +294,7 @@ public final class ReplicaRepairs implements CorruptionListener {
         } catch (LogDirectoryOffline | CorruptFileException e) {
             // Handled elsewhere: the directory's listener has been notified, or the scrubber will record the corrupt
             // range.
-            LOG.debug("Partition {}: not truncated: {}", replica, e.getMessage());
+            LOG.debug("Partition {}: failed to truncate the log: {}", replica, e.getMessage());
         }
         onCorruptionChanged(replica);
     }

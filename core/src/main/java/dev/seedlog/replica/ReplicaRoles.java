@@ -79,7 +79,7 @@ final class ReplicaRoles {
                 replication.following().follow(partition.leader(), replica.topicId(), replica.requireLog(),
                         partition.leaderEpoch(), partition.isr().containsInt(brokerId));
             } catch (LogDirectoryOffline e) {
-                LOG.debug("Partition {}: not followed: {}", replica, e.getMessage());
+                LOG.debug("Partition {}: failed to become a follower: {}", replica, e.getMessage());
             }
         }
     }

@@ -32,7 +32,7 @@ final class DisabledTieringSweep {
         this.context = context;
         this.log = log;
         this.objects = context.objectsOf(log.partition(), log.topicId());
-        this.steps = new TaskSteps(context, "delete the uploads of a topic without tiering");
+        this.steps = new TaskSteps(context, "delete the remote segments of a topic with tiering disabled");
         this.turnOffEpoch = context.turnOffEpoch(log);
     }
 
@@ -61,8 +61,8 @@ final class DisabledTieringSweep {
     /** Empties the manifest before deleting. This fences former leaders, so no manifest refers to a deleted object. */
     private void onRead(StoredManifest stored) {
         if (stored.valid(turnOffEpoch) != null) {
-            LOG.warn("Partition {}: tiering is off, but {} was written after it was turned off. Its records stay, and"
-                    + " are served with remote.storage.enable=true", log.partition(), objects.url());
+            LOG.warn("Partition {}: {} was written after tiering was disabled. Its records are kept; set"
+                    + " remote.storage.enable=true to serve them", log.partition(), objects.url());
             end();
         } else if (stored.leaderEpoch() >= turnOffEpoch) {
             abortUploads();

@@ -38,7 +38,7 @@ final class FencingTokenWriter {
     FencingTokenWriter(TierContext context, Consumer<StoreIdentity> propose) {
         this.context = context;
         this.propose = propose;
-        this.steps = new TaskSteps(context, "stamp the object store");
+        this.steps = new TaskSteps(context, "write a fencing token to the object store");
     }
 
     void start() {
@@ -108,7 +108,7 @@ final class FencingTokenWriter {
     private void onPut(StoreIdentity reserved, Attempt own) {
         if (own.isAdoption) {
             context.env.probes().hit("tier.store.adopted");
-            LOG.warn("Tiered storage: the cluster adopts {}, as an operator has ordered", context.store.url());
+            LOG.warn("Tiered storage: adopting {} at an operator's request", context.store.url());
             propose.accept(reserved.confirm(context.store.url()));
             return;
         }

@@ -80,7 +80,7 @@ final class LeaderCatchUp {
         this.leaderEpoch = leaderEpoch;
         this.mayHaveLostRecords = mayHaveLostRecords;
         this.onProgress = onProgress;
-        this.steps = new TaskSteps(tier.context, "lead " + log.partition() + " before the end of its uploads is known");
+        this.steps = new TaskSteps(tier.context, "find the remote log end offset before leading " + log.partition());
     }
 
     void start() {

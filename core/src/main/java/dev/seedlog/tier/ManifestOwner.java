@@ -233,7 +233,8 @@ final class ManifestOwner {
                 // The restore tool writes this object only after it has created the topic.
                 steps.retryQuietly(new StoreError(StoreError.Kind.NOT_FOUND,
                         tier.objects.url() + "/" + BucketLayout.RESTORED,
-                        "the topic waits for it; run seedlog tier restore again if that was interrupted"), this::read);
+                        "the topic is waiting for this object; run seedlog tier restore again if the restore was"
+                                + " interrupted"), this::read);
             } else {
                 confirmRead(isPassed -> {
                     serve(new ManifestRebuild(tier, stored, agreed, found).toManifest(isPassed));
@@ -321,8 +322,8 @@ final class ManifestOwner {
         TopicPartition partition = tier.log.partition();
         long orderedBelow = Math.max(requireNonNull(current).deletedBelow(), deletion.belowOffset);
         Invariant.check(next.deletedBelow() <= orderedBelow, "tier-deletion-ordered", partition,
-                "the manifest deletes the records below %d, and the last order those below %d", next.deletedBelow(),
-                orderedBelow);
+                "the manifest deletes the records below %d, but deletion was only requested below %d",
+                next.deletedBelow(), orderedBelow);
         Invariant.check(next.segments().gapsBelow(0).isEmpty(), "tier-manifest-contiguous", partition,
                 "the manifest has a gap");
         tier.objects.writeManifest(next, unchanged, steps.then(version -> onWritten(next, published, version),

@@ -216,8 +216,8 @@ final class ObjectStoreCheck {
             requireMatch(match, () -> probe(this::onProbed));
         } else if (isRepeated) {
             reject(Access.DOUBTFUL, "", "the location belongs to cluster " + owner.replaceAll("[^ -~]", "?")
-                    + ", and this is " + clusterId + "; give seedlog.remote.storage.url a prefix of its own, and use"
-                    + " seedlog tier restore for the topics of the other cluster");
+                    + ", but this is cluster " + clusterId + "; give seedlog.remote.storage.url a prefix of its own,"
+                    + " and use seedlog tier restore for the topics of the other cluster");
         } else {
             // The response may have been corrupted in transit.
             steps.retry(this::listFencingTokens);
@@ -228,15 +228,16 @@ final class ObjectStoreCheck {
         switch (match) {
             case CURRENT -> next.run();
             case UNCLAIMED -> requireOwnUploads(next);
-            case OTHER_URL -> mismatch("the cluster's store is " + context.storeIdentity().url()
-                    + "; correct seedlog.remote.storage.url, or complete a move with " + ADOPT);
+            case OTHER_URL -> mismatch("the cluster's object store is " + context.storeIdentity().url() + "; correct"
+                    + " seedlog.remote.storage.url, or complete the change of location with " + ADOPT);
             case STORE_BEHIND -> mismatch("it is " + (tokens.isEmpty() ? "not" : "an earlier copy of")
-                    + " the cluster's store; mount the right one or copy its objects here, or continue without them"
-                    + " by " + ADOPT);
+                    + " the cluster's object store; mount the correct object store, copy its objects here, or continue"
+                    + " without them by running " + ADOPT);
             case CLUSTER_BEHIND -> mismatch("it is newer than the metadata, "
                     + (requireNonNull(unknownToken).isOfAnotherHistory(context.nowNanos())
-                            ? "so this cluster is a clone or was restored; if no other cluster uses the store"
-                            : "which may lag on this broker; check the controllers, or after seedlog recover")
+                            ? "so this cluster is a clone or was restored; if no other cluster uses the object store"
+                            : "which may be lagging on this broker; check the controllers or, if you have used seedlog"
+                                    + " recover")
                     + ", run " + ADOPT);
         }
     }
@@ -248,8 +249,9 @@ final class ObjectStoreCheck {
         }
         new ManifestSurvey(context, steps, steps.then(lacking -> {
             if (lacking.isPresent()) {
-                mismatch("it lacks records of " + lacking.get() + " that this broker has deleted after their upload;"
-                        + " correct seedlog.remote.storage.url or the mount, or continue without them by " + ADOPT);
+                mismatch("it is missing records of " + lacking.get() + " that this broker deleted locally after"
+                        + " uploading them; correct seedlog.remote.storage.url or the mount, or continue without them"
+                        + " by running " + ADOPT);
             } else {
                 access = Access.READ;
                 next.run();
@@ -269,8 +271,8 @@ final class ObjectStoreCheck {
 
     private void probe(Runnable next) {
         new ConditionalWriteProbe(context, steps, steps.then(ignored -> ignored.ifPresentOrElse(
-                header -> reject(Access.READ, "", "it ignores " + header
-                        + ", so a former leader could overwrite a manifest; use a store with conditional writes"),
+                header -> reject(Access.READ, "", "it ignores " + header + ", so a former leader could overwrite a"
+                        + " manifest; use an object store that supports conditional writes"),
                 next), this::fail)).start();
     }
 

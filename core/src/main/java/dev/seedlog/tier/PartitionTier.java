@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionTier implements RemoteLog {
     /** The generic problem that every partition reports while the object store itself has a problem. */
-    static final String REQUESTS_FAIL = "its requests to the store fail or wait; see the broker's log";
+    static final String REQUESTS_FAIL = "object store requests are failing or delayed; see the broker's log";
 
     /** How long a failed read is reported as a problem, even if other reads succeed in the meantime. */
     private static final long FAILED_READ_NANOS = Nanos.ofSeconds(60);
@@ -288,16 +288,17 @@ final class PartitionTier implements RemoteLog {
     private String describeGaps() {
         List<RemoteSegments.Gap> gaps = gaps();
         return "the offsets " + gaps.get(0).fromOffset() + " to " + (gaps.get(0).toOffset() - 1)
-                + (gaps.size() > 1 ? " and later ones" : "") + " are in neither tier, so uploads wait; copy their"
-                + " objects back, or delete all records to there with seedlog topic trim " + log.partition().topic()
-                + " -p " + log.partition().partition() + " --before " + gaps.get(gaps.size() - 1).toOffset();
+                + (gaps.size() > 1 ? " and later ones" : "") + " are in neither tier, so uploads are paused; copy their"
+                + " objects back, or delete all records up to the end of the gap with seedlog topic trim "
+                + log.partition().topic() + " -p " + log.partition().partition() + " --before "
+                + gaps.get(gaps.size() - 1).toOffset();
     }
 
     /** Creates the error for a leader that finds objects written by a later leader. */
     StoreError laterLeader(int laterEpoch, int leaderEpoch) {
         return new StoreError(StoreError.Kind.CONDITION_FAILED, objects.url(), "it was written in leader epoch "
-                + laterEpoch + ", and this broker is elected in epoch " + leaderEpoch
-                + "; if the metadata is from a backup, raise its epochs with seedlog recover");
+                + laterEpoch + ", but this broker was elected in epoch " + leaderEpoch + "; if the metadata is from a"
+                + " backup, raise its epochs with seedlog recover");
     }
 
     long lastStartOffset() {
@@ -347,7 +348,7 @@ final class PartitionTier implements RemoteLog {
     /** Called when a segment in the manifest has a missing or corrupt object. */
     void onBroken(RemoteSegment segment, StoreError error) {
         context.env.probes().hit("tier.object.broken");
-        context.logFailure("rely on an uploaded segment of " + log.partition(), error);
+        context.logFailure("use an uploaded segment of " + log.partition(), error);
         brokenSegment = segment.name();
         if (leader != null) {
             leader.uploader.onBroken(segment);
@@ -373,11 +374,13 @@ final class PartitionTier implements RemoteLog {
     /** Describes this partition's most serious tiered storage problem for an operator, or returns null if healthy. */
     @Nullable String problem() {
         if (catchUp != null && catchUp.isFailing()) {
-            return "it may have lost records, and does not lead before it has compared its log with the store";
+            return "the replica may have lost records, and cannot lead until its log has been compared with the object"
+                    + " store";
         } else if (!gaps().isEmpty()) {
-            return context.check.isPassed() ? describeGaps() : "the store lacks some of its records";
+            return context.check.isPassed() ? describeGaps() : "the object store is missing some of the partition's"
+                    + " records";
         } else if (hasBrokenSegment()) {
-            return "an object of segment " + brokenSegment + " is missing or damaged; run seedlog tier verify";
+            return "an object of segment " + brokenSegment + " is missing or corrupt; run seedlog tier verify";
         }
         boolean isFailing = leader != null && leader.isFailing() || localRetention.isFailing()
                 || readsFailUntilNanos - context.nowNanos() > 0;

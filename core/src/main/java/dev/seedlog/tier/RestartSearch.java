@@ -36,7 +36,7 @@ final class RestartSearch {
     RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
             Consumer<RemoteLog.@Nullable RestartPoint> done) {
         this.tier = tier;
-        this.steps = new TaskSteps(tier.context, "read the producers for a follower");
+        this.steps = new TaskSteps(tier.context, "read the producer state for a follower");
         this.minOffset = minOffset;
         this.leaderEpoch = leaderEpoch;
         this.ofLeader = ofLeader;

@@ -130,8 +130,8 @@ final class TierContext {
     /** Deletes one of a remote segment's objects. */
     void deleteObject(TopicPartition partition, String key, DeletionReason reason, StoreDone<Boolean> done) {
         Invariant.check(check.isPassed(), "tier-store-checked", partition,
-                "an object is deleted in a store that has failed its check");
-        LOG.debug("Partition {}: deletes {} ({})", partition, key, reason);
+                "an object is deleted from an object store that failed its check");
+        LOG.debug("Partition {}: deleting {} ({})", partition, key, reason);
         metrics.mark(partition.topic(), TierMeter.DELETE_REQUESTS, 1);
         store.delete(key, StoreDone.of(deleted -> {
             env.probes().hit("tier.object.deleted");
@@ -154,9 +154,9 @@ final class TierContext {
      */
     void logFailure(String action, StoreError error) {
         if (error.kind() == StoreError.Kind.CORRUPT || error.kind() == StoreError.Kind.NOT_FOUND) {
-            corruption.add(nowNanos(), "Cannot " + action + ": " + error, " (see specs/guides/tiered-storage.md)");
+            corruption.add(nowNanos(), "Failed to " + action + ": " + error, " (see specs/guides/tiered-storage.md)");
         } else {
-            failures.add(nowNanos(), "Cannot " + action + " (" + error.kind() + ")", ": " + error);
+            failures.add(nowNanos(), "Failed to " + action + " (" + error.kind() + ")", ": " + error);
         }
     }
 }

@@ -22,7 +22,7 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
             implements CoordinatorEvent, PartitionEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: coordinator unavailable, because the log cannot be read from offset {} on: {}",
+            to.error("Partition {}: coordinator unavailable, because the log cannot be read from offset {}: {}",
                     partition, offset, reason);
         }
     }

@@ -60,8 +60,8 @@ public sealed interface LogEvent extends PartitionEvent {
             implements LogEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: truncating the offsets {} to {}, which were written before the last start and"
-                    + " are not known to be committed. They are set aside in {}/*.truncated-*-stray", partition,
+            to.warn("Partition {}: truncating offsets {} to {}, which were written before the last restart and are not"
+                    + " known to be committed. The records are quarantined in {}/*.truncated-*-stray", partition,
                     firstOffset, lastOffset, directory);
         }
     }
@@ -71,8 +71,8 @@ public sealed interface LogEvent extends PartitionEvent {
             implements LogEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. They are set"
-                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them"
+            to.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. The records are"
+                    + " quarantined in {}/*.truncated-*-stray; check whether the leader has lost them"
                     + " (specs/guides/repair.md)", partition, firstOffset, lastOffset, directory);
         }
     }
@@ -82,8 +82,9 @@ public sealed interface LogEvent extends PartitionEvent {
             implements LogEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: truncating the committed offsets {} to {} of a damaged log, to fetch them again."
-                    + " They are set aside in {}/*.truncated-*-stray", partition, firstOffset, lastOffset, directory);
+            to.warn("Partition {}: truncating the committed offsets {} to {} of a corrupt log, to fetch them again. The"
+                    + " records are quarantined in {}/*.truncated-*-stray",
+                    partition, firstOffset, lastOffset, directory);
         }
     }
 
@@ -92,9 +93,9 @@ public sealed interface LogEvent extends PartitionEvent {
             long sizeBytes) implements LogEvent {
         @Override
         public void log(Logger to) {
-            to.warn("The log of {} with topic id {} (offsets {} to {}) is set aside as {}: {}. To serve it again,"
-                    + " stop the broker, correct partition.metadata and rename the directory back; its {} bytes may"
-                    + " be the only copy of these records", partition, topicId, log.startOffset(), log.endOffset(),
+            to.warn("The log of {} with topic id {} (offsets {} to {}) was quarantined as {}: {}. To serve it again,"
+                    + " stop the broker, correct partition.metadata and rename the directory back; its {} bytes may be"
+                    + " the only copy of these records", partition, topicId, log.startOffset(), log.endOffset(),
                     path, reason, sizeBytes);
         }
     }

@@ -27,8 +27,8 @@ public sealed interface NodeEvent extends LoggedEvent {
     record RanLowOnSpace(String path, long freeBytes, long resumeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Log directory {}: {} bytes are free, fewer than seedlog.disk.reserve.bytes; its replicas take no"
-                    + " records until {} are. See specs/guides/repair.md", path, freeBytes, resumeBytes);
+            to.warn("Log directory {}: {} bytes are free, less than seedlog.disk.reserve.bytes; its replicas accept no"
+                    + " writes until {} bytes are free. See specs/guides/repair.md", path, freeBytes, resumeBytes);
         }
     }
 
@@ -36,7 +36,7 @@ public sealed interface NodeEvent extends LoggedEvent {
     record RegainedSpace(String path, long freeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.info("Log directory {}: {} bytes are free; its replicas take records again", path, freeBytes);
+            to.info("Log directory {}: {} bytes are free; its replicas accept writes again", path, freeBytes);
         }
     }
 
@@ -44,7 +44,8 @@ public sealed interface NodeEvent extends LoggedEvent {
     record ReleasedBallast(String path, long freeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Log directory {}: only {} bytes are free; deleted its ballast file to start", path, freeBytes);
+            to.warn("Log directory {}: only {} bytes are free; deleted the ballast file so that the node can start",
+                    path, freeBytes);
         }
     }
 
@@ -52,7 +53,7 @@ public sealed interface NodeEvent extends LoggedEvent {
     record DirectoryUnreadable(String path, @Nullable String reason) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.error("Log directory {} cannot be read: {}", path, reason);
+            to.error("Failed to read log directory {}: {}", path, reason);
         }
     }
 
@@ -61,7 +62,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         @Override
         public void log(Logger to) {
             to.warn("The registered log directory with id {} is missing: it is not mounted, was replaced, or was"
-                    + " removed from log.dirs. Its replicas are fetched again where other brokers have them",
+                    + " removed from log.dirs. Its replicas will be fetched again from other brokers where possible",
                     directoryId);
         }
     }
@@ -70,8 +71,8 @@ public sealed interface NodeEvent extends LoggedEvent {
     record FoundLogsMissing(String path, List<TopicPartition> partitions) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.warn("{} has no log of {}, though its checkpoints know records of it: this broker registers as one"
-                    + " that lost data", path, partitions);
+            to.warn("Log directory {} has no log for {}, although its checkpoints show that records existed. This"
+                    + " broker will report data loss when it registers", path, partitions);
         }
     }
 
@@ -79,7 +80,7 @@ public sealed interface NodeEvent extends LoggedEvent {
     record DeletesLogOfDeletedTopic(String path, Uuid topicId) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.info("Deleting {}: the metadata records the deletion of its topic {}", path, topicId);
+            to.info("Deleting {}: the metadata shows that topic {} was deleted", path, topicId);
         }
     }
 
@@ -87,8 +88,8 @@ public sealed interface NodeEvent extends LoggedEvent {
     record RegisteredAgain(int brokerId, long fromEpoch, long toEpoch) implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Broker {}: broker epoch {} -> {}, because the delayed registration of an earlier process had"
-                    + " replaced its own", brokerId, fromEpoch, toEpoch);
+            to.warn("Broker {}: broker epoch {} -> {}, because a delayed registration from an earlier process replaced"
+                    + " the current registration", brokerId, fromEpoch, toEpoch);
         }
     }
 

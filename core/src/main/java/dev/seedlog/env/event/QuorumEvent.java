@@ -64,7 +64,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
     record RejectedSnapshot(@Nullable String reason) implements QuorumEvent {
         @Override
         public void log(Logger to) {
-            to.warn("The leader has sent a damaged snapshot, which is fetched again: {}", reason);
+            to.warn("Received a corrupt snapshot from the leader; fetching it again: {}", reason);
         }
     }
 
@@ -81,8 +81,8 @@ public sealed interface QuorumEvent extends LoggedEvent {
     record BeganRepair(@Nullable String reason) implements QuorumEvent {
         @Override
         public void log(Logger to) {
-            to.error("The metadata log is damaged: {}. This node fetches it again from the leader, and does not vote"
-                    + " until then", reason);
+            to.error("The metadata log is corrupt: {}. This node will fetch the log from the leader, and will not vote"
+                    + " until the repair is complete", reason);
         }
     }
 
@@ -90,7 +90,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
     record CompletedRepair(long endOffset) implements QuorumEvent {
         @Override
         public void log(Logger to) {
-            to.info("The metadata log is repaired up to offset {}", endOffset);
+            to.info("The metadata log was repaired up to offset {}", endOffset);
         }
     }
 }

@@ -12,8 +12,8 @@ public sealed interface RecoveryEvent extends PartitionEvent {
             long replayedFromOffset) implements RecoveryEvent, WithEnd {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: recovered log from {} to {}; checked from offset {} on, replayed producers from"
-                    + " offset {} on", partition, startOffset, endOffset, checkedFromOffset, replayedFromOffset);
+            to.info("Partition {}: recovered log from {} to {}; checked from offset {}, replayed producer state from"
+                    + " offset {}", partition, startOffset, endOffset, checkedFromOffset, replayedFromOffset);
         }
     }
 
@@ -22,7 +22,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
             implements RecoveryEvent {
         @Override
         public void log(Logger to) {
-            to.error("cannot load log {}: {}", directory, reason);
+            to.error("Failed to load log {}: {}", directory, reason);
         }
     }
 
@@ -31,8 +31,8 @@ public sealed interface RecoveryEvent extends PartitionEvent {
             String suffix) implements RecoveryEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Log {} ends at offset {}, where {}. {} bytes of valid batches behind it are set aside in files"
-                    + " that end with {}: rename one to end with .log to read it with kafka-dump-log", directory,
+            to.warn("Log {} ends at offset {} ({}). Quarantined {} bytes of later valid batches in files that end with"
+                    + " {}. To read such a file with kafka-dump-log, rename it to end with .log", directory,
                     endOffset, reason, sizeBytes, suffix);
         }
     }
@@ -42,7 +42,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
             implements RecoveryEvent {
         @Override
         public void log(Logger to) {
-            to.info("Log {} ends at offset {}, where {}; no valid batch follows", directory, endOffset, reason);
+            to.info("Log {} ends at offset {} ({}); no valid batch follows", directory, endOffset, reason);
         }
     }
 
@@ -71,7 +71,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
             implements RecoveryEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Log {} seems to begin behind {}, which is set aside under a name that ends with {}", directory,
+            to.warn("Log {} appears to start after segment {}; quarantined the segment with the suffix {}", directory,
                     segment, suffix);
         }
     }

@@ -11,7 +11,8 @@ public sealed interface RepairEvent extends PartitionEvent {
     record FoundCorruption(TopicPartition partition, String range, String path) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: cannot read {} in {}; they are fetched again if another replica has them",
+            to.error("Partition {}: failed to read {} in {}; the records will be fetched again if another replica has"
+                    + " them",
                     partition, range, path);
         }
     }
@@ -24,7 +25,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record SkipsRange(TopicPartition partition, String range) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: no other replica has {}; readers skip them", partition, range);
+            to.warn("Partition {}: no other replica has {}; consumers will skip them", partition, range);
         }
     }
 
@@ -32,7 +33,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record FoundCorruptIndex(TopicPartition partition, String segment) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: an index or the producer snapshot of {} is damaged", partition, segment);
+            to.warn("Partition {}: an index or the producer snapshot of {} is corrupt", partition, segment);
         }
     }
 
@@ -48,7 +49,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record RewroteFiles(TopicPartition partition, String names, String directory) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: writes {} in {} again, because of damage", partition, names, directory);
+            to.warn("Partition {}: rewriting {} in {} because of corruption", partition, names, directory);
         }
     }
 
@@ -56,7 +57,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record RestoredSegment(TopicPartition partition, String path) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: {} was deleted; it is written again", partition, path);
+            to.warn("Partition {}: {} was deleted while in use; recreating the file", partition, path);
         }
     }
 
@@ -64,7 +65,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record RepairedRange(TopicPartition partition, String range, String quarantinedIn) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: repaired {} with the leader's batches; the damaged bytes are set aside in {}",
+            to.warn("Partition {}: repaired {} with the leader's batches; the corrupt bytes are quarantined in {}",
                     partition, range, quarantinedIn);
         }
     }
@@ -90,7 +91,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record Repaired(TopicPartition partition) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: the log has no damage any more", partition);
+            to.info("Partition {}: the log is no longer corrupt", partition);
         }
     }
 
@@ -98,8 +99,8 @@ public sealed interface RepairEvent extends PartitionEvent {
     record PostponedRepair(TopicPartition partition, int leaderId, String range, int brokerId) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: leader {} is damaged too and cannot repair {}; broker {} rejoins the ISR and"
-                    + " retries later. If this lasts, see 'seedlog discard-corrupt'", partition, leaderId, range,
+            to.warn("Partition {}: leader {} also has a corrupt log and cannot repair {}; broker {} will rejoin the ISR"
+                    + " and retry later. If this persists, see 'seedlog discard-corrupt'", partition, leaderId, range,
                     brokerId);
         }
     }
@@ -108,7 +109,8 @@ public sealed interface RepairEvent extends PartitionEvent {
     record Resigned(TopicPartition partition, int brokerId, int leaderId, List<Integer> isr) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: broker {} has resigned because of damage; leader {}, ISR {}", partition, brokerId,
+            to.info("Partition {}: broker {} resigned because its log is corrupt; leader {}, ISR {}",
+                    partition, brokerId,
                     leaderId, isr);
         }
     }
@@ -126,7 +128,7 @@ public sealed interface RepairEvent extends PartitionEvent {
     record BeganRefetch(TopicPartition partition, long fromOffset, String range) implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: fetches its log again from offset {} on, to repair {}", partition, fromOffset,
+            to.warn("Partition {}: fetching the log again from offset {} to repair {}", partition, fromOffset,
                     range);
         }
     }

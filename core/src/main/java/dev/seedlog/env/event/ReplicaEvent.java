@@ -60,8 +60,8 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record ReportedIncomplete(TopicPartition partition, int brokerId, String reason) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: broker {} reports its replica as incomplete, because {}. It leads only if no"
-                    + " other replica has more", partition, brokerId, reason);
+            to.warn("Partition {}: broker {} reported its replica as incomplete, because {}. The replica can become the"
+                    + " leader only if no other replica has more records", partition, brokerId, reason);
         }
     }
 
@@ -69,9 +69,9 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record AwaitsDirectory(TopicPartition partition, Uuid directoryId, String markerPath) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: offline, because its log directory with id {} is missing, and no other replica"
-                    + " leads. Stop the broker, mount the disk, and start it. If the disk is lost and no replica in"
-                    + " sync will return, give up its records with 'touch {}' and a restart; see"
+            to.error("Partition {}: offline, because its log directory with id {} is missing, and no other replica is"
+                    + " the leader. Stop the broker, mount the disk, and restart the broker. If the disk is lost and no"
+                    + " in-sync replica will return, accept the data loss with 'touch {}' and a restart; see"
                     + " specs/guides/repair.md, \"Replace a lost disk\"", partition, directoryId, markerPath);
         }
     }
@@ -80,9 +80,10 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record AwaitsQuarantinedLog(TopicPartition partition, String path, String formerPath) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: offline, because its log was set aside under other metadata, and no other replica"
-                    + " leads. If none in sync will return, stop the broker, run 'mv {} {}', and start it. To give up"
-                    + " these records, move them out of the log directory instead", partition, path, formerPath);
+            to.error("Partition {}: offline, because its log was quarantined under different cluster metadata, and no"
+                    + " other replica is the leader. If no in-sync replica will return, stop the broker, run 'mv {}"
+                    + " {}', and restart the broker. To discard these records, move them out of the log directory"
+                    + " instead", partition, path, formerPath);
         }
     }
 
@@ -90,8 +91,8 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record AheadOfMetadata(TopicPartition partition, int logEpoch, int leaderEpoch) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: not served, because its log has records of leader epoch {}, and this broker is"
-                    + " elected in epoch {}. The metadata is probably an earlier copy. Stop all nodes, and raise its"
+            to.error("Partition {}: not served, because its log has records from leader epoch {}, but this broker was"
+                    + " elected in epoch {}. The metadata is probably an outdated copy. Stop all nodes, and raise the"
                     + " epochs with 'seedlog recover'; see specs/guides/repair.md, \"Recover a lost quorum\"",
                     partition,
                     logEpoch, leaderEpoch);
@@ -102,8 +103,9 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record FoundOutdatedLog(TopicPartition partition, LogExtent log) implements ReplicaEvent, WithExtent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: the log from {} to {} is older than this broker's assignment. It is set aside and"
-                    + " fetched again when a leader can send these records", partition, log.startOffset(),
+            to.warn("Partition {}: the log from {} to {} is older than this broker's assignment. The log will be"
+                    + " quarantined and fetched again when a leader can send these records",
+                    partition, log.startOffset(),
                     log.endOffset());
         }
     }
@@ -138,7 +140,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record AdvancedMove(TopicPartition partition, Enum<?> state) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.debug("Partition {}: the move is in state {}", partition, state);
+            to.debug("Partition {}: the log directory move is in state {}", partition, state);
         }
     }
 
@@ -164,7 +166,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record CancelledMove(TopicPartition partition, String source, String target) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: the move from {} to {} is cancelled", partition, source, target);
+            to.info("Partition {}: the move from {} to {} was cancelled", partition, source, target);
         }
     }
 
@@ -172,7 +174,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record MoveFailed(TopicPartition partition, String target, @Nullable String reason) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: cannot move to {}: {}; retrying in 10 s", partition, target, reason);
+            to.error("Partition {}: failed to move to {}: {}; retrying in 10 s", partition, target, reason);
         }
     }
 
@@ -180,7 +182,8 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record HandedOver(TopicPartition partition, String directory, int leaderId) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: broker {} leads now, because {} is short of room", partition, leaderId, directory);
+            to.info("Partition {}: transferred leadership to broker {}, because {} is low on disk space",
+                    partition, leaderId, directory);
         }
     }
 }

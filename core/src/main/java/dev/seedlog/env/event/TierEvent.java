@@ -10,7 +10,8 @@ public sealed interface TierEvent extends PartitionEvent {
             implements TierEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: leads its manifest in epoch {}; it starts at offset {}, and uploads continue at {}",
+            to.info("Partition {}: claimed the manifest in leader epoch {}; the remote log starts at offset {}, and"
+                    + " uploads continue at {}",
                     partition, leaderEpoch, startOffset, uploadedEndOffset);
         }
     }
@@ -46,7 +47,7 @@ public sealed interface TierEvent extends PartitionEvent {
     record SkippedUploaded(TopicPartition partition, long toOffset) implements TierEvent {
         @Override
         public void log(Logger to) {
-            to.info("Partition {}: replicates from offset {}; earlier records are in the object store", partition,
+            to.info("Partition {}: replicating from offset {}; earlier records are in the object store", partition,
                     toOffset);
         }
     }
@@ -56,8 +57,8 @@ public sealed interface TierEvent extends PartitionEvent {
             implements TierEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: its log ends at offset {}, and its uploads at {}. It continues there; any later"
-                    + " records are lost", partition, logEndOffset, uploadedEndOffset);
+            to.warn("Partition {}: the local log ends at offset {}, but the remote log ends at {}. Continuing from the"
+                    + " end of the remote log; any later records are lost", partition, logEndOffset, uploadedEndOffset);
         }
     }
 
@@ -68,8 +69,9 @@ public sealed interface TierEvent extends PartitionEvent {
     record CutManifest(TopicPartition partition, long firstOffset, long lastOffset, String url) implements TierEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: the leader's log differs from the uploaded offsets {} to {}, so the manifest drops"
-                    + " them. Their objects stay in {} until retention passes these offsets", partition, firstOffset,
+            to.error("Partition {}: the leader's log differs from the uploaded offsets {} to {}, so they were removed"
+                    + " from the manifest. Their objects stay in {} until retention passes these offsets",
+                    partition, firstOffset,
                     lastOffset, url);
         }
     }
@@ -79,7 +81,8 @@ public sealed interface TierEvent extends PartitionEvent {
             implements TierEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: {}. Rebuilt it from the objects: it starts at offset {}, and uploads continue at {}",
+            to.warn("Partition {}: {}. Rebuilt the manifest from the objects: the remote log starts at offset {}, and"
+                    + " uploads continue at {}",
                     partition, reason, startOffset, uploadedEndOffset);
         }
     }
@@ -88,8 +91,9 @@ public sealed interface TierEvent extends PartitionEvent {
     record QuarantinedObjects(TopicPartition partition, long belowOffset, String url) implements TierEvent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: the objects below offset {} in {} do not connect to its log. They are not served,"
-                    + " and stay until they do, or retention passes them", partition, belowOffset, url);
+            to.warn("Partition {}: quarantined the objects below offset {} in {}, because a gap separates them from the"
+                    + " log. They are kept, but not served, until the gap is filled or retention deletes them",
+                    partition, belowOffset, url);
         }
     }
 }

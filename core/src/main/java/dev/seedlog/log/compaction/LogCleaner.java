@@ -121,7 +121,7 @@ public final class LogCleaner {
         try {
             more = requireCurrent().advance();
         } catch (LogDirectoryOffline e) {
-            LOGGER.debug("{} is not compacted: {}", requireCurrentLog().partition(), e.getMessage());
+            LOGGER.debug("Failed to compact {}: {}", requireCurrentLog().partition(), e.getMessage());
         }
         long workedBytes = requireCurrent().takeWorkedBytes();
         metrics.worked(workedBytes);
@@ -142,7 +142,7 @@ public final class LogCleaner {
 
     private void noteEnd() {
         if (requireCurrent().failure() != null) {
-            LOGGER.warn("{} is not compacted any more: {}", requireCurrentLog().directory(),
+            LOGGER.warn("Stopped compacting {}: {}", requireCurrentLog().directory(),
                     requireCurrent().failure().getMessage());
             uncleanable.put(currentLog, requireCurrent().dirtyBytes());
         }

@@ -141,7 +141,7 @@ final class LogCompaction implements OngoingCompaction {
         } catch (DiskException e) {
             if (e.kind() == DiskException.Kind.NO_SPACE && state == State.COPYING) {
                 // The log is unchanged, and there may be enough space the next time.
-                LOGGER.warn("{} is not compacted: {}", log.directory(), e.getMessage());
+                LOGGER.warn("Failed to compact {}: {}", log.directory(), e.getMessage());
                 abandon();
                 return false;
             }
@@ -152,7 +152,7 @@ final class LogCompaction implements OngoingCompaction {
             throw e;
         } catch (CorruptFileException | BadBatchException e) {
             if (e instanceof BadBatchException bad && bad.error() == BatchError.MEMORY_SHORT) {
-                LOGGER.info("Compaction of {} is postponed: {}", log.directory(), e.getMessage());
+                LOGGER.info("Postponed compaction of {}: {}", log.directory(), e.getMessage());
                 abandon();
                 return false;
             }
@@ -298,8 +298,8 @@ final class LogCompaction implements OngoingCompaction {
 
     private void mapped() {
         if (mappedEndOffset <= range.firstDirtyOffset()) {
-            failure = new IllegalStateException("the keys of one batch are more than log.cleaner.dedupe.buffer.size,"
-                    + " " + mapper.maxBytes() + " bytes, has room for");
+            failure = new IllegalStateException("the keys of a single batch do not fit in"
+                    + " log.cleaner.dedupe.buffer.size (" + mapper.maxBytes() + " bytes)");
             abandon();
             return;
         }
@@ -381,7 +381,8 @@ final class LogCompaction implements OngoingCompaction {
         isInBatch = left == BatchFilter.UNFINISHED;
         if (left != null && !isInBatch) {
             if (!log.context().space().tryTakeForCompaction(left.lengthBytes())) {
-                throw new DiskException(DiskException.Kind.NO_SPACE, log.directory(), "no room for the copy", null);
+                throw new DiskException(DiskException.Kind.NO_SPACE, log.directory(), "not enough disk space for the"
+                        + " compacted copy", null);
             }
             requireOutput().add(left);
             workedBytes += left.lengthBytes();

@@ -170,6 +170,6 @@ final class SegmentSwap {
 
     @Override
     public String toString() {
-        return state + (flushing > 0 ? ", " + flushing + " flushes on their way" : "");
+        return state + (flushing > 0 ? ", " + flushing + " flushes in progress" : "");
     }
 }

@@ -76,7 +76,7 @@ final class Ballast {
                 timer.startIn(SLICE_PAUSE_NANOS);
             }
         } catch (DiskException e) {
-            LOG.warn("{} stays incomplete until the next start: {}", path, e.getMessage());
+            LOG.warn("Failed to fill the ballast file {}; retrying at the next startup: {}", path, e.getMessage());
         }
     }
 

@@ -39,7 +39,7 @@ public final class DirectoryEpoch {
             List<String[]> entries = bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1);
             return entries.isEmpty() ? 0 : CheckpointText.number(path, entries.get(0)[0]);
         } catch (CorruptFileException e) {
-            LOGGER.warn("{}; the directory counts as one that was restored from a backup", e.getMessage());
+            LOGGER.warn("{}; treating the directory as restored from a backup", e.getMessage());
             return 0;
         }
     }

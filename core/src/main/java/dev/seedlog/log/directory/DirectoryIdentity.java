@@ -53,7 +53,7 @@ public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullabl
         }
         if (found.clusterId() != null && !found.clusterId().equals(clusterId)) {
             throw new IllegalStateException("log directory " + directory + " belongs to cluster " + found.clusterId()
-                    + ", but this node is of cluster " + clusterId + "; " + MetaProperties.ADVICE);
+                    + ", but this node belongs to cluster " + clusterId + "; " + MetaProperties.ADVICE);
         }
         if (found.nodeId() >= 0 && found.nodeId() != nodeId) {
             throw new IllegalStateException("log directory " + directory + " belongs to node " + found.nodeId()

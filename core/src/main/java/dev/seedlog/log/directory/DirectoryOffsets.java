@@ -132,7 +132,7 @@ final class DirectoryOffsets {
             }
             return offsets;
         } catch (CorruptFileException e) {
-            LOGGER.warn("{}; it is ignored", e.getMessage());
+            LOGGER.warn("{}; ignoring the file", e.getMessage());
             return null;
         }
     }

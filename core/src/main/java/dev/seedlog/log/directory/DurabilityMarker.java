@@ -190,7 +190,7 @@ public final class DurabilityMarker {
             // An empty file still shows that Seedlog has used the directory.
             SmallFiles.emptyIfExists(disk, path());
         } catch (DiskException e) {
-            LOGGER.error("{} could not be emptied; it must be before the next start, because a flush failed", path(),
+            LOGGER.error("Failed to empty {} after a flush failure; empty this file before restarting the node", path(),
                     e);
         }
     }

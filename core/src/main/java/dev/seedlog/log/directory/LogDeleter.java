@@ -158,7 +158,8 @@ public final class LogDeleter {
         String name = directory.substring(nameAt, directory.lastIndexOf(LogFileNames.DELETE_DIRECTORY));
         String stray = directory.substring(0, nameAt) + LogFileNames.hiddenFromKafka(name + LogFileNames.STRAY);
         disk.rename(directory, stray);
-        LOGGER.warn("{} keeps the set-aside files {} of a replica that was moved or removed", stray, kept);
+        LOGGER.warn("Keeping {}, which contains the quarantined files {} of a replica that was moved or removed",
+                stray, kept);
     }
 
     private Uuid uniqueId() {

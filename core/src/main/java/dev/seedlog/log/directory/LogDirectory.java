@@ -277,7 +277,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         try {
             found.deleted().forEach(directory -> LogDeleter.deleteNow(env.disk(), directory, false));
         } catch (DiskException e) {
-            health.fail("deleting what an earlier process has renamed", e);
+            health.fail("completing the deletions of an earlier process", e);
         }
         return health.isOnline();
     }
@@ -350,7 +350,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     @Override
     public void add(PartitionLog log) {
         Invariant.check(state != State.CLOSING && state != State.CLOSED, "log-directory-state", log.partition(),
-                "a log is added to a directory that is closing");
+                "cannot add a log to a directory that is closing");
         offsets.add(log);
         partitions.remove(log.partition());
     }
@@ -420,7 +420,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      */
     public void closeCleanly(long epoch, Runnable closed) {
         health.check();
-        Invariant.check(state == State.OPEN, "log-directory-state", "only an open directory is closed");
+        Invariant.check(state == State.OPEN, "log-directory-state", "cannot close a directory that is not open");
         state = State.CLOSING;
         run.abandon();
         directoryEpoch.abandon();
@@ -446,7 +446,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
                 inOrder(() -> FileReplacement.start(env.disk(), path, LogFileNames.CLEAN_SHUTDOWN,
                         CleanShutdownMarker.encode(brokerEpoch), this::onMarker));
             } else {
-                LOGGER.warn("{} is not marked as cleanly stopped: {} was never loaded", path, partitions);
+                LOGGER.warn("Not writing the clean shutdown marker in {}: {} was never loaded", path, partitions);
                 onMarker(null);
             }
         }
@@ -462,7 +462,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     private void onMarker(@Nullable DiskException failure) {
         if (failure != null) {
-            health.fail("writing the marker of a clean stop", failure);
+            health.fail("writing the clean shutdown marker", failure);
         } else if (state == State.CLOSING) {
             state = State.CLOSED;
             releaseLock();
@@ -536,12 +536,12 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         try {
             run.begin(incarnation, registered, acksFlushed, failure -> {
                 if (failure != null) {
-                    health.fail("beginning a run", failure);
+                    health.fail("recording the broker's startup", failure);
                 }
                 done.run();
             });
         } catch (DiskException e) {
-            health.fail("beginning a run", e);
+            health.fail("recording the broker's startup", e);
             done.run();
         }
     }

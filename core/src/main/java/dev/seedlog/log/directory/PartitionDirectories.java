@@ -53,7 +53,7 @@ final class PartitionDirectories {
             return name;
         }
         disk.rename(path + "/" + name, path + "/" + hidden);
-        LOGGER.info("Renamed the set-aside log {}/{} to {}, which Kafka ignores", path, name, hidden);
+        LOGGER.info("Renamed the quarantined log {}/{} to {}, which Kafka ignores", path, name, hidden);
         return hidden;
     }
 
@@ -80,7 +80,7 @@ final class PartitionDirectories {
     }
 
     private void warn(String name) {
-        LOGGER.warn("{}/{} is not the directory of a partition of this node; it is left alone", path, name);
+        LOGGER.warn("Ignoring {}/{}, which is not a partition directory of this node", path, name);
     }
 
     /** The directory name of each log, including future logs. */

@@ -9,17 +9,17 @@ import java.util.Locale;
 public enum QuarantineReason {
 
     /** The cluster metadata assigns no such replica to this broker: the topic is unknown or was reassigned. */
-    NO_REPLICA("the metadata assigns no replica of it to this broker"),
+    NO_REPLICA("the metadata does not assign the partition to this broker"),
     /** A {@link #NO_REPLICA} log that is stale, because the broker has since had a newer log of the partition. */
     SUPERSEDED("this broker has a newer log of the partition"),
     /** The replica was moved to another log directory, and the process died before it deleted this log. */
     MOVED("the replica was moved to another log directory"),
     /** The log is a possibly incomplete future log whose source log has been lost. */
-    UNFINISHED_COPY("it is a copy that was not complete when the log that it was made of was lost"),
+    UNFINISHED_COPY("it is an incomplete copy whose source log was lost"),
     /** The cluster metadata contains a different topic with the same name. */
-    OTHER_TOPIC("the metadata has another topic of that name"),
+    OTHER_TOPIC("the metadata has a different topic with the same name"),
     /** The log's topic id is unknown, so the log may belong to a deleted topic with the same name. */
-    NO_TOPIC_ID("its topic id is unknown, because partition.metadata is missing or damaged");
+    NO_TOPIC_ID("its topic id is unknown, because partition.metadata is missing or corrupt");
 
     private final String explanation;
 

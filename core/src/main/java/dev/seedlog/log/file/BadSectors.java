@@ -108,7 +108,7 @@ public final class BadSectors {
 
     private void add(DiskException failure, long sector) {
         if (!wereFoundIn(failure.path())) {
-            LOGGER.warn("{}; the unreadable sectors count as damage. Replace the disk if this recurs",
+            LOGGER.warn("{}; treating the unreadable sectors as corrupt. Replace the disk if this recurs",
                     failure.getMessage());
         }
         if (found.computeIfAbsent(failure.path(), path -> new TreeSet<>()).add(sector) && ++count > MAX_SECTORS) {

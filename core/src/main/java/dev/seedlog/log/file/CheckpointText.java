@@ -69,7 +69,7 @@ public final class CheckpointText {
         }
         if (bytes[bytes.length - 1] != '\n') {
             // A truncated number would still look like a number.
-            throw new CorruptFileException(path, "its last line has no end");
+            throw new CorruptFileException(path, "its last line is not terminated");
         }
         if (!lines.get(0).strip().equals(VERSION)) {
             throw new CorruptFileException(path, "version '" + shown(lines.get(0)) + "' where 0 was expected");

@@ -81,7 +81,7 @@ public final class FileReplacement {
             file.close();
             return;
         }
-        Invariant.check(state == State.FLUSHING_FILE, "log-replacement-state", "a file is flushed once");
+        Invariant.check(state == State.FLUSHING_FILE, "log-replacement-state", "a file flush completed twice");
         file.close();
         if (failure != null) {
             end(State.FAILED, failure);
@@ -100,7 +100,8 @@ public final class FileReplacement {
         if (state == State.ABANDONED) {
             return;
         }
-        Invariant.check(state == State.FLUSHING_DIRECTORY, "log-replacement-state", "a directory is flushed once");
+        Invariant.check(state == State.FLUSHING_DIRECTORY, "log-replacement-state", "a directory flush completed"
+                + " twice");
         end(failure == null ? State.DONE : State.FAILED, failure);
     }
 

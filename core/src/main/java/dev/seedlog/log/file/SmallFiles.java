@@ -40,7 +40,7 @@ public final class SmallFiles {
         try {
             long size = file.size();
             if (size > maxBytes) {
-                throw new CorruptFileException(path, size + " bytes are too many");
+                throw new CorruptFileException(path, size + " bytes exceed the size limit");
             }
             byte[] bytes = new byte[(int) size];
             int read = size == 0 ? 0 : new BadSectors().read(disk, file, 0, new UnsafeBuffer(bytes), 0, bytes.length);

@@ -25,7 +25,7 @@ public final class StrayFiles {
         try {
             return disk.list(directory);
         } catch (DiskException e) {
-            LOGGER.debug("{} is not listed: {}", directory, e.getMessage());
+            LOGGER.debug("Failed to list {}: {}", directory, e.getMessage());
             return List.of();
         }
     }
@@ -38,7 +38,7 @@ public final class StrayFiles {
                 try {
                     sizes.put(entry.name(), sizeOf(disk, directory + "/" + entry.name()));
                 } catch (DiskException e) {
-                    LOGGER.debug("{}/{} is not measured: {}", directory, entry.name(), e.getMessage());
+                    LOGGER.debug("Failed to read the size of {}/{}: {}", directory, entry.name(), e.getMessage());
                 }
             }
         }

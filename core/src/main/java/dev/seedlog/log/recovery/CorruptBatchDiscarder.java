@@ -56,7 +56,7 @@ public final class CorruptBatchDiscarder {
         List<CorruptRange> ranges = new ArrayList<>(segment.corruption().ranges());
         // Only a following batch reveals a range's end offset. Discarding a range without one would reuse offsets.
         if (ranges.removeIf(range -> range.endPosition() == segment.sizeBytes() && hasNoBatchAfter(segment))) {
-            remaining.add("The last batch of the log is damaged. It can be given up once another batch follows it."
+            remaining.add("The last batch of the log is corrupt. It can be discarded once another batch follows it."
                     + " Produce that batch with enable.idempotence=false.");
         }
         if (!ranges.isEmpty()) {

@@ -122,7 +122,7 @@ final class MissingSegments {
         } else if (segment.baseOffset() < log.gapsBelow && summary != null
                 && segment.baseOffset() < requireNonNull(log.inventory).lastBaseOffset()
                 && segment.contradicts(summary)) {
-            onHole(segment.baseOffset(), nextBase, "the segment has other batches than it had");
+            onHole(segment.baseOffset(), nextBase, "the segment's batches have changed");
         } else if (nextBase > gapsBelow() && segment.readNextOffset() >= 0) {
             onHole(segment.readNextOffset(), nextBase, PROBLEM);
         }

@@ -210,12 +210,11 @@ final class SegmentRecovery {
     /** Prepares to truncate the log within this segment, or before it if its base offset is out of sequence. */
     private void beginTruncation(Segment segment) {
         if (hints.clean() || requireCheck().endOffset() < hints.recoveryPoint()) {
-            throw new CorruptFileException(segment.file().path(), "at position " + requireCheck().position()
-                    + ", offset "
-                    + requireCheck().endOffset() + ": " + requireCheck().problem()
-                    + ". These records were flushed to the disk, so they"
-                    + " are damaged, not torn by a crash; restore the file, or, if another replica is in sync, move the"
-                    + " partition's directory out of the log directory and let it be replicated again");
+            throw new CorruptFileException(segment.file().path(), "at position " + requireCheck().position() + ","
+                    + " offset " + requireCheck().endOffset() + ": " + requireCheck().problem() + ". These records were"
+                    + " flushed to the disk, so they are corrupt, not torn by a crash; restore the file, or, if another"
+                    + " replica is in sync, move the partition's directory out of the log directory and let it be"
+                    + " replicated again");
         }
         checkUnreadableEnd(segment);
         int number = log.segments.floor(segment.baseOffset());

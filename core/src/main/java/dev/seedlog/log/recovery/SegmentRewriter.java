@@ -63,7 +63,7 @@ record SegmentRewriter(StoppedLog log, Segment segment, List<CorruptRange> range
         for (long position = fromPosition; position < toPosition; position += CHUNK_BYTES) {
             int lengthBytes = (int) Math.min(CHUNK_BYTES, toPosition - position);
             if (segment.file().read(position, chunk, 0, lengthBytes) < lengthBytes) {
-                throw new CorruptFileException(segment.file().path(), "it was truncated meanwhile");
+                throw new CorruptFileException(segment.file().path(), "it was truncated concurrently");
             }
             target.write(target.size(), new BufferSlice[] {new BufferSlice(chunk, 0, lengthBytes)}, 1);
         }

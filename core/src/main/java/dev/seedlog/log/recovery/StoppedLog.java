@@ -150,7 +150,7 @@ final class StoppedLog implements LogView {
         }
 
         private static IllegalStateException rejection() {
-            return new IllegalStateException("a tool uses no checkpoints");
+            return new IllegalStateException("offline tools do not use checkpoints");
         }
     }
 }

@@ -97,7 +97,7 @@ public final class BatchScan {
         load(position, RecordBatch.HEADER_SIZE_BYTES);
         batch.wrap(window, (int) (position - windowAt));
         if (batch.magic() != RecordBatch.MAGIC) {
-            return invalid("magic " + batch.magic() + " where only 2 may be");
+            return invalid("magic " + batch.magic() + " where only 2 is supported");
         }
         long sizeBytes = (long) RecordBatch.LENGTH_PREFIX_BYTES + batch.batchLength();
         if (sizeBytes < RecordBatch.HEADER_SIZE_BYTES || sizeBytes > remaining) {

@@ -74,7 +74,7 @@ public final class DirectorySpace {
             reserveBytes = limits.reserveBytes() != DERIVED_RESERVE ? limits.reserveBytes()
                     : Math.min(MAX_DERIVED_BYTES, totalBytes / DERIVED_PART);
         } catch (DiskException e) {
-            LOG.debug("Log directory {}: its free space is unknown: {}", directory(), e.getMessage());
+            LOG.debug("Log directory {}: failed to read the free disk space: {}", directory(), e.getMessage());
             return;
         }
         freeBytes = usableBytes - turnBytes;

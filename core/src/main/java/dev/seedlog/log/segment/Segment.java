@@ -103,7 +103,7 @@ public final class Segment {
         long size = segment.file.size();
         if (size > Integer.MAX_VALUE) {
             segment.close();
-            throw new CorruptFileException(segment.path(), size + " bytes are too many");
+            throw new CorruptFileException(segment.path(), size + " bytes exceed the size limit");
         }
         segment.sizeBytes = (int) size;
         segment.offsetsChecksum = size == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;

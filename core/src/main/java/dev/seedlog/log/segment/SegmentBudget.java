@@ -40,8 +40,8 @@ final class SegmentBudget {
         if (segments < maxSegments || sizeBytes >= LARGE_SEGMENT_BYTES || segmentsOfLog <= MIN_SEGMENTS_OF_LOG) {
             return true;
         }
-        warnings.add(clock.nanoTime(), "Small segments do not roll, because a shard has " + maxSegments
-                + " segments in a log directory", "; lower the retention of topics, or raise the heap");
+        warnings.add(clock.nanoTime(), "Not rolling small segments, because a shard has " + maxSegments + " segments in"
+                + " a log directory", "; reduce topic retention, or increase the heap size");
         return false;
     }
 }

@@ -76,7 +76,7 @@ public final class TransactionIndex {
     AbortedTransaction get(int number) {
         int read = requireNonNull(file).read((long) number * ENTRY_BYTES, entry, 0, ENTRY_BYTES);
         if (read != ENTRY_BYTES) {
-            throw new CorruptFileException(path, "entry " + number + " of " + entries + " is not there");
+            throw new CorruptFileException(path, "entry " + number + " of " + entries + " is missing");
         }
         return decode(entry, 0);
     }

@@ -32,7 +32,7 @@ public final class FetchedBatchReader {
      */
     public FetchedBatches read(Payload payload) {
         if (!(payload instanceof Payload.Bytes bytes)) {
-            throw new IllegalArgumentException("a received payload is in memory");
+            throw new IllegalArgumentException("a received payload must be in memory");
         }
         BufferSlice slice = bytes.slice();
         BatchCursor cursor = new BatchCursor().wrap(slice.buffer(), slice.offset(), slice.lengthBytes());
@@ -74,7 +74,7 @@ public final class FetchedBatchReader {
         }
         if (batch.partitionLeaderEpoch() < 0 || batch.partitionLeaderEpoch() < epochBefore) {
             throw new BadBatchException(BatchError.INVALID, "a batch at " + batch.baseOffset() + " of epoch "
-                    + batch.partitionLeaderEpoch() + " behind one of epoch " + epochBefore);
+                    + batch.partitionLeaderEpoch() + " follows a batch of epoch " + epochBefore);
         }
     }
 }

@@ -57,11 +57,12 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
                 break;
             }
             if (isCorrupt(batch, isFirst ? 0 : end)) {
-                return rejected("the batch at " + batch.baseOffset() + " is damaged");
+                return rejected("the batch at " + batch.baseOffset() + " is corrupt");
             }
             if (batch.baseOffset() > Math.max(end, leaderGapsBelow)) {
                 if (isFirst) {
-                    return rejected("it has no offsets from " + end + " to before " + batch.baseOffset());
+                    return rejected("the leader's log is missing offsets from " + end + " to before "
+                            + batch.baseOffset());
                 }
                 break;
             }
@@ -74,7 +75,7 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
             return new AppendableBatches(lengthBytes, gapsBelow, null);
         }
         return rejected(OldMessages.isAtStartOf(records.slice(lengthBytes, records.lengthBytes() - lengthBytes))
-                ? "those at offset " + end + " have message format 0 or 1, which Seedlog does not read. They are"
+                ? "the records at offset " + end + " have message format 0 or 1, which Seedlog does not read. They are"
                         + " intact, so keep this partition on Kafka's brokers. " + OldMessages.REMEDY
                 : cursor.problem());
     }

@@ -110,7 +110,8 @@ final class LeaderConnection implements ChannelListener {
     void closeIfStalled() {
         if (channel != null && channel.pollStalled()) {
             env.probes().hit("replica.response.stalled");
-            LOG.info("Closing the connection to {}: its response has stalled, and others wait for the memory", address);
+            LOG.info("Closing the connection to {}: its response has stalled, and other connections are waiting for"
+                    + " memory", address);
             close();
         }
     }

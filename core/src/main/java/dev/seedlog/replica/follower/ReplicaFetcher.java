@@ -301,7 +301,7 @@ final class ReplicaFetcher {
         } else if (error != ErrorCode.NONE) {
             fail(partition, error);
         } else if (!FollowerDiskSpace.tryTake(partition, data)) {
-            backOff(partition, "its log directory has no room");
+            backOff(partition, "its log directory is low on disk space");
         } else if (data.divergingEpoch().endOffset() >= 0) {
             env.probes().hit("replica.diverged");
             partition.truncate(new EpochEnd(data.divergingEpoch().epoch(), data.divergingEpoch().endOffset()),

@@ -125,9 +125,9 @@ public final class LowDiskSpacePolicy {
     }
 
     private AppendOutcome rejection(int brokerId, String directory) {
-        return AppendOutcome.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, "Too few replicas of " + log.partition()
-                + " have room: log directory " + directory + " of broker " + brokerId + " has reached "
-                + BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES + "; free space there");
+        return AppendOutcome.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, "Too few replicas of " + log.partition() + " have"
+                + " free disk space: log directory " + directory + " of broker " + brokerId + " has reached "
+                + BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES + "; free up disk space");
     }
 
     private InSyncReplicas replicas() {
@@ -145,7 +145,7 @@ public final class LowDiskSpacePolicy {
 
         @Override
         public void rejected(ErrorCode error) {
-            LOG.debug("Partition {}: not handed over: {}", log.partition(), error);
+            LOG.debug("Partition {}: failed to transfer leadership: {}", log.partition(), error);
         }
     }
 }

@@ -16,7 +16,7 @@ public final class BadObjectException extends RuntimeException {
     }
 
     static BadObjectException corrupted(String problem) {
-        return new BadObjectException("it is damaged: " + problem, false);
+        return new BadObjectException("it is corrupt: " + problem, false);
     }
 
     /**

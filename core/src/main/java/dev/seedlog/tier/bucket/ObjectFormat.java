@@ -61,15 +61,15 @@ enum ObjectFormat {
         try {
             WireReader in = new WireReader().wrap(BufferSlice.of(bytes));
             if (in.readInt32("kind") != magic) {
-                throw BadObjectException.corrupted("it is no " + noun);
+                throw BadObjectException.corrupted("it is not a valid " + noun);
             }
             if (in.readInt32("checksum") != checksum(bytes, VERSION_AT)) {
                 throw BadObjectException.corrupted("its checksum is wrong");
             }
             short version = in.readInt16("version");
             if (version != VERSION) {
-                throw new BadObjectException("the " + noun + " has format " + version + ", and this release reads "
-                        + VERSION + "; use the release that has written it", true);
+                throw new BadObjectException("the " + noun + " has format " + version + ", but this release reads "
+                        + VERSION + "; use the release that wrote it", true);
             }
             T decoded = fields.apply(in);
             in.requireEnd(noun);

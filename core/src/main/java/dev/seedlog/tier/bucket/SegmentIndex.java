@@ -34,7 +34,7 @@ public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedM
                 requireNonNull(in.readBytes(true, false, "producers"))));
         if (index.chunkOf(index.name.endOffset() - 1) == index.chunks.size()
                 || index.chunks.stream().anyMatch(chunk -> chunk.position() < 0 || chunk.sizeBytes() <= 0)) {
-            throw BadObjectException.corrupted("its chunks are not those of a segment");
+            throw BadObjectException.corrupted("its chunks do not form a valid segment");
         }
         return index;
     }

@@ -27,7 +27,7 @@ class AppendableBatchesTest {
     @Test
     void onlyTheFirstBatchMayOverlap() {
         assertEquals(accepted(1), check(batch(9, 5)));
-        assertEquals(rejected("the batch at 11 is damaged"), check(batch(10, 5), batch(11, 5)));
+        assertEquals(rejected("the batch at 11 is corrupt"), check(batch(10, 5), batch(11, 5)));
     }
 
     @Test
@@ -48,7 +48,7 @@ class AppendableBatchesTest {
     @Test
     void aGapWithoutAReasonEndsThePrefixOrRejectsTheResponse() {
         assertEquals(accepted(2), check(batch(10, 5), batch(12, 5), batch(30, 5)));
-        assertEquals(rejected("it has no offsets from 10 to before 30"), check(batch(30, 5)));
+        assertEquals(rejected("the leader's log is missing offsets from 10 to before 30"), check(batch(30, 5)));
     }
 
     @Test
@@ -62,8 +62,8 @@ class AppendableBatchesTest {
     void oneCorruptBatchRejectsTheResponse() {
         byte[] flipped = batch(12, 5);
         flipped[BATCH_BYTES - 2] ^= 1;
-        assertEquals(rejected("the batch at 12 is damaged"), check(batch(10, 5), flipped));
-        assertEquals(rejected("the batch at 10 is damaged"), check(batch(10, -2)));
+        assertEquals(rejected("the batch at 12 is corrupt"), check(batch(10, 5), flipped));
+        assertEquals(rejected("the batch at 10 is corrupt"), check(batch(10, -2)));
         assertNotNull(check(batch(10, 5), new byte[BATCH_BYTES]).problem());
     }
 

@@ -87,7 +87,7 @@ class FormatCommandTest {
         format("--cluster-id", "mine", "--dir", data.toString());
         String before = Files.readString(data.resolve("meta.properties"));
         assertEquals(ExitStatus.USAGE, format("--cluster-id", "mine", "--dir", data.toString()));
-        assertTrue(err.toString().contains("is formatted already, for cluster mine"), err.toString());
+        assertTrue(err.toString().contains("is already formatted for cluster mine"), err.toString());
         assertEquals(ExitStatus.OK, format("--cluster-id", "mine", "--dir", data.toString(), "-g"));
         assertEquals(ExitStatus.USAGE, format("--cluster-id", "other", "--dir", data.toString(), "-g"));
         assertEquals(before, Files.readString(data.resolve("meta.properties")));

@@ -25,7 +25,7 @@ class LeaderCatchUpTest {
             t.produce(31).awaitLocalStart(30).fail(StoreFault.OUTAGE);
             t.leader().loseDisk().format().start().awaitServing();
             t.acknowledged.tailMap(30L).clear();
-            t.awaitProblem("does not lead").runFor(10_000);
+            t.awaitProblem("cannot lead").runFor(10_000);
             assertFalse(t.isLeading());
 
             t.store.clearFaults();

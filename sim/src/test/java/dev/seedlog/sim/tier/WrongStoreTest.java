@@ -87,7 +87,7 @@ class WrongStoreTest {
 
             t.store.mount(broker.stop().host(), earlier);
             broker.start().awaitServing();
-            t.awaitProblem("the store lacks some of its records");
+            t.awaitProblem("the object store is missing some of the partition's records");
             assertEquals(-1, t.fetchAfter(missingEpoch, 20).divergingEpoch().endOffset());
             t.store.unmount(broker.host());
         }
@@ -118,7 +118,7 @@ class WrongStoreTest {
                 t.cluster.node(2).config(URL, ELSEWHERE).restart().awaitServing();
                 t.cluster.awaitIsr(NAME, 0, List.of(1, 2));
                 t.cluster.node(1).restart().awaitServing();
-                t.produce(20).awaitProblem("the cluster's store is " + LOCATION);
+                t.produce(20).awaitProblem("the cluster's object store is " + LOCATION);
             });
 
             t.cluster.node(2).config(URL, LOCATION).restart().awaitServing();
@@ -144,7 +144,7 @@ class WrongStoreTest {
             SimulatedNode broker = t.produce(25).awaitLocalStart(20).leader().stop();
             Map<String, byte[]> mounted = t.restore(LOCATION, Map.of());
             broker.start().awaitServing();
-            expectUnchanged(t, LOCATION, () -> t.produce(20).awaitProblem("it is not the cluster's store"));
+            expectUnchanged(t, LOCATION, () -> t.produce(20).awaitProblem("it is not the cluster's object store"));
 
             t.restore(LOCATION, mounted);
             t.awaitLocalStart(40).expectReadsFrom(0);
@@ -157,7 +157,7 @@ class WrongStoreTest {
             SimulatedNode broker = t.produce(25).awaitLocalStart(20).leader().loseDisk();
             t.store.mount(broker.host(), t.store.emptyCopy());
             broker.start().awaitServing();
-            t.awaitProblem("it is not the cluster's store").runFor(3_000);
+            t.awaitProblem("it is not the cluster's object store").runFor(3_000);
             // A delay without a duration marks the moment at which the next search begins.
             t.fail(StoreFault.DELAY).maxDelay(1).where(t.url(BucketLayout.MANIFEST)::equals);
             t.cluster.stepUntil(() -> t.store.hits(StoreFault.DELAY) > 0);
@@ -195,7 +195,7 @@ class WrongStoreTest {
             t.store.clearFaults();
 
             expectUnchanged(t, ELSEWHERE, () -> broker.config(URL, ELSEWHERE).start().awaitServing());
-            t.awaitProblem("it lacks records of orders-0");
+            t.awaitProblem("it is missing records of orders-0");
 
             broker.config(URL, LOCATION).restart();
             t.cluster.awaitUntil(() -> t.cluster.metadata().storage().store().url().equals(LOCATION));

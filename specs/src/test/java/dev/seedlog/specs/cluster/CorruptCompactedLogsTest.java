@@ -438,7 +438,7 @@ class CorruptCompactedLogsTest {
         start("compact", ALL);
         corruptAllReplicasAt(29);
 
-        assertTrue(giveUp(cluster.node(3).stop(), true).contains("The last batch of the log is damaged"));
+        assertTrue(giveUp(cluster.node(3).stop(), true).contains("The last batch of the log is corrupt"));
         assertFalse(replica(3).isWhole());
     }
 

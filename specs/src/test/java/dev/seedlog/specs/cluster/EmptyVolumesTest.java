@@ -277,7 +277,7 @@ class EmptyVolumesTest {
 
         node.config(CLUSTER_ID, "another").allowExit().start().awaitExit();
 
-        assertTrue(node.exitReason().contains("but this node is of cluster another"), node.exitReason());
+        assertTrue(node.exitReason().contains("but this node belongs to cluster another"), node.exitReason());
         node.config(CLUSTER_ID, null);
     }
 }

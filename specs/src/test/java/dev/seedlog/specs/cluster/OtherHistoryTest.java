@@ -70,7 +70,7 @@ class OtherHistoryTest {
         meetsOtherHistory.run();
         node.awaitExit().retire();
 
-        assertTrue(node.exitReason().contains("another history"), node.exitReason());
+        assertTrue(node.exitReason().contains("conflicting metadata history"), node.exitReason());
         assertEquals(before, files(node).records());
         assertTrue(node.disk().names("/data", true).containsAll(logs));
     }
@@ -189,7 +189,8 @@ class OtherHistoryTest {
         assertTrue(recover(1, List.of("/copy"), null, true).contains("different histories"));
         assertNull(recover(1, List.of(), "/copy", false));
         assertTrue(printed.containsAll(List.of("What may be lost:",
-                "  - records that only a broker has which does not return, if you give it up")), printed::toString);
+                "  - records stored only on a broker that does not return, if you continue without that broker")),
+                printed::toString);
         assertEquals(before, files(controller).records());
         assertEquals(names, controller.disk().names("/data", true));
 

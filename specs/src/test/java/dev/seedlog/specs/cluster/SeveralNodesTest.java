@@ -124,8 +124,8 @@ class SeveralNodesTest {
             cluster.controllers().forEach(SimulatedNode::format);
             cluster.nodes().forEach(SimulatedNode::start);
             stranger.awaitExit().retire();
-            assertEquals("this node belongs to cluster another-cluster, and the controller at ",
-                    stranger.exitReason().replaceFirst("node-[1-3]:9093 to another$", ""));
+            assertEquals("this node belongs to cluster another-cluster, but the controller at ",
+                    stranger.exitReason().replaceFirst("node-[1-3]:9093 belongs to a different cluster$", ""));
             cluster.node(4).awaitServing();
             createTopicThrough(cluster.node(4), "orders");
             assertEquals(1, metadataOf(cluster.node(4)).brokers().size());

@@ -66,7 +66,7 @@ class StartupReportsTest {
             cluster.node(2).format();
             startAndCollectReports(cluster, cluster.node(2));
             assertSays(cluster, "elect a leader", "1@node-1:9093, 2@node-2:9093, 3@node-3:9093",
-                    "without a connection: node-1:9093 (REFUSED), node-3:9093 (REFUSED)");
+                    "not connected to: node-1:9093 (REFUSED), node-3:9093 (REFUSED)");
         }
     }
 
@@ -112,7 +112,7 @@ class StartupReportsTest {
 
             cluster.node(1).start();
             cluster.runFor(Duration.ofSeconds(200));
-            for (String part : List.of("opening a log directory writes: /data", "first metadata of this cluster",
+            for (String part : List.of("opening a log directory: /data", "initial metadata of this cluster",
                     "the metadata quorum has committed", "unfence broker 1", "logs to be loaded")) {
                 assertTrue(reports.stream().anyMatch(each -> each.contains(part)), reports::toString);
             }

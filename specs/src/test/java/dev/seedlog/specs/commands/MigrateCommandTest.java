@@ -76,8 +76,8 @@ class MigrateCommandTest {
         Files.createDirectory(data.resolve("t-0.no-replica-" + "0".repeat(32) + "-stray"));
         Files.createDirectory(data.resolve(LogFileNames.strayDirectory(new TopicPartition("x.".repeat(124), 0),
                 "moved", Uuid.ZERO)));
-        assertHas(check("--back").fails(ExitStatus.VIOLATION, "4 obstacles").out(), "lack records: orders-1.",
-                "is being fetched again", "lost+found", "Kafka would load the set-aside log");
+        assertHas(check("--back").fails(ExitStatus.VIOLATION, "4 obstacles").out(), "missing records: orders-1.",
+                "is being fetched again", "lost+found", "Kafka would load the quarantined log");
     }
 
     @Test

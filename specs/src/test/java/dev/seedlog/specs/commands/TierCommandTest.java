@@ -120,7 +120,7 @@ class TierCommandTest {
         Path log = firstObject(".log");
         Files.write(log, new byte[(int) Files.size(log)]);
         run("tier verify OLD --quick").succeeds();
-        assertHas("orders +0 +0-1 +file://" + log + " +it is damaged",
+        assertHas("orders +0 +0-1 +file://" + log + " +it is corrupt",
                 run("tier verify OLD orders").fails(ExitStatus.VIOLATION, "1 object is").out());
     }
 
@@ -182,7 +182,7 @@ class TierCommandTest {
         Files.delete(partition(1).resolve("manifest"));
         run("tier restore OLD orders").fails(ExitStatus.FAILURE, partition(1) + "/manifest: there is no such object");
         Files.writeString(partition(0).resolve("manifest"), "something else");
-        run("tier restore OLD orders").fails(ExitStatus.FAILURE, partition(0) + "/manifest: it is damaged");
+        run("tier restore OLD orders").fails(ExitStatus.FAILURE, partition(0) + "/manifest: it is corrupt");
         assertHas("bad manifest.*BAD MANIFESTS", run("tier describe OLD orders").succeeds());
         run("tier verify OLD").fails(ExitStatus.VIOLATION, "1 object is");
         run("tier restore OLD orders --as rebuilt --rebuild --execute").succeeds();

@@ -88,9 +88,9 @@ class DynamicAuthenticationTest extends SingleNodeTest {
         restartWith("inter.broker.listener.name", "CLIENTS", "sasl.mechanism.inter.broker.protocol", "PLAIN",
                 "config.providers", "env");
         assertTrue(completeSasl(client, "admin", "admin"));
-        assertRejected(USERS, MODULE + "username=admin password=admin;", "would reject the login of this broker");
+        assertRejected(USERS, MODULE + "username=admin password=admin;", "would fail to authenticate this broker");
         assertRejected(USERS, MODULE + "user_admin=secret", "it must end with ';'");
-        assertRejected(USERS, MODULE + "user_admin=\"${env:PASSWORD}\";", "only resolved at the start");
+        assertRejected(USERS, MODULE + "user_admin=\"${env:PASSWORD}\";", "only resolved at startup");
         assertRejected(USERS.replace("clients", "client"), MODULE + ";", "there is no listener CLIENT");
         assertRejected(USERS.replace("clients", "controller"), MODULE + ";", "nodes log in at controllers before");
         assertRejected(MECHANISMS, "SCRAM-SHA-256", "does not enable PLAIN");

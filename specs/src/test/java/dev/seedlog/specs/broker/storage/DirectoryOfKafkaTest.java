@@ -88,7 +88,7 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
     @Test
     void aRecordOfANewerKafkaIsRejected() {
         appendMetadata(new byte[] {1, 99, 0, 0});
-        assertRejected("is newer than", "needs a later release");
+        assertRejected("is newer than", "requires a later release");
     }
 
     @Test

@@ -78,7 +78,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
         cluster.runFor(Duration.ofSeconds(30));
         assertTrue(node.isRunning());
         String expected = "ERROR Partition __transaction_state-" + CORRUPT + ": coordinator unavailable, because the"
-                + " log cannot be read from offset 1 on: " + cause;
+                + " log cannot be read from offset 1: " + cause;
         assertFalse(log.lines().isEmpty());
         log.lines().forEach(line -> assertTrue(line.startsWith(expected), line));
         assertEquals(List.of(0L, 1L), DataPath.baseOffsets(DataPath.fetch(client, TOPIC, CORRUPT, 0)));
