@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The reference of settings, from {@code keys.tsv} and the rules for changes at run time. */
+/** Generates the settings reference from {@code keys.tsv} and the rules for dynamic updates. */
 final class SettingsPage {
 
     private static final String OWN_PREFIX = "seedlog.";
@@ -25,21 +25,24 @@ final class SettingsPage {
         return """
                 # Settings
 
-                Settings have the names, types and defaults of Apache Kafka 4.4. A node reads them from the file
-                `server.properties`, from variables such as `KAFKA_NUM_PARTITIONS`, and from `--override`.
-                The later source has precedence.
+                Seedlog uses the setting names, types and defaults of Apache Kafka 4.4, with
+                [a few differences](kafka-differences.md#configuration). In increasing order of precedence, a node reads
+                settings from `server.properties`, environment variables such as `KAFKA_NUM_PARTITIONS`, and
+                `--override` options.
 
-                The column "at run time" says where `seedlog config set` or `kafka-configs` can change a setting:
+                The "Dynamic update" column shows whether `seedlog config set` or `kafka-configs` can change a setting
+                without a restart:
 
-                - **cluster**: for all brokers, or for one.
-                - **broker**: for one broker.
-                - **listener**: for one broker, with the prefix `listener.name.NAME.` before the key.
-                - **no**: the node must be restarted.
+                - **cluster**: You can change the setting for all brokers or for an individual broker.
+                - **broker**: You can change the setting for an individual broker.
+                - **listener**: You can change the setting for an individual broker's listener, by adding the prefix
+                  `listener.name.NAME.` to the setting name.
+                - **no**: Changing the setting requires a restart.
 
-                Contents: [Seedlog's own](#seedlogs-own), [nodes](#nodes), [topics](#topics), [groups](#groups),
-                [client metrics](#client-metrics), [not implemented](#not-implemented).
+                Contents: [Seedlog-specific settings](#seedlog-specific-settings), [nodes](#nodes), [topics](#topics),
+                [groups](#groups), [client metrics](#client-metrics), [not implemented](#not-implemented).
 
-                ## Seedlog's own
+                ## Seedlog-specific settings
 
                 %s
                 ## Nodes
@@ -47,25 +50,26 @@ final class SettingsPage {
                 %s
                 ## Topics
 
-                All of them can change at run time.
-                A topic without its own value has that of the first node setting that is set.
+                All topic settings can be changed without a restart. If a topic does not override a setting, the value
+                comes from the first configured node setting in the "Inherited from" column.
 
                 %s
                 ## Groups
 
-                A consumer, share or streams group can [override](../guides/groups.md#per-group-configuration) these,
-                within the node's limits, such as `group.consumer.min.session.timeout.ms`.
+                A consumer, share or streams group can [override](../guides/groups.md#per-group-configuration) these
+                settings within the limits configured on the node, such as `group.consumer.min.session.timeout.ms`.
 
                 %s
                 ## Client metrics
 
-                These describe a subscription to the metrics of clients (KIP-714).
+                These settings define a client metrics subscription (KIP-714).
 
                 %s
                 ## Not implemented
 
-                These keys of Kafka have no effect. A node warns at its start if one has another value than its default.
-                It does not start if the key names a plugin or a security rule, which would then be missing.
+                The following Kafka settings [have no effect](../decisions/settings-without-an-effect.md). A node logs a
+                warning at startup if any of them has a non-default value. Settings that would be unsafe to ignore,
+                such as security or policy plugins, [prevent startup](../decisions/configuration-compatibility.md).
 
                 Nodes:%s
 
@@ -76,7 +80,7 @@ final class SettingsPage {
                 tableOfNodes(ofNodes.stream().filter(key -> key.name().startsWith(OWN_PREFIX)).toList()),
                 tableOfNodes(ofNodes.stream().filter(key -> !key.name().startsWith(OWN_PREFIX)).toList()),
                 tableOfOverrides(ConfigDefinition.TOPIC), tableOfOverrides(ConfigDefinition.GROUP),
-                table(implemented(ConfigDefinition.CLIENT_METRICS), "at run time", key -> "yes"),
+                table(implemented(ConfigDefinition.CLIENT_METRICS), "Dynamic update", key -> "yes"),
                 notImplemented(ConfigDefinition.BROKER), notImplemented(ConfigDefinition.TOPIC),
                 notImplemented(ConfigDefinition.GROUP));
     }
@@ -91,11 +95,11 @@ final class SettingsPage {
     }
 
     private static String tableOfNodes(List<ConfigKey> keys) {
-        return table(keys, "at run time", SettingsPage::atRunTime);
+        return table(keys, "Dynamic update", SettingsPage::atRunTime);
     }
 
     private static String tableOfOverrides(ConfigDefinition definition) {
-        return table(implemented(definition), "node settings",
+        return table(implemented(definition), "Inherited from",
                 key -> key.synonyms().stream().map(synonym -> code(synonym.name())).collect(joining(", ")));
     }
 
@@ -107,7 +111,7 @@ final class SettingsPage {
     }
 
     private static String table(List<ConfigKey> keys, String title, Function<ConfigKey, String> column) {
-        return row("key", "type", "default", title, "what it does") + "|---|---|---|---|---|\n" + keys.stream()
+        return row("Setting", "Type", "Default", title, "Description") + "|---|---|---|---|---|\n" + keys.stream()
                 .map(key -> row(code(key.name()), key.type().name().toLowerCase(Locale.ROOT), defaultOf(key),
                         column.apply(key), key.documentation().replaceAll("[*_<$\\\\]", "\\\\$0")))
                 .collect(joining());
