@@ -160,7 +160,7 @@ groups:
           description: >-
             Reduce usage of this resource or raise the limit. See specs/guides/alerts.md.
       - alert: SeedlogEventLoopOverloaded
-        expr: min_over_time(kafka_server_budget_waiting{resource="turn-work"}[5m]) > 0
+        expr: min_over_time(kafka_server_budget_waiting{resource="event-loop-work"}[5m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has had a backlog of CPU-intensive requests for five minutes"

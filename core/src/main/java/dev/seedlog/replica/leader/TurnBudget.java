@@ -165,7 +165,7 @@ public final class TurnBudget {
 
     /** Reports the number of waiting tasks and the total number of deferrals. */
     public void report(MetricReport report) {
-        report.gauge(BudgetMetrics.name("Waiting", "turn-work"), attempts.size() + sliced.size());
-        report.gauge(BudgetMetrics.name("Deferrals", "turn-work"), deferrals);
+        report.gauge(BudgetMetrics.name("Waiting", "event-loop-work"), attempts.size() + sliced.size());
+        report.gauge(BudgetMetrics.name("Deferrals", "event-loop-work"), deferrals);
     }
 }

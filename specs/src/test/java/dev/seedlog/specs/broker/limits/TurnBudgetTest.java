@@ -62,7 +62,7 @@ class TurnBudgetTest extends SingleNodeTest {
     }
 
     private double metric(String name) {
-        return node.metrics().get("kafka.server:type=Budget,name=" + name + ",resource=turn-work");
+        return node.metrics().get("kafka.server:type=Budget,name=" + name + ",resource=event-loop-work");
     }
 
     @Test
