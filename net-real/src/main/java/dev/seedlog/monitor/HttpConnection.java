@@ -42,7 +42,7 @@ final class HttpConnection {
         String[] parts = readHead(new BufferedInputStream(socket.getInputStream())).lines().findFirst().orElse("")
                 .split(" ", -1);
         if (parts.length != REQUEST_LINE_PARTS || !parts[2].startsWith("HTTP/1.")) {
-            throw new ProtocolException("no request of HTTP/1");
+            throw new ProtocolException("not an HTTP/1 request");
         }
         out = new BufferedOutputStream(socket.getOutputStream());
         method = parts[0];
@@ -55,7 +55,7 @@ final class HttpConnection {
         for (int count = 0; lineEnds < 2; count++) {
             int next = in.read();
             if (next < 0 || count == MAX_HEAD_BYTES) {
-                throw new EOFException("the request has no end");
+                throw new EOFException("the request is incomplete");
             }
             if (next != '\r') {
                 lineEnds = next == '\n' ? lineEnds + 1 : 0;

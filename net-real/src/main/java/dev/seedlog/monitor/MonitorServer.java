@@ -110,7 +110,7 @@ public final class MonitorServer implements AutoCloseable {
             case "/healthz" -> respond(http, node.isAlive(LONGEST_TURN_MS), "an event loop is blocked");
             case "/readyz" -> respond(http, node.isReady(PROBE_TIMEOUT_MS),
                     "the node is fenced, or has not caught up with its ISRs or the metadata log; see 'seedlog status'");
-            default -> http.respond(Status.NOT_FOUND, "there are /metrics, /healthz and /readyz");
+            default -> http.respond(Status.NOT_FOUND, "the available paths are /metrics, /healthz and /readyz");
         }
     }
 
@@ -119,7 +119,7 @@ public final class MonitorServer implements AutoCloseable {
         try {
             byte[] text = scrape.text();
             if (text == null) {
-                http.respond(Status.UNAVAILABLE, "the node does not react");
+                http.respond(Status.UNAVAILABLE, "the node is not responding");
             } else {
                 http.respond(Status.OK, "text/plain; version=0.0.4; charset=utf-8", text);
             }

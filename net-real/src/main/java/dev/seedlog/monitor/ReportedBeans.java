@@ -111,7 +111,7 @@ final class ReportedBeans {
         try {
             return new ObjectName(text.toString());
         } catch (MalformedObjectNameException e) {
-            throw new IllegalArgumentException(text + " is no name of a bean", e);
+            throw new IllegalArgumentException(text + " is not a valid MBean name", e);
         }
     }
 

@@ -93,7 +93,7 @@ public final class RealNode implements AutoCloseable {
             node.startThreads(program, new SystemRandom());
             return node;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start " + options.name(), e);
+            throw new UncheckedIOException("failed to start " + options.name(), e);
         }
     }
 
@@ -200,7 +200,7 @@ public final class RealNode implements AutoCloseable {
         } catch (TimeoutException e) {
             LOG.debug("A shard of {} did not report in time", options.name());
         } catch (ExecutionException e) {
-            LOG.error("A shard of {} cannot report", options.name(), e.getCause());
+            LOG.error("A shard of {} failed to report", options.name(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -298,7 +298,7 @@ public final class RealNode implements AutoCloseable {
         abandon();
         try {
             if (!awaitEnd(CLOSE_WAIT_MS)) {
-                LOG.warn("{} has not ended", options.name());
+                LOG.warn("{} failed to stop", options.name());
             }
             for (Thread thread : threads) {
                 thread.join(CLOSE_WAIT_MS);

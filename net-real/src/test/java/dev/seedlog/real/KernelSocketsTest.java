@@ -75,7 +75,7 @@ class KernelSocketsTest extends WorldTest {
     void anAddressOfAnotherMachineIsNamedWithTheReason() {
         NetworkException failure = assertThrows(NetworkException.class,
                 () -> run(server, env -> env.network().listen(new HostPort("192.0.2.1", 0), serverEnd::accepted)));
-        assertTrue(failure.getMessage().contains("not an address of this machine"), failure.getMessage());
+        assertTrue(failure.getMessage().contains("not an address of this host"), failure.getMessage());
         failure = assertThrows(NetworkException.class,
                 () -> run(server, env -> env.network().listen(new HostPort("nobody.invalid", 0), serverEnd::accepted)));
         assertTrue(failure.getMessage().contains("nobody.invalid:0: the host name cannot be resolved"),

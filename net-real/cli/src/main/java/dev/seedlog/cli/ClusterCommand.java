@@ -22,11 +22,12 @@ import picocli.CommandLine.Spec;
 /** Runs a cluster of local processes in the foreground. */
 @Command(name = "cluster", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Runs a cluster of local processes, until SIGTERM or Ctrl-C.", "",
-            "Each node is broker and controller. DIR/node-N has its configuration, data and log, and another start"
-                    + " with the same DIR uses that data again. Topics have three replicas and min.insync.replicas=2 by"
-                    + " default; with fewer than three nodes, one replica for each node and min.insync.replicas=1.",
+            "Each node is both a broker and a controller. DIR/node-N holds the node's configuration, data and log."
+                    + " Restarting with the same DIR reuses the data. By default, topics have three replicas and"
+                    + " min.insync.replicas=2. With fewer than three nodes, topics have one replica per node and"
+                    + " min.insync.replicas=1.",
             "",
-            "An option for a port sets that of the first node. The other nodes use the next ones."},
+            "Each port option sets the first node's port. The other nodes use consecutive ports."},
         footer = {"Exit status: 130 or 143 stopped by a signal, 2 usage or configuration, 5 all nodes failed."})
 @Examples({"seedlog cluster", "seedlog cluster --nodes 5 --secure --dir data/five"})
 public final class ClusterCommand implements Callable<Integer> {
@@ -63,13 +64,13 @@ public final class ClusterCommand implements Callable<Integer> {
     private Path folder;
 
     @Option(names = "--secure",
-            description = "Encrypts all connections. Nodes and clients log in with passwords. Clients need ACLs."
-                    + " DIR/security has configurations for the clients 'admin', which may do everything, and 'alice'.")
+            description = "Enables TLS, password authentication and ACLs. DIR/security contains client properties for"
+                    + " the superuser 'admin' and the ordinary user 'alice'.")
     private boolean secure;
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
             completionCandidates = SettingNames.class,
-            description = "Sets a configuration of all nodes; repeatable.")
+            description = "Sets a configuration property on all nodes; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
     /**

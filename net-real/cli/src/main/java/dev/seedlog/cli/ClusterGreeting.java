@@ -34,7 +34,7 @@ final class ClusterGreeting implements LocalCluster.Listener {
     @Override
     public synchronized void ended(int node, int status) {
         Path own = folder.resolve("node-" + node);
-        out.println("node " + node + " ended with status " + status + "; its log is " + own.resolve("node.log"));
+        out.println("node " + node + " exited with status " + status + "; its log is " + own.resolve("node.log"));
         if (status != ExitStatus.OK) {
             out.println("to start it again: " + Launcher.command() + " start " + own.resolve("server.properties"));
         }

@@ -49,14 +49,15 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         for (String override : overrides) {
             ConfigEntry entry = parseOverride(override);
             if (dataDirectory != null && (entry.name().equals(LOG_DIRS) || entry.name().equals(LOG_DIR))) {
-                throw new ConfigException("--dir and --override " + entry.name() + " exclude each other");
+                throw new ConfigException("--dir and --override " + entry.name() + " are mutually exclusive");
             }
             entries.add(entry);
         }
         if (dataDirectory != null) {
             // Commas separate directories, so the path must not contain one.
             if (dataDirectory.toString().indexOf(',') >= 0) {
-                throw new ConfigException("--dir '" + dataDirectory + "': a data directory's path has no comma");
+                throw new ConfigException("--dir '" + dataDirectory + "': a data directory path must not contain a"
+                        + " comma");
             }
             entries.add(new ConfigEntry(LOG_DIRS, dataDirectory.toString(), "--dir"));
         }
@@ -70,7 +71,7 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         }
         warnings.addAll(PropertiesFile.warnings(first));
         if (!fromEnvironment.ignored().isEmpty()) {
-            warnings.add("environment variables that name no configuration are ignored: "
+            warnings.add("ignoring environment variables that match no configuration: "
                     + String.join(", ", fromEnvironment.ignored().stream().map(EnvironmentEntries::withHint).toList()));
         }
         return new ConfigSources(ConfigProviders.resolve(List.copyOf(entries), environment), warnings);

@@ -66,7 +66,7 @@ final class DataDirectories {
         }
         if (!Files.isWritable(directory) || !Files.isExecutable(directory)) {
             throw new ConfigException("The directory '" + directory + "' of " + key
-                    + " cannot be written by this user: it is read-only, or belongs to another one");
+                    + " cannot be written by this user: it is read-only, or belongs to another user");
         }
     }
 }

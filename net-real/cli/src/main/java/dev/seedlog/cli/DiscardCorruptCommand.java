@@ -19,11 +19,11 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "discard-corrupt", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         sortOptions = false,
-        description = {"Gives up damaged records that no replica can repair.", "",
-            "This command shows the damaged batches of a partition on this broker. With --execute, it sets their bytes"
-                    + " aside and leaves a gap, so that the replica counts as whole. The damaged replicas then fetch"
-                    + " its log. See specs/guides/repair.md."},
-        footer = {"Exit status: 0 shown or done, 2 usage or configuration, 5 the log cannot be read or written."})
+        description = {"Discards corrupt records that no replica can repair.", "",
+            "Shows a partition's corrupt batches on this broker. With --execute, quarantines those batches and leaves a"
+                    + " gap in the log, so that the replica is considered intact. Other corrupt replicas then fetch"
+                    + " from this replica. See specs/guides/repair.md."},
+        footer = {"Exit status: 0 success, 2 usage or configuration, 5 the log cannot be read or written."})
 @Examples("seedlog discard-corrupt --config server.properties orders-0")
 public final class DiscardCorruptCommand implements Callable<Integer> {
 
@@ -38,7 +38,7 @@ public final class DiscardCorruptCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
-    @Option(names = "--execute", description = "Carries out the plan. This broker must be stopped.")
+    @Option(names = "--execute", description = "Executes the plan. This broker must be stopped.")
     private boolean execute;
 
     @Override

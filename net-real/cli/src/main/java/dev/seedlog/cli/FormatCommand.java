@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
 /** Formats the directories of a node before its first start. */
 @Command(name = "format", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Formats the directories of a node before its first start.", "",
-            "The controllers that found a cluster need it, with the same cluster id on each: all those of"
-                    + " controller.quorum.voters or --initial-controllers, or the one with --standalone. All other"
-                    + " nodes can also format their directories themselves. The options are those of kafka-storage.",
+            "Run this command with the same cluster id on each controller that bootstraps a cluster: every controller"
+                    + " in controller.quorum.voters or --initial-controllers, or the single --standalone controller."
+                    + " Other nodes can format their directories automatically. The options match kafka-storage.",
             "", "Missing directories are created, unless another directory of the node is formatted already.", ""},
         footer = {"", "Exit status: 0 formatted, 2 usage or configuration, 5 formatting failed."})
 @Examples("seedlog format --config server.properties --cluster-id my-cluster")
@@ -55,12 +55,12 @@ public final class FormatCommand implements Callable<Integer> {
     private boolean standalone;
 
     @Option(names = {"-I", "--initial-controllers"}, paramLabel = "LIST",
-            description = "The first voters of a new quorum, the same for all controllers: ID@HOST:PORT:DIRECTORY_ID"
+            description = "The initial voters of a new quorum, the same for all controllers: ID@HOST:PORT:DIRECTORY_ID"
                     + " for each, separated by commas.")
     private @Nullable String initialControllers;
 
     @Option(names = {"-N", "--no-initial-controllers"},
-            description = "Names no voters (default): they are static, or this node joins a running quorum.")
+            description = "Sets no initial voters (default). Use for a static quorum, or to join a running quorum.")
     private boolean noInitialControllers;
 
     @Option(names = {"-g", "--ignore-formatted"},
@@ -68,15 +68,16 @@ public final class FormatCommand implements Callable<Integer> {
     private boolean ignoreFormatted;
 
     @Option(names = {"-r", "--release-version"}, paramLabel = "VERSION",
-            description = "The Kafka release whose metadata version and features the new cluster has (default: 4.4).")
+            description = "The Kafka release that determines the initial metadata version and feature levels (default:"
+                    + " 4.4).")
     private @Nullable String release;
 
     @Option(names = {"-f", "--feature"}, paramLabel = "NAME=LEVEL",
-            description = "Sets the level of a feature, instead of the release's; repeatable.")
+            description = "Overrides the release's default level for a feature; repeatable.")
     private List<String> levels = new ArrayList<>();
 
     @Option(names = {"-S", "--add-scram"}, paramLabel = "CREDENTIAL",
-            description = "Adds a user, so that brokers can log in to each other from the first start:"
+            description = "Adds a user, so that brokers can authenticate to each other from the first start:"
                     + " SCRAM-SHA-256=[name=NAME,password=PASSWORD]; repeatable, and the same for all controllers.")
     private List<String> credentials = new ArrayList<>();
 
@@ -110,8 +111,8 @@ public final class FormatCommand implements Callable<Integer> {
 
     private InitialVoters voters() {
         if (Stream.of(standalone, initialControllers != null, noInitialControllers).filter(set -> set).count() > 1) {
-            throw new ConfigException("--standalone, --initial-controllers and --no-initial-controllers exclude each"
-                    + " other");
+            throw new ConfigException("--standalone, --initial-controllers and --no-initial-controllers are mutually"
+                    + " exclusive");
         }
         if (initialControllers != null) {
             return InitialVoters.parse(initialControllers);

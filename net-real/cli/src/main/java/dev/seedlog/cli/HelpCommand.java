@@ -13,7 +13,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Prints help for a subcommand at any nesting depth, which picocli's built-in help command cannot do. */
 @Command(name = "help", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
-        description = "Describes a command, as its option --help does.")
+        description = "Shows the help for a command, like --help.")
 @Examples("seedlog help topic create")
 final class HelpCommand implements Runnable {
 
@@ -21,7 +21,7 @@ final class HelpCommand implements Runnable {
     @LateInit
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "COMMAND", description = "The words of the command.")
+    @Parameters(paramLabel = "COMMAND", description = "The command name, including any subcommands.")
     private List<String> words = new ArrayList<>();
 
     @Override

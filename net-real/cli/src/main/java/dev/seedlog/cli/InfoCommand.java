@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 /** Describes a node's directories. The output format matches {@code kafka-storage info}, because scripts parse it. */
 @Command(name = "info", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Shows whether the directories of a node are formatted, and for which cluster.", "",
-            "It changes nothing, and the node may be running.", ""},
-        footer = {"", "Exit status: 0 all are formatted, 1 one has a problem, 2 usage or configuration."})
+            "The command is read-only, and can be used while the node is running.", ""},
+        footer = {"", "Exit status: 0 all are formatted, 1 a directory has a problem, 2 usage or configuration."})
 @Examples("seedlog info --config server.properties")
 public final class InfoCommand implements Callable<Integer> {
 

@@ -39,7 +39,7 @@ final class NextSteps {
                 "  " + seedlog + " group describe billing"));
         if (security != null) {
             Path alice = security.clientProperties("alice");
-            lines.addAll(List.of("", "That was the user admin, who may do everything. The user alice needs ACLs:",
+            lines.addAll(List.of("", "Those commands run as the superuser admin. The user alice needs ACLs:",
                     "  " + seedlog + " acl create --principal alice --consumer --topic orders --group billing",
                     "  " + seedlog + " consume orders --group billing -n 6 --command-config "
                             + ShellWord.of(alice.toString())));

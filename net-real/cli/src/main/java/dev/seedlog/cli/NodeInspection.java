@@ -70,9 +70,9 @@ public final class NodeInspection {
             control.stopped();
         }));
         if (!hasMetadata) {
-            findings.add(withoutMetadata, "The directory " + config.metadataLogDir() + " has no readable metadata."
-                    + " Run this command on the node's machine, as its user and with its --config. For a new node,"
-                    + " name the cluster with -b");
+            findings.add(withoutMetadata, "The directory " + config.metadataLogDir() + " has no readable metadata. Run"
+                    + " this command on the node's host, as its user and with its --config. For a new node, specify the"
+                    + " cluster with -b");
         }
     }
 }

@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 /** The command line options for a node's configuration. */
 public class NodeOptions {
 
-    @Option(names = {"-c", "--config"}, paramLabel = "FILE", description = "The file server.properties.")
+    @Option(names = {"-c", "--config"}, paramLabel = "FILE", description = "The server.properties file.")
     private @Nullable Path configFile;
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
             completionCandidates = SettingNames.class,
-            description = "Sets a configuration; repeatable.")
+            description = "Sets a configuration property; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR",

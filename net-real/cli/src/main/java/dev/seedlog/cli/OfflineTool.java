@@ -56,7 +56,7 @@ final class OfflineTool {
                 .withFileAccess(FileAccess.of(config.config()));
         try (RealNode node = RealNode.start(options, program, status)) {
             if (!node.awaitEnd(TIMEOUT_MS)) {
-                throw new IOException(name + " did not end in time");
+                throw new IOException(name + " timed out");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

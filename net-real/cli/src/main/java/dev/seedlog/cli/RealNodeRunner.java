@@ -71,7 +71,7 @@ final class RealNodeRunner implements NodeRunner {
     /** Stops the node after a signal. A clean shutdown has the exit status of a success, not that of the signal. */
     private static void stopAndHalt(RealNode node, Ending ending) {
         if (ending.isRunning()) {
-            LOG.info("The node stops, because its process got a signal");
+            LOG.info("Shutting down because the process received a signal");
         }
         node.stop();
         Runtime.getRuntime().halt(awaitEnd(node) ? ending.status() : ExitStatus.FAILURE);

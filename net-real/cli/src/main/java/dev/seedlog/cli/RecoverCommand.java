@@ -22,11 +22,11 @@ import picocli.CommandLine.Spec;
 /** Rebuilds a lost metadata quorum from the best surviving copy. */
 @Command(name = "recover", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Rebuilds a metadata quorum that has lost a majority of its disks.", "",
-            "Each controller and each broker has a copy of the metadata. This command compares the copy of this node"
-                    + " with those of --from, and shows how it would make the newest one the log of this controller. It"
-                    + " changes nothing without --execute, and keeps the files that it replaces."
-                    + " See specs/guides/repair.md."},
-        footer = {"Exit status: 0 shown or done, 2 usage, configuration or no usable copy, 5 a disk has failed."})
+            "Every controller and broker has a copy of the metadata. This command compares the local copy with the"
+                    + " copies in --from, and shows a plan to install the newest copy as this controller's metadata"
+                    + " log. Nothing changes without --execute, and replaced files are kept. See"
+                    + " specs/guides/repair.md."},
+        footer = {"Exit status: 0 success, 2 usage, configuration or no usable copy, 5 a disk has failed."})
 @Examples({"seedlog recover --config server.properties --from copy",
     "seedlog recover --config server.properties --from copy --execute"})
 public final class RecoverCommand implements Callable<Integer> {
@@ -45,10 +45,10 @@ public final class RecoverCommand implements Callable<Integer> {
     private List<Path> sources = new ArrayList<>();
 
     @Option(names = "--use", paramLabel = "DIR",
-            description = "Takes the copy in this directory even if it is not the newest.")
+            description = "Uses the copy in this directory even if it is not the newest.")
     private @Nullable Path chosen;
 
-    @Option(names = "--execute", description = "Carries out the plan. All nodes of the cluster must be stopped.")
+    @Option(names = "--execute", description = "Executes the plan. All nodes of the cluster must be stopped.")
     private boolean execute;
 
     /** Uses the environment of this process. */

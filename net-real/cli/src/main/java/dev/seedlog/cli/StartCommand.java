@@ -21,10 +21,11 @@ import picocli.CommandLine.Spec;
 @Command(name = "start", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         sortOptions = false,
         description = {"Runs a node, until SIGTERM or Ctrl-C.", "",
-            "Without a file or options, it is a broker and controller on localhost:9092 with its data in ./data."},
-        footer = {"Configurations have Kafka's names. The command line has precedence over the environment, where"
-                + " KAFKA_NUM_PARTITIONS=3 or KAFKA_CFG_NUM_PARTITIONS=3 sets num.partitions, and the environment over"
-                + " the file. An invalid value is an error, an unknown name a warning.",
+            "By default, the node is a combined broker and controller that listens on localhost:9092 and stores data in"
+                    + " ./data."},
+        footer = {"Configuration properties use Kafka's names. The command line overrides the environment, which"
+                + " overrides the file. For example, KAFKA_NUM_PARTITIONS=3 or KAFKA_CFG_NUM_PARTITIONS=3 sets"
+                + " num.partitions. An invalid value is an error. An unknown name causes a warning.",
             "",
             "Environment: SEEDLOG_OPTS and KAFKA_HEAP_OPTS are JVM options. SEEDLOG_LOG_LEVEL is trace, debug, info,"
                     + " warn, error or off; SEEDLOG_LOG_FORMAT is text or json. JAVA_HOME selects the JDK.",
@@ -47,8 +48,8 @@ public final class StartCommand implements Callable<Integer> {
 
     /** The launcher handles this option. Undeclared, it would mean {@code -d aemon}. */
     @Option(names = "-daemon",
-            description = "As the first option: runs the node in the background, with its output in seedlog.out in the"
-                    + " directory $LOG_DIR, or else the current one.")
+            description = "Runs the node in the background. Must be the first option. Output goes to seedlog.out in"
+                    + " $LOG_DIR, or in the current directory by default.")
     private boolean daemon;
 
     @Option(names = "--stop-when-ready", hidden = true, description = "Stops once the node has served a client.")

@@ -13,18 +13,19 @@ import picocli.CommandLine.Parameters;
 final class StartOptions extends NodeOptions {
 
     @Parameters(paramLabel = "FILE", arity = "0..1",
-            description = "The file server.properties, as kafka-server-start takes it.")
+            description = "The server.properties file, as for kafka-server-start.")
     private @Nullable Path argument;
 
     @Option(names = {"-p", "--port"}, paramLabel = "PORT",
-            description = "The port for clients, instead of that of the first listener; 0 for a free one.")
+            description = "Overrides the port of the first client listener; 0 picks a free port.")
     private @Nullable Integer port;
 
     @Override
     @Nullable Path file() {
         Path option = super.file();
         if (argument != null && option != null) {
-            throw new ConfigException("--config " + option + " and the argument " + argument + " exclude each other");
+            throw new ConfigException("--config " + option + " and the argument " + argument
+                    + " are mutually exclusive");
         }
         return argument != null ? argument : option;
     }

@@ -46,7 +46,7 @@ class SeedlogCommandTest {
         "topic --brokers b:1 list | seedlog topic: there is no option '--brokers'; options follow the command",
         "cluster info | seedlog cluster: the argument 'info' is not expected; did you mean 'seedlog status'? (",
         "consume --topic | seedlog consume: Missing required parameter: 'TOPIC' (",
-        "group | seedlog group: name one of list, describe, seek, delete (",
+        "group | seedlog group: specify one of list, describe, seek, delete (",
         "cluster 3 | seedlog cluster: the argument '3' is not expected ("})
     void suggestsWhatWasProbablyMeant(String arguments, String error) {
         assertEquals(ExitStatus.USAGE, execute(arguments.split(" ")));

@@ -123,7 +123,7 @@ class StartCommandTest {
         environment.put("KAFKA_HEAP_OPTS", "-Xmx1g");
         assertEquals(ExitStatus.OK, start("--dir", folder.toString(), "--override", "num.partitons=3", "--override",
                 "num.io.threads=3"));
-        assertEquals(List.of("warning: environment variables that name no configuration are ignored: "
+        assertEquals(List.of("warning: ignoring environment variables that match no configuration: "
                 + "KAFKA_CFG_LOG_DRIS (did you mean KAFKA_CFG_LOG_DIRS?), KAFKA_PORT",
                 "warning: unknown configuration is ignored: num.partitons (--override; did you mean 'num.partitions'?)",
                 "warning: configuration that is not implemented yet has no effect: num.io.threads (--override)"),

@@ -28,7 +28,7 @@ public final class NioViews {
         byte[] array = buffer.byteArray();
         Object source = array != null ? array : buffer.byteBuffer();
         if (source == null) {
-            throw new IllegalArgumentException("a buffer over neither an array nor a ByteBuffer");
+            throw new IllegalArgumentException("the buffer is not backed by an array or a ByteBuffer");
         }
         if (sources[place] != source) {
             sources[place] = source;

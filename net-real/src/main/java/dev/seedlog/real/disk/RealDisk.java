@@ -195,7 +195,7 @@ public final class RealDisk implements Disk {
         File at = pathOf(directory).toFile();
         long bytes = kind.applyAsLong(at);
         if (bytes == 0 && !at.exists()) {
-            throw new DiskException(Kind.NOT_FOUND, directory, "asking for the file system's size failed", null);
+            throw new DiskException(Kind.NOT_FOUND, directory, "reading the file system's size failed", null);
         }
         // Overflow for a file system of more than 2^63 bytes.
         return bytes < 0 ? Long.MAX_VALUE : bytes;
@@ -219,7 +219,7 @@ public final class RealDisk implements Disk {
         try {
             return Path.of(path);
         } catch (InvalidPathException e) {
-            throw new DiskException(Kind.IO_ERROR, path, "this cannot be a path", e);
+            throw new DiskException(Kind.IO_ERROR, path, "invalid path", e);
         }
     }
 }

@@ -51,7 +51,7 @@ final class RealDiskFile implements DiskFile {
             knownSize = channel.size();
             return knownSize;
         } catch (IOException e) {
-            throw DiskErrors.of(path(), "asking for the size", e);
+            throw DiskErrors.of(path(), "reading the size", e);
         }
     }
 
@@ -165,7 +165,7 @@ final class RealDiskFile implements DiskFile {
         requireOpen();
         RealFileRegion own = (RealFileRegion) region;
         if (!own.isOf(file)) {
-            throw new IllegalArgumentException("a region of another file than " + path());
+            throw new IllegalArgumentException("the region does not belong to " + path());
         }
         own.retain();
         tasks.prefetch(lane, () -> {

@@ -76,7 +76,7 @@ final class RealDiskLock implements DiskLock, OpenFiles.Entry {
             try {
                 channel.close();
             } catch (IOException e) {
-                LOG.warn("closing {} failed", path, e);
+                LOG.warn("Failed to close {}", path, e);
             }
             HELD_BY_THIS_PROCESS.remove(path);
         }

@@ -135,7 +135,7 @@ final class SharedFile implements OpenFiles.Entry {
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.warn("closing {} failed", path, e);
+            LOG.warn("Failed to close {}", path, e);
         }
     }
 }

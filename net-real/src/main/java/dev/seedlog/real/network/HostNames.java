@@ -30,7 +30,8 @@ final class HostNames {
         try {
             return InetAddress.getLocalHost().getCanonicalHostName();
         } catch (UnknownHostException e) {
-            LOG.warn("Other machines cannot find this one, because its name cannot be resolved: {}", e.getMessage());
+            LOG.warn("Failed to resolve the local host name, so other hosts cannot reach this node: {}",
+                    e.getMessage());
             return LOCALHOST;
         }
     }

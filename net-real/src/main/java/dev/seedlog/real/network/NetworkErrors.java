@@ -45,9 +45,9 @@ final class NetworkErrors {
         } else if (failure instanceof BindException && text.contains("in use")) {
             reason = "port in use";
         } else if (text.contains("Permission denied")) {
-            reason = "this user may not take the port";
+            reason = "this user may not bind to the port";
         } else if (text.contains("Cannot assign requested address")) {
-            reason = "not an address of this machine";
+            reason = "not an address of this host";
         }
         String why = reason.isEmpty() ? text : reason + " (" + text + ")";
         return new NetworkException("cannot listen at " + at + ": " + why, failure);

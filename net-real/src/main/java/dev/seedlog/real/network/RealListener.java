@@ -57,7 +57,7 @@ final class RealListener implements Listener, Selectable {
             } catch (IOException e) {
                 // Probably no file descriptors are left. Without a pause, the selector would report the connection
                 // again immediately.
-                LOG.warn("Accepting a connection at {} failed; retrying", boundTo(), e);
+                LOG.warn("Failed to accept a connection at {}; retrying", boundTo(), e);
                 key.interestOps(0);
                 pause.startIn(PAUSE_NANOS);
                 return;
@@ -91,7 +91,7 @@ final class RealListener implements Listener, Selectable {
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.warn("Closing the listener at {} failed", boundTo(), e);
+            LOG.warn("Failed to close the listener at {}", boundTo(), e);
         }
     }
 }

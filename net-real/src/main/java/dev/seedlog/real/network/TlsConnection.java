@@ -187,7 +187,7 @@ final class TlsConnection extends RealConnection {
     }
 
     private void handshakeTimedOut() {
-        sockets.logTlsFailure("The TLS handshake with " + remote().host() + " took too long");
+        sockets.logTlsFailure("The TLS handshake with " + remote().host() + " timed out");
         fail(CloseReason.TLS_FAILED);
     }
 

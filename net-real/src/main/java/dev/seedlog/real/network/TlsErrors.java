@@ -27,8 +27,8 @@ final class TlsErrors {
             return "the peer's certificate is not trusted; ssl.truststore.location must have its certificate authority";
         }
         if (hasAny(text, "No name matching", "No subject alternative")) {
-            return "the peer's certificate is for another host; connect with a name that it has, or turn the check off"
-                    + " with an empty ssl.endpoint.identification.algorithm";
+            return "the peer's certificate is for another host; connect with a name listed in the certificate, or turn"
+                    + " the check off with an empty ssl.endpoint.identification.algorithm";
         }
         if (hasAny(text, "Empty client certificate chain", "Empty certificate chain")) {
             return "the peer has no certificate from an authority in ssl.truststore.location, and ssl.client.auth"
@@ -40,13 +40,13 @@ final class TlsErrors {
                     + " ssl.keystore.location, and the peer's ssl.truststore.location";
         }
         if (hasAny(text, "nrecognized SSL message", "Unrecognized record version")) {
-            return "the peer does not use TLS; a client's security.protocol must be that of the listener";
+            return "the peer does not use TLS; a client's security.protocol must match the listener";
         }
         if (hasAny(text, "protocol_version", "supported protocol versions", "is not enabled or supported")) {
-            return "both sides have no TLS version in common; check ssl.enabled.protocols";
+            return "the two sides have no TLS version in common; check ssl.enabled.protocols";
         }
         if (hasAny(text, "no cipher suites in common", "handshake_failure")) {
-            return "both sides have no cipher suite or type of key in common; check ssl.cipher.suites and"
+            return "the two sides have no cipher suite or key type in common; check ssl.cipher.suites and"
                     + " ssl.keystore.location";
         }
         return text;

@@ -180,7 +180,7 @@ final class TlsSession implements SocketOutput {
             rejectRenegotiation(result);
             advance();
             if (unsent.queuedBytes() > MAX_UNSENT_BYTES) {
-                throw new SSLException("the peer requests new keys again and again, and does not read them");
+                throw new SSLException("the peer repeatedly requested key updates without reading the responses");
             }
         }
         slab.filled();

@@ -106,7 +106,7 @@ final class DirectoryStore implements BlockingStore {
             digest.update(content);
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each JVM has SHA-256", e);
+            throw new IllegalStateException("every JVM must support SHA-256", e);
         }
     }
 
@@ -129,7 +129,7 @@ final class DirectoryStore implements BlockingStore {
                 int read = channel.read(ByteBuffer.wrap(bytes, at, Math.min(MAX_IO_BYTES, length - at)),
                         position + at);
                 if (read < 0) {
-                    throw new EOFException("the file has become shorter");
+                    throw new EOFException("the file was truncated");
                 }
                 at += read;
             }

@@ -62,7 +62,7 @@ public final class ObjectStores {
                     url -> new DirectoryStore(Path.of(url.substring(FILE_SCHEME.length())), fileAccess));
         }
         if (!config.url().startsWith("s3://")) {
-            throw new StoreException(StoreError.Kind.REJECTED, "a location begins with s3:// or file:///");
+            throw new StoreException(StoreError.Kind.REJECTED, "the location must start with s3:// or file:///");
         }
         S3Provider provider = s3Provider();
         // The SDK looks for its services, such as the HTTP client for STS, with this loader.

@@ -75,6 +75,6 @@ final class StoreRequest<T> {
         task.cancel(true);
         boolean wasQueued = threads.remove(task);
         done.onFailure(new StoreError(StoreError.Kind.UNAVAILABLE, url, "no response within " + timeoutMs + " ms"
-                + (wasQueued ? "; the request still waited for earlier ones" : "")));
+                + (wasQueued ? "; the request was still queued behind earlier requests" : "")));
     }
 }

@@ -70,7 +70,7 @@ public final class CertificateAuthority {
             return new Issued((PrivateKey) all.getKey(alias, password.toCharArray()),
                     List.of(all.getCertificateChain(alias)));
         } catch (GeneralSecurityException e) {
-            throw new IOException("cannot read " + store, e);
+            throw new IOException("failed to read " + store, e);
         }
     }
 
@@ -100,7 +100,7 @@ public final class CertificateAuthority {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             if (process.waitFor() != 0) {
-                throw new IOException("keytool cannot create the certificate " + distinguishedName + ": "
+                throw new IOException("keytool failed to create the certificate " + distinguishedName + ": "
                         + output.strip());
             }
         } catch (InterruptedException e) {
@@ -130,7 +130,7 @@ public final class CertificateAuthority {
                     all.append(pem("CERTIFICATE", certificate.getEncoded()));
                 }
             } catch (GeneralSecurityException e) {
-                throw new IOException("cannot encode a certificate", e);
+                throw new IOException("failed to encode a certificate", e);
             }
             return all.toString();
         }
@@ -143,7 +143,7 @@ public final class CertificateAuthority {
                 store.setKeyEntry("key", key, password.toCharArray(), chain.toArray(Certificate[]::new));
                 store.store(out, password.toCharArray());
             } catch (GeneralSecurityException e) {
-                throw new IOException("cannot write " + file, e);
+                throw new IOException("failed to write " + file, e);
             }
         }
 

@@ -61,7 +61,7 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
     }
 
     private static String reasonOf(Exception failure) {
-        return failure.getMessage() == null ? "it is damaged or has another format ("
+        return failure.getMessage() == null ? "it is corrupt or has a different format ("
                 + failure.getClass().getSimpleName() + ")" : failure.getMessage();
     }
 

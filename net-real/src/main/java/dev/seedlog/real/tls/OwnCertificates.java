@@ -57,7 +57,7 @@ record OwnCertificates(List<X509Certificate> certificates) {
             }
             if (!mayChangeSans && !alternativeNames(replacing).containsAll(alternativeNames(old))) {
                 throw new GeneralSecurityException("the subject alternative names " + alternativeNames(replacing)
-                        + " lack some of " + alternativeNames(old) + "; ssl.allow.san.changes=true allows that");
+                        + " are missing some of " + alternativeNames(old) + "; ssl.allow.san.changes=true allows that");
             }
         }
     }

@@ -86,11 +86,11 @@ final class StoreFile {
     private String explain(IOException failure) {
         String prefix = ofKeys ? "ssl.keystore." : "ssl.truststore.";
         if (failure.getCause() instanceof UnrecoverableKeyException) {
-            return prefix + "password is wrong, or the file is damaged";
+            return prefix + "password is wrong, or the file is corrupt";
         }
         return new String(content, StandardCharsets.UTF_8).contains("-----BEGIN ")
                 ? "the file is PEM; set " + prefix + "type=PEM"
-                : "the file is damaged, or has another format than " + prefix + "type";
+                : "the file is corrupt, or its format does not match " + prefix + "type";
     }
 
     private KeyStore ofPem() throws GeneralSecurityException, IOException {

@@ -102,8 +102,8 @@ public final class TlsContext {
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             if (!String.valueOf(e.getMessage()).equals(lastFailure)) {
                 lastFailure = String.valueOf(e.getMessage());
-                LOG.error("Listener {} keeps its old keys and certificates, because the changed files cannot be used:"
-                        + " {}", name, lastFailure);
+                LOG.error("Failed to reload the keys and certificates of listener {}; keeping the previous ones: {}",
+                        name, lastFailure);
             }
         }
     }

@@ -81,10 +81,10 @@ class AclCommandTest {
                 "-u bob --producer -t orders --cluster", "no operation is named for --cluster",
                 "-u bob -o raed -t orders", "did you mean 'read'?",
                 "-u bob -o write -g billing", "a group has no operation 'write', only read, ",
-                "-u bob -o read -t ord*", "the * in 'ord*' is no wildcard",
-                "-u bob -o read -t * --prefixed", "the * in '*' is no wildcard",
-                "-u bob -o read -t orders --host db.example", "is no IP address",
-                "-u bob -o read -t orders --host 10.0.0.0/33", "is no IP address or range")
+                "-u bob -o read -t ord*", "the * in 'ord*' is not a wildcard",
+                "-u bob -o read -t * --prefixed", "the * in '*' is not a wildcard",
+                "-u bob -o read -t orders --host db.example", "is not an IP address",
+                "-u bob -o read -t orders --host 10.0.0.0/33", "is not an IP address or range")
                 .forEach((options, error) -> CommandRun.against("localhost:1").run("acl create " + options)
                         .fails(ExitStatus.USAGE, error));
     }
@@ -92,12 +92,12 @@ class AclCommandTest {
     @Test
     void namesThatNoClientOrTopicCanHaveAreRejected() {
         Map.of("-u team:ann -t orders", "write User:team:ann",
-                "-u user:ann -t orders", "only principals of the type User",
+                "-u user:ann -t orders", "always have the type User",
                 "-u User: -t orders", "needs the name of a user",
-                "-u team-* -t orders", "the * in 'team-*' is no wildcard",
+                "-u team-* -t orders", "the * in 'team-*' is not a wildcard",
                 "-u ann -t orders,payments", "no topic can match",
-                "-u ann -t orders --host 10.0.0", "is no IP address",
-                "-u ann -t orders --host 10.0.0.1:9092", "is no IP address",
+                "-u ann -t orders --host 10.0.0", "is not an IP address",
+                "-u ann -t orders --host 10.0.0.1:9092", "is not an IP address",
                 "-u ann -t orders --host 10.0.0.01", "as text",
                 "-u ann -t orders --host ::1", "as text")
                 .forEach(

@@ -32,7 +32,7 @@ class BalanceCommandTest {
                     2       -     decommissioning  1 -> 0    1 -> 0             0 B
                     3       -     up               0 -> 1    0 -> 1             0 B
 
-                    MOVES
+                    REASSIGNMENTS
                     TOPIC   PARTITION  FROM  TO  TO COPY  REASON
                     orders  0          2     3   0 B      evacuation
                     """, CommandRun.of(cluster, "broker decommission 2").succeeds());

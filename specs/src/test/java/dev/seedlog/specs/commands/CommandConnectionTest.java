@@ -95,7 +95,7 @@ class CommandConnectionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "-b localhost | 'localhost' has no port",
-        "--timeout 5 | '5' is no duration",
+        "--timeout 5 | '5' is not a duration",
         "--command-config /no/such/file | there is no such file",
         "-X acks=1 | -X acks would have no effect",
         "-X security.protocol=TLS | it must be PLAINTEXT, SSL",
@@ -120,7 +120,7 @@ class CommandConnectionTest {
             Map<String, String> admin = authentication("PLAIN", "admin", "secret");
             Map<String, String> bob = authentication("SCRAM-SHA-512", "bob", "of bob");
             with(cluster, admin).run("topic create orders").succeeds();
-            with(cluster, Map.of()).run("topic list").fails(ExitStatus.NO_PROGRESS, "if it requires a SASL login");
+            with(cluster, Map.of()).run("topic list").fails(ExitStatus.NO_PROGRESS, "requires SASL authentication");
             with(cluster, authentication("SCRAM-SHA-256", "bob", "x")).run("topic list").fails(ExitStatus.FAILURE,
                     "the server offers");
             for (String command : List.of("topic list", "produce orders", "consume orders")) {

@@ -64,7 +64,7 @@ class ConfigCommandTest {
 
     @Test
     void mistakesAreNamedAndSecretsAreHidden() {
-        config("get").fails(ExitStatus.USAGE, "name one of --topic NAME, --group ID, --broker ID and --cluster");
+        config("get").fails(ExitStatus.USAGE, "specify one of --topic NAME, --group ID, --broker ID or --cluster");
         config("get --broker 7").fails(ExitStatus.FAILURE, "broker 7 is down or does not exist");
         config("get -t ordres").fails(ExitStatus.FAILURE, "topic 'ordres'");
         config("set -t orders retention.ms=soon").fails(ExitStatus.FAILURE, "INVALID_CONFIG");

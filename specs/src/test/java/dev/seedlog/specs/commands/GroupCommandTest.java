@@ -190,7 +190,7 @@ class GroupCommandTest {
         group("seek billing --to start").fails(ExitStatus.FAILURE, "there is no group 'billing'");
         group("seek billing --to start -t ordres").fails(ExitStatus.FAILURE, "topic 'ordres'");
         group("seek billing --to start -t orders:2").fails(ExitStatus.USAGE, "has no partition 2");
-        group("seek billing --to start -t orders:x").fails(ExitStatus.USAGE, "is not like orders or orders:0,1");
+        group("seek billing --to start -t orders:x").fails(ExitStatus.USAGE, "must have the form orders or orders:0,1");
         group("seek billing --to soon").fails(ExitStatus.USAGE, "'soon' is not start, end, an offset, -N");
     }
 }

@@ -47,7 +47,7 @@ class MigrateCommandTest {
     void allProblemsOfTheSettingsAreListedAtOnce() {
         assertHas(check("-o authorizer.class.name=a.B -o create.topic.policy.class.name=c.D -o num.partitions=none"
                 + " -o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT -o no.such.key=1"
-                + " -o node.id=2").fails(ExitStatus.VIOLATION, "5 obstacles stop the move").out(),
+                + " -o node.id=2").fails(ExitStatus.VIOLATION, "5 obstacles block the migration").out(),
                 "'a.B'", "'c.D'", "'none'", "Kerberos", "belongs to node 1", "is ignored: no.such.key");
     }
 
@@ -57,13 +57,14 @@ class MigrateCommandTest {
         assertHas(check("--heap 1m").succeeds(), "broker-replicas is exceeded: 33 of 24");
         assertHas(check("--heap 1g --json -b " + cluster.bootstrapServers()).succeeds(),
                 "\"result\":\"ready\",\"obstacles\":[],\"changes\":[]");
-        check("--heap much").fails(ExitStatus.USAGE, "is no size");
+        check("--heap much").fails(ExitStatus.USAGE, "is not a size");
     }
 
     @Test
     void aMissingDirectoryIsNotReadyAndIsNotCreated() {
         Path missing = file.resolveSibling("missing");
-        assertHas(check("--dir " + missing).fails(ExitStatus.VIOLATION, "the move").out(), "has no readable metadata");
+        assertHas(check("--dir " + missing).fails(ExitStatus.VIOLATION, "the migration").out(),
+                "has no readable metadata");
         assertTrue(Files.notExists(missing));
     }
 

@@ -173,7 +173,7 @@ class RecordCommandsTest {
     void malformedInputEndsAfterTheRecordsBeforeIt() {
         cluster.createTopic("malformed", 1, 1);
         command().input("a:1\nb\nc:3\n").run("produce malformed -f '%k:%v\\n'").fails(ExitStatus.USAGE,
-                "record 2 does not match --format: it lacks ':'; 1 of 1 sent records were acknowledged");
+                "record 2 does not match --format: it is missing ':'; 1 of 1 sent records were acknowledged");
         command().input("7 a\n").run("produce malformed -f '%p %v\\n'").fails(ExitStatus.USAGE, "has no partition 7");
         command().input(endless('x', new AtomicLong())).run("produce malformed").fails(ExitStatus.USAGE,
                 "longer than 16 MiB");
@@ -257,10 +257,10 @@ class RecordCommandsTest {
         "consume t -f %q | --format has no field %q",
         "consume t -f %o{hex} | has no field %o{hex}",
         "consume t -f 100% | malformed at '%'",
-        "consume t -f %v --json | exclude each other",
-        "consume t -g g -p 0 | exclude each other",
-        "consume t --share s -g g | --share and --group exclude each other",
-        "consume t --share s --group-protocol classic | --share and --group-protocol exclude each other",
+        "consume t -f %v --json | are mutually exclusive",
+        "consume t -g g -p 0 | are mutually exclusive",
+        "consume t --share s -g g | --share and --group are mutually exclusive",
+        "consume t --share s --group-protocol classic | --share and --group-protocol are mutually exclusive",
         "consume t --share s -p 0 | the group assigns the partitions",
         "consume t --share s --until end | -n limits their number",
         "consume t --share s --from start | seedlog group seek s --share --topic t",
@@ -270,7 +270,7 @@ class RecordCommandsTest {
         "produce t -f %k%v | needs a separator before %v",
         "produce t -f text | has no field",
         "produce t -H novalue | is not KEY=VALUE",
-        "produce t -k caf\uFFFD | no text in this locale",
+        "produce t -k caf\uFFFD | not valid text in this locale",
         "produce t -z zip | one of none, gzip"})
     void invalidOptionsAreRejectedBeforeConnecting(String line, String sentence) {
         CommandRun.against("localhost:1").run(line).fails(ExitStatus.USAGE, sentence);

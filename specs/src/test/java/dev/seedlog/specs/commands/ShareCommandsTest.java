@@ -93,12 +93,12 @@ class ShareCommandsTest {
         run(set + "share.auto.offset.reset=earliest").endsSilently(ExitStatus.OK);
         createAtStart("warned");
         run(set + "share.auto.offset.reset=latest").fails(ExitStatus.OK, "applies only to new topics");
-        run(letters + "jobs.dlq").fails(ExitStatus.OK, "does not begin with 'dlq.'");
+        run(letters + "jobs.dlq").fails(ExitStatus.OK, "does not start with 'dlq.'");
         run(letters + "dlq.plain").fails(ExitStatus.OK, "does not exist");
 
         cluster.createTopic(TopicSpec.named("dlq.plain"));
         cluster.createTopic(TopicSpec.named("dlq.jobs").config("errors.deadletterqueue.group.enable", "true"));
-        run(letters + "dlq.plain").fails(ExitStatus.OK, "lacks errors.deadletterqueue.group.enable=true");
+        run(letters + "dlq.plain").fails(ExitStatus.OK, "does not set errors.deadletterqueue.group.enable=true");
         run(letters + "dlq.jobs").endsSilently(ExitStatus.OK);
         run(set + "share.delivery.count.limit=20").fails(ExitStatus.FAILURE, "count.limit, which is 10");
     }
@@ -106,7 +106,7 @@ class ShareCommandsTest {
     @Test
     void aConsumerGroupIsNoShareGroup() {
         run("group seek readers --topic jobs --to start --execute").succeeds();
-        run("group seek readers --share --to start").fails(ExitStatus.FAILURE, "is no share group");
-        run("consume jobs --share readers").fails(ExitStatus.FAILURE, "is no share group");
+        run("group seek readers --share --to start").fails(ExitStatus.FAILURE, "is not a share group");
+        run("consume jobs --share readers").fails(ExitStatus.FAILURE, "is not a share group");
     }
 }

@@ -125,9 +125,9 @@ class StatusCommandTest {
             int leader = cluster.brokers().get(0).id();
             int follower = cluster.brokers().get(1).id();
             cluster.createTopic(TopicSpec.named("orders").replicas(leader, follower));
-            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("REJECTED LOGINS"));
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("AUTHENTICATION FAILURES"));
             assertHas(CommandRun.of(cluster, "status").fails(ExitStatus.VIOLATION, "unhealthy").out(),
-                    "PROBLEMS broker " + follower + " cannot log in at \\S+:\\d+.*",
+                    "PROBLEMS broker " + follower + " failed to authenticate to \\S+:\\d+.*",
                     follower + " \\S+:\\d+ SASL_AUTHENTICATION_FAILED: .*");
 
             CommandRun

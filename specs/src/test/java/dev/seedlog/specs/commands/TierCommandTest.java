@@ -148,7 +148,7 @@ class TierCommandTest {
     @Test
     void aRestoreShowsItsPlanAndThenContinuesAtTheSameOffsets() throws IOException {
         CommandRun plan = run("tier restore OLD orders -c retention.ms=1");
-        assertHas("\n0 +0 +4 +2 .*replicas=0:1 is left out.*retention.ms=1 expires", plan.succeeds());
+        assertHas("\n0 +0 +4 +2 .*replicas=0:1 is omitted.*retention.ms=1 expires", plan.succeeds());
         assertFalse(run("topic list").succeeds().contains("orders"));
         run("tier restore OLD orders --execute").succeeds();
         CommandRun.against(cluster.bootstrapServers()).input("e\n").run("produce orders -p 0").succeeds();
@@ -218,7 +218,7 @@ class TierCommandTest {
         run("tier restore OLD orders --into OLD").fails(ExitStatus.FAILURE, "is the source");
         run("tier restore OLD orders --into " + stores.resolve("old")).fails(ExitStatus.FAILURE, "belongs to cluster");
         copy(partition(0), old.resolve("topics/orders-" + new Uuid(7, 7) + "/0"));
-        run("tier restore OLD orders").fails(ExitStatus.USAGE, "name one by its id");
+        run("tier restore OLD orders").fails(ExitStatus.USAGE, "specify a topic id");
     }
 
     @Test

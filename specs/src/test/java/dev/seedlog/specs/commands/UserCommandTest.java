@@ -94,7 +94,7 @@ class UserCommandTest {
     void badInputCreatesNoUserAndLeavesNoFile() throws IOException {
         as(admin).run("user create bob").fails(ExitStatus.USAGE, "the password is empty");
         as(admin).input(new ByteArrayInputStream(new byte[] {-1})).run("user create bob")
-                .fails(ExitStatus.USAGE, "no text in UTF-8");
+                .fails(ExitStatus.USAGE, "not valid UTF-8");
         as(admin).input("x".repeat(5_000)).run("user create bob").fails(ExitStatus.USAGE, "more than 4096 bytes");
         as(admin).run("user create bob --password-file nothing").fails(ExitStatus.USAGE, "there is no such file");
         as(admin).run("user create bob --random-password").fails(ExitStatus.USAGE, "needs --write-config");

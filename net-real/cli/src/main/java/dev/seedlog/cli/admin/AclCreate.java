@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Creates ACLs. */
-@Command(name = "create", description = "Allows or denies operations on resources to users.")
+@Command(name = "create", description = "Creates ACLs that allow or deny operations on resources.")
 @Examples({"seedlog acl create --principal alice --producer --topic orders",
     "seedlog acl create --principal bob --consumer --topic orders --group billing"})
 final class AclCreate extends ClientCommand {
@@ -73,16 +73,16 @@ final class AclCreate extends ClientCommand {
 
     private static void requirePossiblePrincipal(String principal) {
         if (!principal.startsWith(AclOptions.USER_PREFIX)) {
-            throw CommandFailure.usage("clients have only principals of the type User, and '" + principal
-                    + "' has another; for a user of this name, write " + AclOptions.USER_PREFIX + principal);
+            throw CommandFailure.usage("client principals always have the type User, but '" + principal
+                    + "' has a different type; for a user with this name, write " + AclOptions.USER_PREFIX + principal);
         }
         String user = principal.substring(AclOptions.USER_PREFIX.length());
         if (user.isBlank()) {
             throw CommandFailure.usage("--principal needs the name of a user");
         }
         if (user.length() > 1 && user.endsWith(AclResource.WILDCARD)) {
-            throw CommandFailure.usage("the * in '" + user + "' is no wildcard; write * alone for all users, or repeat"
-                    + " --principal");
+            throw CommandFailure.usage("the * in '" + user + "' is not a wildcard; write * alone for all users, or"
+                    + " repeat --principal");
         }
     }
 
@@ -92,8 +92,8 @@ final class AclCreate extends ClientCommand {
             return;
         }
         if (name.endsWith(AclResource.WILDCARD)) {
-            throw CommandFailure.usage("the * in '" + name + "' is no wildcard; write * alone for all names,"
-                    + " or a prefix without * and --prefixed");
+            throw CommandFailure.usage("the * in '" + name + "' is not a wildcard; write * alone for all names, or a"
+                    + " prefix without * and --prefixed");
         }
         if (resource.type() == ResourceType.TOPIC.code() && !TOPIC_CHARACTERS.matcher(name).matches()) {
             throw CommandFailure.usage("no topic can match '" + name + "', since names have only letters, digits, '.',"
@@ -107,7 +107,8 @@ final class AclCreate extends ClientCommand {
         }
         boolean isRange = AddressRange.isMeant(host);
         if (AddressRange.parse(isRange ? host : host + "/0") == null) {
-            throw CommandFailure.usage("--host '" + host + "' is no IP address or range; brokers do not look up names");
+            throw CommandFailure.usage("--host '" + host + "' is not an IP address or range; brokers do not resolve"
+                    + " host names");
         }
         if (!isRange && !CANONICAL_ADDRESS.matcher(host).matches()) {
             throw CommandFailure.usage("brokers compare --host '" + host + "' as text; write all its numbers, in lower"

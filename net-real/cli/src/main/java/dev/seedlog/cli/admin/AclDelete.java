@@ -12,17 +12,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Deletes ACLs. */
-@Command(name = "delete", description = {"Deletes ACLs, and prints those that it deleted.",
-    "With a principal, a resource and an operation, it deletes what 'acl create' creates with the same options. With"
-            + " less, each missing option matches everything. The command then only shows the ACLs and fails, unless"
-            + " --execute is set."})
+@Command(name = "delete", description = {"Deletes ACLs and prints the deleted entries.",
+    "Given a principal, a resource and an operation, deletes the ACLs that 'acl create' would create with the same"
+            + " options. Otherwise, each omitted option matches everything, and the command only lists the matching"
+            + " ACLs and fails unless --execute is set."})
 @Examples("seedlog acl delete --principal alice --producer --topic orders")
 final class AclDelete extends ClientCommand {
 
     @Mixin
     private AclOptions options = new AclOptions();
 
-    @Option(names = "--execute", description = "Deletes all ACLs that incomplete options match.")
+    @Option(names = "--execute", description = "Deletes all matching ACLs, even if the filter is incomplete.")
     private boolean execute;
 
     @Override

@@ -9,8 +9,8 @@ import picocli.CommandLine.Mixin;
 /** Lists ACLs. */
 @Command(name = "list", aliases = "ls",
         description = {"Lists all ACLs, or those that apply to the given users and resources.",
-            "The list for a topic includes the ACLs of its prefixes and of all topics. The list for a user includes"
-                    + " those of all users."})
+            "Filtering by topic includes matching prefixed and wildcard ACLs. Filtering by user includes ACLs for the"
+                    + " wildcard principal."})
 @Examples("seedlog acl list --topic orders")
 final class AclList extends ClientCommand {
 

@@ -49,7 +49,7 @@ final class AclOptions {
     @Option(names = "--cluster", description = "The cluster itself.")
     private boolean cluster;
 
-    @Option(names = "--prefixed", description = "Takes the names of resources as prefixes.")
+    @Option(names = "--prefixed", description = "Treats resource names as prefixes.")
     private boolean prefixed;
 
     @Option(names = "--producer", description = "The operations of a producer: write, describe and create on topics;"
@@ -68,7 +68,7 @@ final class AclOptions {
             description = "The address of the client, or a range such as 10.0.0.0/8; repeatable.")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--deny", description = "ACLs that deny. They win over those that allow.")
+    @Option(names = "--deny", description = "Selects deny ACLs, which take precedence over allow ACLs.")
     private boolean deny;
 
     /** The values of {@code --operation}. */

@@ -21,10 +21,10 @@ import picocli.CommandLine.Parameters;
  * Reports how stopping a node would affect partition and quorum availability. Optionally waits for lagging replicas and
  * voters to catch up, so that only the unavoidable impact remains.
  */
-@Command(name = "can-stop", description = {"Shows what the stop of a broker or controller would cost.",
-    "A stop can take partitions offline or below min.insync.replicas, and the quorum's majority. The node must wait"
-            + " if other replicas or voters lag. A cost that each stop has, such as that of a topic with one replica,"
-            + " is only reported.",
+@Command(name = "can-stop", description = {"Checks whether a broker or controller can be stopped.",
+    "Stopping a node can take partitions offline or below min.insync.replicas, or leave the quorum without a majority."
+            + " The check fails if this would happen because other replicas or voters are down or lagging. Unavoidable"
+            + " impact, such as a single-replica topic going offline, is only reported.",
     "The user must be allowed to describe the cluster, and the node's topics with their configurations."},
         footer = {"", "Exit status: 0 the node can stop, 1 it must wait, 2 usage or configuration, 3 no response from"
                 + " the cluster, 5 rejected or failed, 130 interrupted."})
@@ -36,12 +36,12 @@ final class BrokerCanStop extends ClientCommand {
     @Parameters(paramLabel = "ID", description = "The node's id.")
     private int nodeId;
 
-    @Option(names = {"-w", "--wait"}, description = "Waits until the node can stop, also while the cluster does not"
-            + " respond. The progress goes to standard error.")
+    @Option(names = {"-w", "--wait"}, description = "Waits until the node can stop, even if the cluster is unreachable."
+            + " Prints progress to standard error.")
     private boolean wait;
 
     @Option(names = "--max-wait", paramLabel = "DURATION", converter = Times.DurationConverter.class,
-            description = "Waits as --wait does, but starts no check after this time, such as 10m.")
+            description = "Like --wait, but stops retrying after this duration, such as 10m.")
     private @Nullable Duration maxWait;
 
     @Option(names = {"-a", "--all"}, description = "Lists all affected partitions, as --json does, not only the worst.")

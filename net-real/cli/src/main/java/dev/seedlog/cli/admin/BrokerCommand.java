@@ -6,7 +6,7 @@ import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The commands that operate on a single node in a running cluster. */
-@Command(name = "broker", description = "Prepares the stop or the removal of a node.",
+@Command(name = "broker", description = "Prepares to stop or remove a node.",
         subcommands = {BrokerCanStop.class, BrokerMaintenance.class, BrokerDecommission.class})
 public final class BrokerCommand extends CommandGroup {
 

@@ -96,7 +96,7 @@ public final class ClusterStatus {
 
         probes.forEach((id, probe) -> noteSoftware(id, probe, sizeOf(details.get(id)) != null));
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
-        report.table("REJECTED LOGINS", authenticationFailures(details));
+        report.table("AUTHENTICATION FAILURES", authenticationFailures(details));
         addShortages(details);
         addStore(details);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
@@ -155,7 +155,7 @@ public final class ClusterStatus {
 
     private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<Map<Integer, Integer>>> probes,
             Map<Integer, Pending<BrokerDetails>> details, List<MetadataResponsePartition> partitions) {
-        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "SET ASIDE", "SOFTWARE");
+        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "QUARANTINED", "SOFTWARE");
         for (ClusterCalls.Broker broker : brokers) {
             Pending<?> probe = probes.get(broker.id());
             String state = probe == null ? "fenced" : probe.error() == ErrorCode.NONE ? UP : UNREACHABLE;
@@ -183,7 +183,7 @@ public final class ClusterStatus {
                     call.error() == ErrorCode.NONE ? call.get().authenticationFailures() : Map.of();
             reasons.forEach((address, reason) -> table.add(id, address, reason));
             if (!reasons.isEmpty()) {
-                problems.add("broker " + id + " cannot log in at " + String.join(", ", reasons.keySet()));
+                problems.add("broker " + id + " failed to authenticate to " + String.join(", ", reasons.keySet()));
             }
         });
         return table;
@@ -193,7 +193,7 @@ public final class ClusterStatus {
         details.forEach((id, call) -> {
             if (call.error() == ErrorCode.NONE) {
                 call.get().directoriesLowOnSpace()
-                        .forEach(path -> problems.add("broker " + id + " is short of room in " + path));
+                        .forEach(path -> problems.add("broker " + id + " is low on disk space in " + path));
             }
         });
     }

@@ -11,15 +11,15 @@ import picocli.CommandLine.Parameters;
 
 /** Shows configurations. */
 @Command(name = "get", description = {"Shows configurations, and where each value comes from.",
-    "The sources, strongest first: topic or group, broker and cluster (set while the brokers run), static (the"
-            + " broker's properties), default. For --cluster, only the keys that were set are listed."})
+    "Sources in order of precedence: topic or group, broker and cluster (dynamic), static (the broker's properties),"
+            + " default. For --cluster, only the keys that were set are listed."})
 @Examples({"seedlog config get --topic orders --no-defaults", "seedlog config get --broker 1 message.max.bytes"})
 final class ConfigGet extends ConfigSubcommand {
 
     @Parameters(paramLabel = "KEY", description = "The keys to show. Default: all.")
     private List<String> keys = new ArrayList<>();
 
-    @Option(names = "--no-defaults", description = "Leaves out the keys that are not set anywhere.")
+    @Option(names = "--no-defaults", description = "Omits keys that are not set anywhere.")
     private boolean hidesDefaults;
 
     @Override

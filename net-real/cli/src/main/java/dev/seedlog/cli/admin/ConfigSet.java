@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sets configurations. */
-@Command(name = "set", description = "Sets configurations, all or none. They take effect without a restart.")
+@Command(name = "set", description = "Sets configurations atomically. They take effect without a restart.")
 @Examples({"seedlog config set --topic orders retention.ms=86400000",
     "seedlog config set --group workers share.auto.offset.reset=earliest",
     "seedlog config set --cluster message.max.bytes=2000000"})

@@ -26,13 +26,13 @@ abstract class ConfigSubcommand extends ClientCommand {
     @Option(names = "--broker", paramLabel = "ID", description = "One broker, which must be running.")
     private @Nullable Integer brokerId;
 
-    @Option(names = "--cluster", description = "The default of all brokers.")
+    @Option(names = "--cluster", description = "The cluster-wide default for all brokers.")
     private boolean cluster;
 
     @Override
     protected void validate() {
         if (Stream.of(topic != null, groupId != null, brokerId != null, cluster).filter(isSet -> isSet).count() != 1) {
-            throw CommandFailure.usage("name one of --topic NAME, --group ID, --broker ID and --cluster");
+            throw CommandFailure.usage("specify one of --topic NAME, --group ID, --broker ID or --cluster");
         }
     }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Removes configurations. */
-@Command(name = "unset", description = "Removes configurations, so that the next weaker source applies again.")
+@Command(name = "unset", description = "Removes configuration overrides, restoring the inherited values.")
 @Examples("seedlog config unset --topic orders retention.ms")
 final class ConfigUnset extends ConfigSubcommand {
 
@@ -24,6 +24,6 @@ final class ConfigUnset extends ConfigSubcommand {
         keys.forEach(key -> changes.put(key, null));
         print(configs.alter(changes));
         keys.stream().filter(key -> configs.source(key) != null && !configs.isSet(key))
-                .forEach(key -> warn(key + " was not set on " + configs + ", so its value stays"));
+                .forEach(key -> warn(key + " was not set on " + configs + ", so its value is unchanged"));
     }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     "The lag is the end offset of a partition minus the offset that the group has committed. It is unknown in a"
             + " partition without a committed offset. If a leader is unreachable, the command shows the rest and"
             + " fails.",
-    "In a share group, the start offset is that of the oldest unfinished record, and the lag is the number of"
+    "In a share group, the start offset is the offset of the oldest unfinished record, and the lag is the number of"
             + " unfinished records."})
 @Examples("seedlog group describe billing")
 final class GroupDescribe extends ClientCommand {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 
 /** Lists groups. */
 @Command(name = "list", aliases = "ls", description = {"Lists the groups that the user may describe.",
-    "If a broker is unreachable, the command lists the groups of the others and fails."})
+    "If a broker is unreachable, the command lists the other brokers' groups and then fails."})
 @Examples("seedlog group list")
 final class GroupList extends ClientCommand {
 

@@ -27,22 +27,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Resets the committed offsets of a group, or the start offsets of a share group. */
-@Command(name = "seek", description = {"Moves the offsets of a group, so that it reads records again or skips them.",
+@Command(name = "seek", description = {"Resets a group's offsets to replay or skip records.",
     "The command shows the new offsets, and commits them only with --execute. The group must have no members.",
-    "A share group forgets which records it has delivered and finished in these partitions."})
+    "For a share group, this also clears the delivery state of the affected partitions."})
 @Examples({"seedlog group seek billing --to -1h", "seedlog group seek billing --to start --topic orders:0,1 --execute",
     "seedlog group seek workers --share --topic jobs --to start --execute"})
 final class GroupSeek extends ClientCommand {
 
     private static final Pattern SELECTION = Pattern.compile("([^:,]+)(?::(\\d{1,9}(?:,\\d{1,9})*+))?");
 
-    @Parameters(paramLabel = "GROUP", description = "The group id. With --topic, it may be that of a new group.")
+    @Parameters(paramLabel = "GROUP", description = "The group id. With --topic, the group need not exist yet.")
     @LateInit
     private String groupId;
 
     @Option(names = "--to", required = true, paramLabel = "POSITION", converter = Position.Converter.class,
             description = "One of " + Position.FORMS
-                    + ". An offset outside of a partition becomes its start or its end.")
+                    + ". An out-of-range offset is clamped to the partition's start or end.")
     @LateInit
     private Position position;
 
@@ -70,7 +70,7 @@ final class GroupSeek extends ClientCommand {
         }
         boolean isShare = group == null ? share : GroupFinder.isShare(group);
         if (share && !isShare) {
-            throw CommandFailure.failed("group '" + groupId + "' exists, and is no share group");
+            throw CommandFailure.failed("group '" + groupId + "' exists but is not a share group");
         }
         SortedMap<TopicPartition, @Nullable Long> committed = new TreeMap<>();
         if (!isShare) {
@@ -118,13 +118,13 @@ final class GroupSeek extends ClientCommand {
 
     private CommandFailure active() {
         return CommandFailure.failed("group '" + groupId + "' has members, which would overwrite the offsets; stop its"
-                + " consumers first, and wait for the session timeout of killed ones");
+                + " consumers first, and wait for the sessions of killed consumers to time out");
     }
 
     private static Matcher parse(String selection) {
         Matcher parts = SELECTION.matcher(selection);
         if (!parts.matches()) {
-            throw CommandFailure.usage("--topic '" + selection + "' is not like orders or orders:0,1");
+            throw CommandFailure.usage("--topic '" + selection + "' must have the form orders or orders:0,1");
         }
         return parts;
     }

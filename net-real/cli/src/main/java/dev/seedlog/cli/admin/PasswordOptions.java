@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
 final class PasswordOptions {
 
     /** The paragraph about the default source in the help of a command. */
-    static final String HELP = "Without an option for the password, the command asks for it on a terminal, and else"
-            + " reads the first line of standard input.";
+    static final String HELP = "If no password option is given, the command prompts for the password on a terminal, or"
+            + " otherwise reads the first line of standard input.";
 
     private static final int RANDOM_BYTES = 24;
     private static final int MAX_PASSWORD_BYTES = 4_096;
@@ -37,7 +37,7 @@ final class PasswordOptions {
     private @Nullable Path file;
 
     @Option(names = "--password", paramLabel = "TEXT",
-            description = "The password. Other users of this machine can see the arguments of a process.")
+            description = "The password. Other users of this host can see the arguments of a process.")
     private @Nullable String text;
 
     @Option(names = "--random-password", description = "Generates the password; needs --write-config.")
@@ -112,13 +112,13 @@ final class PasswordOptions {
                     return firstLine(in);
                 }
             }
-            String typed = terminal.askSecret("New password of " + user + ": ");
-            if (typed != null && !typed.isEmpty() && !typed.equals(terminal.askSecret("Once more: "))) {
+            String typed = terminal.askSecret("New password for " + user + ": ");
+            if (typed != null && !typed.isEmpty() && !typed.equals(terminal.askSecret("Repeat the password: "))) {
                 throw CommandFailure.usage("the two passwords differ");
             }
             return typed != null ? typed : firstLine(terminal.in());
         } catch (CharacterCodingException e) {
-            throw CommandFailure.usage("the password is no text in UTF-8");
+            throw CommandFailure.usage("the password is not valid UTF-8");
         } catch (IOException e) {
             throw CommandFailure.usage("cannot read the password from " + (file == null ? "standard input" : file)
                     + ": " + CommandFailure.reason(e));

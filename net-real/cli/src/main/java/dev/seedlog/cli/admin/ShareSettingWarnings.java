@@ -30,12 +30,12 @@ record ShareSettingWarnings(ClientSession session, String groupId) {
         List<String> warnings = new ArrayList<>();
         if (values.containsKey(OFFSET_RESET) && hasBegun()) {
             warnings.add("group '" + groupId + "' has start offsets, so " + OFFSET_RESET
-                    + " applies only to new topics; 'seedlog group seek' moves the others");
+                    + " applies only to new topics; 'seedlog group seek' resets existing offsets");
         }
         String topic = values.get(DEAD_LETTER_TOPIC);
         String defect = topic == null || topic.isEmpty() ? null : defectOf(topic);
         if (defect != null) {
-            warnings.add("failed records get no dead letter while topic '" + topic + "' " + defect);
+            warnings.add("failed records are not dead-lettered while topic '" + topic + "' " + defect);
         }
         return warnings;
     }
@@ -52,7 +52,7 @@ record ShareSettingWarnings(ClientSession session, String groupId) {
                 ConfigCalls.describe(ConfigResource.broker(any.getKey()), new AdminCall.BrokerAt(any.getValue()))));
         String prefix = ofBroker.get(PREFIX);
         if (prefix != null && !topic.startsWith(prefix)) {
-            return "does not begin with '" + prefix + "' (" + PREFIX + ")";
+            return "does not start with '" + prefix + "' (" + PREFIX + ")";
         }
         var ofTopic = session.start("describe topic '" + topic + "'",
                 ConfigCalls.describe(ConfigResource.topic(topic), SimpleCall.ANY));
@@ -60,7 +60,7 @@ record ShareSettingWarnings(ClientSession session, String groupId) {
             return "true".equals(ofBroker.get(BrokerConfigKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE.name()))
                     ? null : "does not exist; create it with -c " + ENABLE + "=true";
         }
-        return "false".equals(values(ofTopic).get(ENABLE)) ? "lacks " + ENABLE + "=true" : null;
+        return "false".equals(values(ofTopic).get(ENABLE)) ? "does not set " + ENABLE + "=true" : null;
     }
 
     private static Map<String, @Nullable String> values(Pending<List<ConfigCalls.Described>> configs) {

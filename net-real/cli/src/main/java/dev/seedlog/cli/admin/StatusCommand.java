@@ -16,9 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows the health of a cluster. */
-@Command(name = "status", description = {"Shows the brokers, the quorum, the store and the unhealthy partitions.",
-    "A cluster is healthy if all brokers and controllers respond, all replicas are in sync, and tiering works."
-            + " Only the topics that the user may describe count."},
+@Command(name = "status", description = {"Shows the health of brokers, the quorum, partitions and the object store.",
+    "A cluster is healthy if all brokers and controllers respond, all replicas are in sync, and tiering works. Only the"
+            + " topics that the user may describe are checked."},
         footer = {"", "Exit status: 0 healthy, 1 unhealthy, 2 usage or configuration, 3 no response from the cluster,"
                 + " 5 rejected or failed, 130 interrupted."})
 @Examples({"seedlog status", "seedlog status --watch -b broker1:9092,broker2:9092"})
@@ -27,8 +27,8 @@ public final class StatusCommand extends ClientCommand {
     private static final String CLEAR_SCREEN = "\u001B[H\u001B[J";
     private static final long INTERVAL_MS = 2_000;
 
-    @Option(names = {"-w", "--watch"}, description = "Shows the status every two seconds until Ctrl-C, also while no"
-            + " broker responds. With --json, each status is a line.")
+    @Option(names = {"-w", "--watch"}, description = "Refreshes the status every two seconds until Ctrl-C, even if no"
+            + " broker responds. With --json, prints one line per refresh.")
     private boolean watch;
 
     @Option(names = {"-a", "--all"},
@@ -60,7 +60,8 @@ public final class StatusCommand extends ClientCommand {
             } else if (terminal().isInteractive()) {
                 // A notice would scroll the screen.
                 session.muteWaitNotices();
-                terminal().print(CLEAR_SCREEN + terminal().screen().fit(report.text(true), "'seedlog status' has all"));
+                terminal().print(CLEAR_SCREEN + terminal().screen().fit(report.text(true), "'seedlog status'"
+                        + " shows all"));
             } else {
                 terminal().print("\n" + report.text(false));
             }

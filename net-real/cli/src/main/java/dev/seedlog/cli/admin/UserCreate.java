@@ -27,7 +27,7 @@ final class UserCreate extends ClientCommand {
                     + " Default: SCRAM-SHA-256.")
     private List<ScramHash> hashes = List.of(ScramHash.SHA_256);
 
-    @Option(names = "--iterations", paramLabel = "N", description = "The cost of guessing the password, from "
+    @Option(names = "--iterations", paramLabel = "N", description = "The number of password hashing iterations, from "
             + ScramHash.MIN_ITERATIONS + " to " + ScramHash.MAX_ITERATIONS + ". Default: ${DEFAULT-VALUE}.")
     private int iterations = ScramHash.MIN_ITERATIONS;
 

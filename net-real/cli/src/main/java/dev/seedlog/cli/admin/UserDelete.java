@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 
 /** Deletes a SCRAM user. */
 @Command(name = "delete", description = {"Deletes a SCRAM user, and prints the credentials that it deleted.",
-    "Its ACLs remain, and connections that have logged in stay open. To end its access at once, also run"
-            + " 'seedlog acl delete --principal USER'."})
+    "The user's ACLs remain, and authenticated connections stay open. To revoke access immediately, also run 'seedlog"
+            + " acl delete --principal USER'."})
 @Examples("seedlog user delete bob")
 final class UserDelete extends ClientCommand {
 

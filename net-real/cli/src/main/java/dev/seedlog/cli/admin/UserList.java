@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 
 /** Lists SCRAM users. */
 @Command(name = "list", aliases = "ls", description = {"Lists the SCRAM users.",
-    "Users that log in with PLAIN, OAUTHBEARER or a certificate are not stored in the cluster, and are not listed."})
+    "Users that authenticate with PLAIN, OAUTHBEARER or a certificate are not stored in the cluster, and are not"
+            + " listed."})
 @Examples("seedlog user list")
 final class UserList extends ClientCommand {
 
@@ -15,7 +16,7 @@ final class UserList extends ClientCommand {
     protected void run(ClientSession session) {
         print(UserCommand.table(UserCommand.all(session)));
         if (!isJson()) {
-            warn("only SCRAM users are listed; those of PLAIN are in the brokers' configuration");
+            warn("only SCRAM users are listed; PLAIN users are defined in the brokers' configuration");
         }
     }
 }

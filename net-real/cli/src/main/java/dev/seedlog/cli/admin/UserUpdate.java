@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** Changes the password of a SCRAM user. */
 @Command(name = "update", description = {"Changes the password of a SCRAM user, for all of its mechanisms.",
-    PasswordOptions.HELP, "Connections that have logged in stay open."})
+    PasswordOptions.HELP, "Connections that are already authenticated stay open."})
 @Examples("seedlog user update bob --password-file password.txt")
 final class UserUpdate extends ClientCommand {
 

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** Cancels cluster balancing, along with requested replication factor changes and partition reassignments. */
-@Command(name = "cancel", description = {"Cancels a balance, and the changes of replication factors and partitions.",
-    "Running moves return to their old replicas, and finished ones stay. A decommission has its own --cancel."})
+@Command(name = "cancel", description = {"Cancels balancing, replication factor changes and reassignments.",
+    "Running reassignments are rolled back. Completed reassignments are kept. To cancel a decommission, use 'seedlog"
+            + " broker decommission --cancel'."})
 @Examples("seedlog balance cancel")
 final class BalanceCancel extends BalanceSubcommand {
     @Override
@@ -24,13 +25,13 @@ final class BalanceCancel extends BalanceSubcommand {
         print(BalancerViews.status(status));
         warn(cancelled.isEmpty() ? "nothing was cancelled"
                 : "cancelled: " + cancelled.stream().map(BalancerViews::describe).collect(Collectors.joining(", "))
-                        + "; its running moves return to their old replicas");
+                        + "; its running reassignments are being rolled back");
         for (BalancerStatusField.GoalEntry goal : status.goals()) {
             if (goal.action().equals(BalancerAction.BALANCE.name())) {
-                warn("the automatic balance continues; seedlog.balancer.auto.enable=false ends it");
+                warn("automatic balancing continues; set seedlog.balancer.auto.enable=false to stop it");
             } else if (goal.action().equals(BalancerAction.DECOMMISSION.name())) {
                 warn("the " + BalancerViews.describe(goal) + " continues; 'seedlog broker decommission "
-                        + goal.brokerId() + " --cancel' ends it");
+                        + goal.brokerId() + " --cancel' cancels it");
             }
         }
     }

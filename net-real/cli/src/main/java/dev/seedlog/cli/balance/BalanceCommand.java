@@ -9,9 +9,10 @@ import picocli.CommandLine.Command;
 
 /** Spreads replicas and leaders evenly across the brokers. */
 @Command(name = "balance", description = {"Spreads replicas and leaders evenly over the brokers.",
-    "The command shows the plan, and acts only with --execute. Racks and room on disks come first, then the number of"
-            + " each topic's replicas, of all replicas, their bytes, and the preferred leaders.",
-    "The settings seedlog.balancer.* set the pace, and let the controller balance by itself."},
+    "The command shows the plan, and acts only with --execute. Rack placement and free disk space have the highest"
+            + " priority, followed by per-topic replica counts, total replica counts, replica sizes and preferred"
+            + " leaders.",
+    "The seedlog.balancer.* settings control throttling and automatic balancing."},
         subcommands = {BalanceStatus.class, BalanceCancel.class})
 @Examples({"seedlog balance", "seedlog balance --execute", "seedlog balance status"})
 public final class BalanceCommand extends PlannedCommand {
@@ -36,6 +37,6 @@ public final class BalanceCommand extends PlannedCommand {
 
     @Override
     String conclusion() {
-        return "the balance has ended";
+        return "balancing is complete";
     }
 }

@@ -8,8 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows the replica balancer's goals and progress. */
-@Command(name = "status", description = "Shows the moves of all commands and of the automatic balancer, and what they"
-        + " wait for.")
+@Command(name = "status", description = "Shows the balancer's reassignments and why any are stalled.")
 @Examples({"seedlog balance status", "seedlog balance status --wait"})
 final class BalanceStatus extends BalanceSubcommand {
     @Option(names = {"-w", "--wait"}, description = "Waits until the balancer is idle. The progress goes to standard"

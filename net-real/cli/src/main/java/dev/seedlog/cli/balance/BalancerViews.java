@@ -29,7 +29,7 @@ final class BalancerViews {
         return new ObjectDescription().field("PARTITIONS TO CHANGE", plan.moveCount())
                 .field("TO COPY", Cell.ofBytes(plan.copiedBytes()))
                 .field("THROTTLE", new Cell(throttle.text() + "/s for each broker", throttle.value()))
-                .table("BROKERS", brokers).table("MOVES", moves).sentences("NOTES", plan.notes());
+                .table("BROKERS", brokers).table("REASSIGNMENTS", moves).sentences("NOTES", plan.notes());
     }
 
     private static Cell change(long before, long after, Function<Long, String> text) {
@@ -45,7 +45,8 @@ final class BalancerViews {
         status.stalls().forEach(stall -> stalls.add(stall.subject(), stall.reason()));
         return new ObjectDescription().field("STATE", status.state().toLowerCase(Locale.ROOT))
                 .field("AUTOMATIC", status.isAutomatic()).field("IN MAINTENANCE", status.inMaintenance())
-                .field("MOVES LEFT", hasPlan(status) ? status.moves().size() + status.waitingMoves() : UNPLANNED)
+                .field("REASSIGNMENTS LEFT",
+                        hasPlan(status) ? status.moves().size() + status.waitingMoves() : UNPLANNED)
                 .field("LEFT TO COPY", hasPlan(status) ? Cell.ofBytes(remainingBytes(status)) : UNPLANNED)
                 .field("STALLED", status.stallCount())
                 .table("RUNNING", moves).table("STALLS", stalls)

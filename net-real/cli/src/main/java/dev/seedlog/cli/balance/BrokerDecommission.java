@@ -14,25 +14,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Reassigns all replicas away from a broker and removes the broker from the cluster. */
-@Command(name = "decommission", description = {"Moves all replicas off a living or dead broker, and unregisters it.",
-    "The command shows the plan, and acts only with --execute. From then on the broker gets no new replicas. A node"
-            + " that is a voter of a dynamic quorum leaves it last. Stop the node when the command has ended."})
+@Command(name = "decommission", description = {"Reassigns all replicas of a live or dead broker, and unregisters it.",
+    "The command shows the plan, and acts only with --execute. The broker then receives no new replicas. If the node is"
+            + " a voter in a dynamic quorum, the last step removes it from the quorum. Stop the node after the command"
+            + " finishes."})
 @Examples({"seedlog broker decommission 4", "seedlog broker decommission 4 --execute",
     "seedlog broker decommission 4 --cancel"})
 public final class BrokerDecommission extends PlannedCommand {
     @Parameters(paramLabel = "ID", description = "The broker's id.")
     private int brokerId;
 
-    @Option(names = "--force", order = 4, description = "Begins even if some partitions cannot move yet, or lose a"
-            + " rack. No replica goes before its successor is in sync.")
+    @Option(names = "--force", order = 4, description = "Starts even if some partitions cannot be reassigned yet, or"
+            + " would span fewer racks. A replica is never removed before its replacement is in sync.")
     private boolean force;
 
-    @Option(names = "--keep-voter", order = 5, description = "Leaves the node in the quorum, so that it can continue"
-            + " as a controller without a broker.")
+    @Option(names = "--keep-voter", order = 5,
+            description = "Keeps the node in the quorum, so that it can continue as a dedicated controller.")
     private boolean keepVoter;
 
-    @Option(names = "--cancel", order = 6, description = "Ends a decommission. The broker keeps the replicas that it"
-            + " still has.")
+    @Option(names = "--cancel", order = 6,
+            description = "Cancels a decommission. The broker keeps the replicas that it still has.")
     private boolean cancel;
 
     BrokerDecommission() {

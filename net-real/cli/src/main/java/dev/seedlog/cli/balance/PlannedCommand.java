@@ -16,14 +16,15 @@ import picocli.CommandLine.Option;
 abstract class PlannedCommand extends ClientCommand {
     private static final int SHOWN_MOVES = 10;
 
-    @Option(names = "--execute", order = 1, description = "Starts the moves, and shows their progress on standard"
-            + " error. The controller continues if the command ends.")
+    @Option(names = "--execute", order = 1, description = "Starts the reassignments, and shows their progress on"
+            + " standard error. The controller continues if the command exits.")
     private boolean execute;
 
-    @Option(names = "--detach", order = 2, description = "With --execute, returns without waiting for the moves.")
+    @Option(names = "--detach", order = 2,
+            description = "With --execute, returns without waiting for the reassignments.")
     private boolean detach;
 
-    @Option(names = {"-a", "--all"}, order = 3, description = "Lists all moves, up to 10,000, as --json does.")
+    @Option(names = {"-a", "--all"}, order = 3, description = "Lists all reassignments, up to 10,000, as --json does.")
     private boolean all;
 
     /** The request to the balancer. */
@@ -40,7 +41,7 @@ abstract class PlannedCommand extends ClientCommand {
 
     /** The message to print after a dry run whose plan contains no reassignments. */
     String withoutMoves() {
-        return "there is no move to make now";
+        return "there is nothing to reassign now";
     }
 
     @Override
@@ -57,17 +58,18 @@ abstract class PlannedCommand extends ClientCommand {
         int shown = all || isJson() ? plan.moves().size() : Math.min(SHOWN_MOVES, plan.moves().size());
         print(BalancerViews.plan(plan, shown));
         if (shown < plan.moveCount()) {
-            warn(plan.moveCount() - shown + " moves are not listed" + (all || isJson() ? "" : "; --all lists them"));
+            warn(plan.moveCount() - shown + " reassignments are not listed"
+                    + (all || isJson() ? "" : "; --all lists them"));
         }
         if (!execute) {
-            warn(plan.moveCount() == 0 ? withoutMoves() : "nothing was changed; --execute starts these moves");
+            warn(plan.moveCount() == 0 ? withoutMoves() : "nothing was changed; --execute starts these reassignments");
         } else if (detach) {
-            warn("the controller has begun; 'seedlog balance status' shows the progress");
+            warn("the controller has accepted the request; 'seedlog balance status' shows the progress");
         } else {
             new ProgressWatch(session, this::warn).until(status -> !BalancerCalls.hasGoal(status, request()));
             if (!isReached(session)) {
                 throw CommandFailure.failed("cannot " + action()
-                        + ": it was cancelled, or replaced by a later request; the finished moves stay");
+                        + ": it was cancelled, or replaced by a later request; completed reassignments are kept");
             }
             warn(conclusion());
         }

@@ -57,7 +57,7 @@ final class ProgressWatch {
 
     private void show(BalancerStatusField status) {
         int left = status.moves().size() + status.waitingMoves();
-        String line = left + (left == 1 ? " move" : " moves") + " and "
+        String line = left + (left == 1 ? " reassignment" : " reassignments") + " and "
                 + Cell.ofBytes(BalancerViews.remainingBytes(status)).text() + " left, " + status.moves().size()
                 + " running";
         if (BalancerViews.hasPlan(status) && left > 0 && !line.equals(progress)

@@ -13,19 +13,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Reassigns one partition to brokers that the operator chooses. */
-@Command(name = "reassign-partition", description = {"Moves the replicas of one partition to other brokers.",
-    "The command shows the plan, and acts only with --execute. A later balance may move the partition again."})
+@Command(name = "reassign-partition", description = {"Reassigns the replicas of one partition to other brokers.",
+    "The command shows the plan, and acts only with --execute. Later balancing may reassign the partition again."})
 @Examples("seedlog topic reassign-partition orders 0 --to 4,2,3 --execute")
 public final class TopicReassignPartition extends PlannedCommand {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The name of the topic.")
     @LateInit
     private String topic;
 
-    @Parameters(index = "1", paramLabel = "PARTITION", description = "The number of the partition.")
+    @Parameters(index = "1", paramLabel = "PARTITION", description = "The partition number.")
     private int partition;
 
     @Option(names = "--to", required = true, split = ",", paramLabel = "ID",
-            description = "The brokers of all its replicas, the preferred leader first.")
+            description = "The complete list of replica broker ids, with the preferred leader first.")
     private List<Integer> replicas = new ArrayList<>();
 
     TopicReassignPartition() {
@@ -38,7 +38,7 @@ public final class TopicReassignPartition extends PlannedCommand {
 
     @Override
     String action() {
-        return "move partition " + topic + "-" + partition;
+        return "reassign partition " + topic + "-" + partition;
     }
 
     @Override

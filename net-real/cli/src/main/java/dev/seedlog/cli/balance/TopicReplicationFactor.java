@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Changes the replication factor of a topic. */
-@Command(name = "set-replication-factor", description = {"Adds or removes replicas of each partition of a topic.",
+@Command(name = "set-replication-factor", description = {"Changes the replication factor of a topic.",
     "The command shows the plan, and acts only with --execute."})
 @Examples({"seedlog topic set-replication-factor orders 3", "seedlog topic set-replication-factor orders 3 --execute"})
 public final class TopicReplicationFactor extends PlannedCommand {
@@ -17,7 +17,7 @@ public final class TopicReplicationFactor extends PlannedCommand {
     @LateInit
     private String topic;
 
-    @Parameters(index = "1", paramLabel = "N", description = "The number of replicas that each partition is to have.")
+    @Parameters(index = "1", paramLabel = "N", description = "The new replication factor.")
     private int factor;
 
     TopicReplicationFactor() {
@@ -40,6 +40,6 @@ public final class TopicReplicationFactor extends PlannedCommand {
 
     @Override
     String conclusion() {
-        return "topic '" + topic + "' has the replication factor " + factor;
+        return "topic '" + topic + "' has replication factor " + factor;
     }
 }

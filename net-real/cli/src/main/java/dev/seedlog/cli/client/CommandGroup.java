@@ -23,7 +23,7 @@ public abstract class CommandGroup implements Runnable {
 
     @Override
     public final void run() {
-        throw new ParameterException(spec.commandLine(), "name one of "
+        throw new ParameterException(spec.commandLine(), "specify one of "
                 + String.join(", ", Syntax.subcommands(spec).stream().map(CommandSpec::name).toList()));
     }
 }

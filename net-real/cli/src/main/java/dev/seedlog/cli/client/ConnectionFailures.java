@@ -75,10 +75,11 @@ final class ConnectionFailures implements ClientChannel.Observer {
             case REFUSED -> "no broker listens at " + broker;
             case UNREACHABLE -> broker + " cannot be resolved or reached";
             case TLS_FAILED -> "the TLS handshake with " + broker + " failed: " + rejection;
-            case AUTHENTICATION_FAILED -> "the login to " + broker + " with " + settings.security().authentication()
+            case AUTHENTICATION_FAILED -> "authentication to " + broker + " with "
+                    + settings.security().authentication()
                     + " failed: " + rejection;
             case IDLE, STALLED -> broker + " does not respond";
-            case PROTOCOL_ERROR, OVER_LIMIT -> broker + " responds in another protocol" + hint(broker);
+            case PROTOCOL_ERROR, OVER_LIMIT -> broker + " responded with a different protocol" + hint(broker);
             default -> broker + " closed the connection" + hint(broker);
         };
     }
@@ -90,7 +91,7 @@ final class ConnectionFailures implements ClientChannel.Observer {
             return "";
         }
         // A listener with SASL responds to ApiVersions before authentication.
-        String missing = everReady.contains(broker) ? security.authentication() == null ? "a SASL login" : null
+        String missing = everReady.contains(broker) ? security.authentication() == null ? "SASL authentication" : null
                 : security.tls() == null ? "TLS" : null;
         return missing == null ? " (check security.protocol, and ssl.keystore.location if it requires a certificate)"
                 : " (if it requires " + missing + ", set security.protocol in the file of --command-config)";

@@ -40,8 +40,8 @@ public final class ConnectionOptions {
     private Map<String, String> overrides = new LinkedHashMap<>();
 
     @Option(names = "--timeout", order = ClientCommand.COMMON_OPTIONS + 4, paramLabel = "DURATION",
-            converter = Times.DurationConverter.class, description = "The time limit of a request with its retries."
-                    + " Default: 30s. If it is set, the command also waits that long for a broker to start.")
+            converter = Times.DurationConverter.class, description = "The request timeout, including retries. Default:"
+                    + " 30s. If set explicitly, the command also waits that long for a broker to start.")
     private @Nullable Duration timeout;
 
     /** No options yet. */

@@ -59,7 +59,7 @@ public final class Times {
             });
         }
         if (end == 0 || end < text.length() || sum.compareTo(MAX_DURATION) > 0) {
-            throw new TypeConversionException("'" + text + "' is no duration such as 500ms, 30s, 1h30m or 7d");
+            throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s, 1h30m or 7d");
         }
         return sum;
     }
@@ -75,7 +75,7 @@ public final class Times {
             return Math.max(0, text.startsWith("-") ? nowMs - duration(text.substring(1)).toMillis()
                     : text.startsWith("@") ? Long.parseLong(text.substring(1)) : instant(text).toEpochMilli());
         } catch (DateTimeException | ArithmeticException | NumberFormatException | TypeConversionException e) {
-            throw new TypeConversionException("'" + text + "' is no time such as " + FORMS);
+            throw new TypeConversionException("'" + text + "' is not a time such as " + FORMS);
         }
     }
 

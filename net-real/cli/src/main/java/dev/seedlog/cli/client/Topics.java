@@ -48,7 +48,8 @@ public final class Topics {
 
     /** The failure for a partition that a topic does not have. */
     public static CommandFailure missingPartition(MetadataResponseTopic topic, int number) {
-        return CommandFailure.usage("topic '" + topic.name() + "' has no partition " + number + "; its last one is "
+        return CommandFailure.usage("topic '" + topic.name() + "' has no partition " + number
+                + "; the last partition is "
                 + (topic.partitions().size() - 1));
     }
 

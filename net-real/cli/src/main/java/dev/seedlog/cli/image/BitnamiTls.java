@@ -54,7 +54,7 @@ final class BitnamiTls {
         List<String> given = OF_STORES.stream().filter(name -> container.variable(name).isPresent()).toList();
         if (!given.isEmpty() && !ImageListeners.withProtocol(settings, "(SASL_)?SSL").isEmpty()) {
             throw new ConfigException("The key store /bitnami/kafka/config/" + keyStore + " does not exist. Mount it,"
-                    + " or replace " + String.join(" and ", given) + " by variables that begin with KAFKA_CFG_SSL_");
+                    + " or replace " + String.join(" and ", given) + " with variables that start with KAFKA_CFG_SSL_");
         }
     }
 

@@ -50,8 +50,8 @@ final class ClusterVariables {
     void check() {
         if (!settings.isSet(CONTROLLER_QUORUM_VOTERS) && !settings.isSet(CONTROLLER_QUORUM_BOOTSTRAP_SERVERS)) {
             signOfCluster().ifPresent(sign -> {
-                throw rejection(sign + " implies other nodes, but no variable names their quorum, so this node would"
-                        + " found a cluster of its own. For a single node, remove it");
+                throw rejection(sign + " implies other nodes, but no variable configures the quorum, so this node would"
+                        + " bootstrap a separate cluster. For a single node, remove it");
             });
         } else if (hasOtherNodes(settings)) {
             List<ConfigKey> needed = new ArrayList<>(

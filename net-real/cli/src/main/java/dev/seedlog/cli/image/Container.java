@@ -71,7 +71,8 @@ record Container(Path root, Map<String, String> environment) {
             return Files.readString(file).replaceFirst("\n+\\z", "");
         } catch (IOException e) {
             throw new ConfigException("The file " + file + " (" + source + ") "
-                    + (Files.exists(file) ? "belongs to another user, or is no text" : "does not exist; mount it"));
+                    + (Files.exists(file) ? "belongs to another user, or is not a text file"
+                            : "does not exist; mount it"));
         }
     }
 }

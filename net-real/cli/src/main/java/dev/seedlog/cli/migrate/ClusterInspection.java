@@ -47,7 +47,7 @@ final class ClusterInspection {
         }
         check.checkCluster(image);
         ClusterStatus.problemsOf(session).forEach(problem -> findings.add(Kind.OBSTACLE,
-                "The cluster is unhealthy: " + problem + ". Stop no further node until 'seedlog status' succeeds"));
+                "The cluster is unhealthy: " + problem + ". Do not stop another node until 'seedlog status' succeeds"));
     }
 
     /** A cluster with ZooKeeper may have no topic ids, so the topics are numbered. */

@@ -21,11 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs the migration check ({@link MigrationCheck}) and prints the findings. */
-@Command(name = "check", description = {"Lists what would stop or change a move from Kafka, or back to it.",
-    "It reads a node's configuration and directories as a start does, and changes nothing; the node may be running."
-            + " Only with -b or --command-config does it ask a cluster, which must be healthy."},
-        footer = {"", "Exit status: 0 nothing stops the move, 1 something does, 2 usage, 3 no response from the"
-                + " cluster, 5 rejected or failed, 130 interrupted."})
+@Command(name = "check", description = {"Checks for obstacles and behavior changes before a migration or rollback.",
+    "Reads a node's configuration and directories in the same way as at startup. The command is read-only, and can be"
+            + " used while the node is running. With -b or --command-config, it also checks the running cluster, which"
+            + " must be healthy."},
+        footer = {"", "Exit status: 0 ready, 1 blocked, 2 usage, 3 no response from the cluster, 5 rejected or failed,"
+                + " 130 interrupted."})
 @Examples({"seedlog migrate check -b kafka1:9092", "seedlog migrate check --config server.properties --heap 6g",
     "seedlog migrate check --config server.properties --back"})
 final class MigrateCheck extends TerminalCommand {
@@ -37,11 +38,11 @@ final class MigrateCheck extends TerminalCommand {
     @Mixin
     private NodeOptions node = new NodeOptions();
 
-    @Option(names = "--heap", paramLabel = "SIZE", description = "The heap that Seedlog will have, such as 512m or 6g."
-            + " Default: that of this command.")
+    @Option(names = "--heap", paramLabel = "SIZE",
+            description = "The heap size planned for Seedlog, such as 512m or 6g. Default: this command's heap size.")
     private @Nullable String heap;
 
-    @Option(names = "--back", description = "Checks whether Kafka can safely take the node again.")
+    @Option(names = "--back", description = "Checks whether the node can be safely rolled back to Kafka.")
     private boolean back;
 
     @Mixin
@@ -53,11 +54,11 @@ final class MigrateCheck extends TerminalCommand {
     protected void run() {
         MigrationCheck check =
                 back ? MigrationCheck.toKafka(findings) : MigrationCheck.toSeedlog(findings, heapBytes());
-        ObjectDescription report = new ObjectDescription().field("MOVE TO", back ? "Kafka" : "Seedlog");
+        ObjectDescription report = new ObjectDescription().field("MIGRATE TO", back ? "Kafka" : "Seedlog");
         if (node.isGiven() || !connection.isGiven()) {
             checkNode(check, report);
         } else {
-            findings.add(Kind.NOT_CHECKED, "The settings and files of the nodes. Run this on each, with --config");
+            findings.add(Kind.NOT_CHECKED, "The settings and files of the nodes. Run this on each node, with --config");
         }
         if (connection.isGiven()) {
             withSession(connection, session -> new ClusterInspection(session, findings).run(check));
@@ -69,7 +70,7 @@ final class MigrateCheck extends TerminalCommand {
                 .sentences("CHANGES", list(Kind.CHANGE)).sentences("NOT CHECKED", list(Kind.NOT_CHECKED)));
         if (obstacles > 0) {
             throw new CommandFailure(CommandFailure.Kind.UNHEALTHY,
-                    obstacles + (obstacles == 1 ? " obstacle stops" : " obstacles stop") + " the move");
+                    obstacles + (obstacles == 1 ? " obstacle blocks" : " obstacles block") + " the migration");
         }
     }
 
@@ -98,7 +99,7 @@ final class MigrateCheck extends TerminalCommand {
         }
         Matcher size = HEAP.matcher(heap);
         if (!size.matches()) {
-            throw CommandFailure.usage("--heap '" + heap + "' is no size such as 512m or 6g");
+            throw CommandFailure.usage("--heap '" + heap + "' is not a size such as 512m or 6g");
         }
         return Long.parseLong(size.group(1)) * (size.group(2).equalsIgnoreCase("g") ? GIB : MIB);
     }

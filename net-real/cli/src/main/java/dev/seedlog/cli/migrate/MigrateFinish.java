@@ -13,15 +13,15 @@ import picocli.CommandLine.Option;
  * Finalizes a migration by raising the {@code seedlog.version} feature level. This allows tiered topics, and
  * permanently prevents a rollback to Kafka.
  */
-@Command(name = "finish", description = {"Allows tiered topics, and closes the way back to Kafka for good.",
-    "All brokers and voters must run this release. The command checks that, and raises the feature seedlog.version"
-            + " only with --execute. A cluster without tiered topics never needs it."})
+@Command(name = "finish", description = {"Enables tiered topics, and permanently prevents rollback to Kafka.",
+    "Checks that all brokers and voters run this release. With --execute, also raises the seedlog.version feature"
+            + " level. A cluster without tiered topics does not need this command."})
 @Examples({"seedlog migrate finish", "seedlog migrate finish --execute"})
 final class MigrateFinish extends ClientCommand {
 
     private static final String FEATURE = SupportedFeatures.SEEDLOG;
 
-    @Option(names = "--execute", description = "Raises the level.")
+    @Option(names = "--execute", description = "Raises the feature level.")
     private boolean execute;
 
     @Override
@@ -32,8 +32,8 @@ final class MigrateFinish extends ClientCommand {
             print(new ObjectDescription().field("FEATURE", FEATURE).field("LEVEL", (int) level));
         } else {
             cluster.change("raise " + FEATURE, FeatureCalls.validateUpgrade(FEATURE, level));
-            warn("all nodes support " + FEATURE + "=" + level + ", and nothing was changed; after --execute neither"
-                    + " Kafka nor an earlier release can run in this cluster");
+            warn("all nodes support " + FEATURE + "=" + level + ", and nothing was changed; after --execute, this"
+                    + " cluster can no longer be rolled back");
         }
     }
 }

@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 
 /** Prints the records of topics. */
 @Command(name = "consume", description = {"Prints the records of topics.", "",
-    "Without --until or -n it waits for new records until Ctrl-C. With --group it shares the partitions with the other"
-            + " members, continues at the group's offsets, and commits the records that it has printed.",
+    "Without --until or -n, the command waits for new records until Ctrl-C. With --group, it joins a consumer group,"
+            + " resumes from the committed offsets, and commits the offsets of printed records.",
     "",
-    "With --share it takes records from a queue, and accepts those that it has printed. A new share group begins at the"
-            + " end of each partition. To begin at the start, first run:",
+    "With --share, the command joins a share group and acknowledges printed records as accepted. A new share group"
+            + " starts at the end of each partition. To read from the beginning, first run:",
     "  seedlog config set --group GROUP share.auto.offset.reset=earliest"})
 @Examples({"seedlog consume orders --until end",
     "seedlog consume orders --from -1h -f '%p/%o %k: %v\\n'",
@@ -52,10 +52,10 @@ public final class ConsumeCommand extends ClientCommand {
     private @Nullable Position from;
 
     @Option(names = "--until", paramLabel = "POSITION", converter = Position.Converter.class,
-            description = "Ends before this position; 'end' is the end of each partition when the command starts.")
+            description = "Stops before this position; 'end' is the end of each partition when the command starts.")
     private @Nullable Position until;
 
-    @Option(names = {"-n", "--num"}, paramLabel = "N", description = "Ends after this many records.")
+    @Option(names = {"-n", "--num"}, paramLabel = "N", description = "Stops after this many records.")
     private long maxRecords = Long.MAX_VALUE;
 
     @Option(names = {"-p", "--partitions"}, split = ",", paramLabel = "N", description = "Only these partitions.")
@@ -71,11 +71,11 @@ public final class ConsumeCommand extends ClientCommand {
     @Option(names = "--share", paramLabel = "GROUP", description = "Joins this share group (KIP-932).")
     private @Nullable String shareGroup;
 
-    @Option(names = "--read-committed", description = "Leaves out the records of aborted and open transactions.")
+    @Option(names = "--read-committed", description = "Skips records from aborted and open transactions.")
     private boolean readCommitted;
 
     @Option(names = {"-f", "--format"}, paramLabel = "FORMAT",
-            description = "The output for a record. Default: '%%v\\n'. " + RecordPrinter.FIELDS)
+            description = "The output format for each record. Default: '%%v\\n'. " + RecordPrinter.FIELDS)
     private @Nullable String format;
 
     @LateInit
@@ -94,7 +94,8 @@ public final class ConsumeCommand extends ClientCommand {
             validateShare(shareGroup);
         }
         if (group != null && !partitions.isEmpty()) {
-            throw CommandFailure.usage("--group and --partitions exclude each other: the group assigns the partitions");
+            throw CommandFailure.usage("--group and --partitions are mutually exclusive: the group assigns the"
+                    + " partitions");
         }
         if (!protocol().isClassic() && group == null) {
             throw CommandFailure.usage("--group-protocol needs --group");
@@ -113,15 +114,15 @@ public final class ConsumeCommand extends ClientCommand {
         rejectWithShare(groupProtocol != null, "--group-protocol", "share groups have one protocol");
         rejectWithShare(!partitions.isEmpty(), "--partitions", "the group assigns the partitions");
         rejectWithShare(until != null, "--until", "the broker chooses the records; -n limits their number");
-        rejectWithShare(from != null, "--from", "all members have one position; 'seedlog group seek " + groupId
-                + " --share --topic " + topics.get(0) + " --to POSITION' moves it");
-        rejectWithShare(readCommitted, "--read-committed", "all members have one isolation level; run 'seedlog config"
+        rejectWithShare(from != null, "--from", "all members share one position; 'seedlog group seek " + groupId
+                + " --share --topic " + topics.get(0) + " --to POSITION' resets it");
+        rejectWithShare(readCommitted, "--read-committed", "all members share one isolation level; run 'seedlog config"
                 + " set --group " + groupId + " share.isolation.level=read_committed'");
     }
 
     private static void rejectWithShare(boolean isSet, String option, String reason) {
         if (isSet) {
-            throw CommandFailure.usage("--share and " + option + " exclude each other: " + reason);
+            throw CommandFailure.usage("--share and " + option + " are mutually exclusive: " + reason);
         }
     }
 

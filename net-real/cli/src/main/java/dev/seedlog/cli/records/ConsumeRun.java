@@ -177,8 +177,8 @@ final class ConsumeRun implements RangeListener {
     public void onStalled(@Nullable TopicPartition partition, ErrorCode error) {
         CommandFailure stall = error != ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE
                 ? clients.failure(action(partition), error, null)
-                : new CommandFailure(CommandFailure.Kind.UNAVAILABLE, "cannot " + action(partition) + ": its leader has"
-                        + " the records, but sends none; its log says whether an object store fails");
+                : new CommandFailure(CommandFailure.Kind.UNAVAILABLE, "cannot " + action(partition) + ": the leader has"
+                        + " the records but returned none; check the leader's log for object store failures");
         if (partition != null && !clients.cluster().view().knows(partition.topic())) {
             fail(CommandFailure.failed("topic '" + partition.topic() + "' was deleted"));
         } else if (scope.hasEnds() || scope.maxRecords() != Long.MAX_VALUE) {
@@ -198,8 +198,8 @@ final class ConsumeRun implements RangeListener {
     /** Null if the error's own text says enough. */
     private @Nullable String explain(ErrorCode error) {
         return switch (error) {
-            case CORRUPT_MESSAGE -> "its leader cannot read the records; its log names the file or object";
-            case GROUP_ID_NOT_FOUND -> scope.isShare() ? "it exists, and is no share group" : null;
+            case CORRUPT_MESSAGE -> "the leader failed to read the records; the leader's log names the file or object";
+            case GROUP_ID_NOT_FOUND -> scope.isShare() ? "the group exists but is not a share group" : null;
             case UNSUPPORTED_VERSION -> scope.isShare() ? "the cluster needs the feature share.version" : null;
             default -> null;
         };

@@ -75,7 +75,7 @@ final class InputFormat {
         List<RecordHeader> headers = defaults.headers();
         int at = parts.literals().get(0).length;
         if (find(parts.literals().get(0), text, 0) != 0) {
-            throw new IllegalArgumentException("it begins with other text");
+            throw new IllegalArgumentException("it does not start with the expected text");
         }
         for (int i = 0; i < parts.fields().size(); i++) {
             FormatString.Field field = parts.fields().get(i);
@@ -98,7 +98,7 @@ final class InputFormat {
     private static int find(byte[] separator, byte[] text, int from) {
         int found = InputRecords.indexOf(separator, text, from, text.length);
         if (found < 0) {
-            throw new IllegalArgumentException("it lacks '" + new String(separator, UTF_8) + "'");
+            throw new IllegalArgumentException("it is missing '" + new String(separator, UTF_8) + "'");
         }
         return found;
     }
@@ -106,7 +106,7 @@ final class InputFormat {
     private static long number(byte[] bytes, long max) {
         String text = new String(bytes, UTF_8);
         if (!text.matches("\\d{1,18}") || Long.parseLong(text) > max) {
-            throw new IllegalArgumentException("a partition or timestamp is no number from 0 to " + max);
+            throw new IllegalArgumentException("a partition or timestamp is not a number from 0 to " + max);
         }
         return Long.parseLong(text);
     }

@@ -34,10 +34,11 @@ public final class ProduceCommand extends ClientCommand {
     @LateInit
     private String topic;
 
-    @Option(names = {"-k", "--key"}, paramLabel = "KEY", description = "The key of records that have none.")
+    @Option(names = {"-k", "--key"}, paramLabel = "KEY", description = "The default key for records without a key.")
     private @Nullable String key;
 
-    @Option(names = {"-H", "--header"}, paramLabel = "KEY=VALUE", description = "A header of each record; repeatable.")
+    @Option(names = {"-H", "--header"}, paramLabel = "KEY=VALUE",
+            description = "A header to add to each record; repeatable.")
     private List<String> headers = new ArrayList<>();
 
     @Option(names = {"-p", "--partition"}, paramLabel = "N",
@@ -45,12 +46,13 @@ public final class ProduceCommand extends ClientCommand {
     private @Nullable Integer partition;
 
     @Option(names = {"-f", "--format"}, paramLabel = "FORMAT",
-            description = "The form of the input: %%v value, %%k key, %%h headers, %%p partition, %%d timestamp, with"
+            description = "The input format: %%v value, %%k key, %%h headers, %%p partition, %%d timestamp, with"
                     + " separators; or json, for lines of 'consume --json'. Default: '%%v\\n'. With '%%v' the whole"
                     + " input is one record.")
     private String format = "%v\n";
 
-    @Option(names = {"-Z", "--tombstone"}, description = "An empty value is null, which deletes a key in compaction.")
+    @Option(names = {"-Z", "--tombstone"},
+            description = "Sends empty values as null (tombstones), which delete their keys in a compacted topic.")
     private boolean tombstone;
 
     @Option(names = {"-z", "--compression"}, paramLabel = "CODEC", completionCandidates = CodecNames.class,
@@ -58,7 +60,7 @@ public final class ProduceCommand extends ClientCommand {
     private String compression = Compression.NONE.configName();
 
     @Option(names = {"-o", "--output-format"}, paramLabel = "FORMAT",
-            description = "The output for an acknowledged record; '' for none. " + RecordPrinter.FIELDS)
+            description = "The output format for each acknowledged record; '' for none. " + RecordPrinter.FIELDS)
     private @Nullable String outputFormat;
 
     @LateInit
@@ -88,8 +90,8 @@ public final class ProduceCommand extends ClientCommand {
         }
         // The JVM replaces each byte of an argument that is no character in the locale.
         if ((key + format + headers).indexOf('\uFFFD') >= 0) {
-            throw CommandFailure.usage("an option has bytes that are no text in this locale; set LC_ALL=C.UTF-8, or"
-                    + " pass keys and headers in the input");
+            throw CommandFailure.usage("an option has bytes that are not valid text in this locale; set LC_ALL=C.UTF-8,"
+                    + " or pass keys and headers in the input");
         }
         for (String header : headers) {
             if (header.indexOf('=') < 0) {

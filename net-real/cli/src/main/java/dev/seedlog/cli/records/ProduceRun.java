@@ -332,7 +332,7 @@ final class ProduceRun {
 
         /** After a timeout, the error of the last attempt says more. */
         private CommandFailure explain(String verb, ProducerBatch batch, ErrorCode why) {
-            String records = batch.records().size() == 1 ? " record " : " the batch that begins with record ";
+            String records = batch.records().size() == 1 ? " record " : " the batch that starts with record ";
             ErrorCode error = batch.lastError() == ErrorCode.NONE ? why : batch.lastError();
             return clients.failure(verb + records + batch.records().get(0).number() + " for " + batch.partition(),
                     error, limit.explain(batch, error));

@@ -56,7 +56,7 @@ final class RecordJson {
         List<RecordHeader> headers = new ArrayList<>(defaults.headers());
         for (Object element : object.has(HEADERS) ? object.list(HEADERS) : List.of()) {
             if (!(element instanceof JsonObject header)) {
-                throw new JsonException("a header is no object with 'key' and 'value'");
+                throw new JsonException("a header is not an object with 'key' and 'value'");
             }
             headers.add(new RecordHeader(header.text(KEY), bytes(header, VALUE)));
         }

@@ -51,7 +51,7 @@ final class RecordPrinter {
      */
     static @Nullable FormatString format(String option, @Nullable String text, String otherwise, boolean isJson) {
         if (isJson && text != null) {
-            throw CommandFailure.usage(option + " and --json exclude each other");
+            throw CommandFailure.usage(option + " and --json are mutually exclusive");
         }
         return isJson ? null : FormatString.parse(option, requireNonNullElse(text, otherwise), "vkhtpodKVi");
     }

@@ -31,7 +31,7 @@ final class ShareStartHint {
             return List.of();
         }
         return topics.stream().filter(topic -> !hasBegun(progress.get(), topic))
-                .map(topic -> "group '" + groupId + "' begins at the end of '" + topic + "'; for earlier records, stop"
+                .map(topic -> "group '" + groupId + "' starts at the end of '" + topic + "'; for earlier records, stop"
                         + " its members and run 'seedlog group seek " + groupId + " --topic " + topic
                         + " --to start --execute'")
                 .toList();

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 
 /** Adds partitions to a topic. */
 @Command(name = "add-partitions", description = {"Adds partitions to a topic.", "",
-    "Records stay where they are, so later records of a key may go to another partition than earlier ones."})
+    "Existing records are not redistributed, so new records may go to a different partition than older records with the"
+            + " same key."})
 @Examples("seedlog topic add-partitions orders -n 2")
 final class TopicAddPartitions extends ClientCommand {
 

@@ -60,8 +60,8 @@ final class Bucket {
             }
         }
         if (topics.isEmpty() && owner() == null) {
-            throw CommandFailure.failed(url() + " has no object '" + BucketLayout.CLUSTER + "' and no topics; name the"
-                    + " location that a cluster had as its seedlog.remote.storage.url");
+            throw CommandFailure.failed(url() + " has no object '" + BucketLayout.CLUSTER + "' and no topics; specify"
+                    + " the location that a cluster used as its seedlog.remote.storage.url");
         }
         topics.sort(Comparator.comparing(StoredTopic::name));
         return topics;
@@ -91,8 +91,8 @@ final class Bucket {
         List<StoredTopic> found = find(nameOrId);
         List<StoredTopic> kept = found.stream().filter(topic -> !topic.isDeleted()).toList();
         if (kept.size() > 1) {
-            throw CommandFailure.usage(url() + " has " + kept.size() + " topics '" + nameOrId
-                    + "'; name one by its id: "
+            throw CommandFailure.usage(url() + " has " + kept.size() + " topics named '" + nameOrId
+                    + "'; specify a topic id: "
                     + String.join(", ", kept.stream().map(topic -> topic.id().toString()).toList()));
         }
         return (kept.isEmpty() ? found : kept).get(0);

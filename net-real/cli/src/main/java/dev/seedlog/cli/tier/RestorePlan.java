@@ -28,10 +28,12 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
     private static final List<String> OF_THE_OLD_CLUSTER = List.of("leader.replication.throttled.replicas",
             "follower.replication.throttled.replicas", TopicConfigKeys.REMOTE_LOG_COPY_DISABLE.name());
     private static final List<String> NOTES = List.of(
-            "Records from END on were not uploaded. They are not restored, and new records get their offsets.",
-            "The offsets of groups, the state of producers, and ACLs are not restored.",
-            "Each partition ends by itself, so a committed transaction near the end may come back in part.",
-            "The source's objects are not copied, and must stay. Its cluster must no longer expire or delete them.",
+            "Records from END on were not uploaded. They are not restored, and new records reuse their offsets.",
+            "Group offsets, producer state and ACLs are not restored.",
+            "Partitions are restored independently, so a committed transaction near the end may be only partly"
+                    + " restored.",
+            "The source objects are not copied, and must be kept. The source cluster must no longer expire or delete"
+                    + " them.",
             "The objects are not checked; seedlog tier verify does that.");
 
     /** The plan for a topic that does not exist yet. */
@@ -70,7 +72,8 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
         Table settings = new Table("KEY", "VALUE");
         configs.forEach(settings::add);
         List<String> notes = new ArrayList<>(NOTES);
-        dropped.forEach((key, value) -> notes.add(key + "=" + value + " is left out: it does not fit the new topic."));
+        dropped.forEach((key, value) -> notes.add(key + "=" + value + " is omitted: it is incompatible with the new"
+                + " topic."));
         return report.field("TOPIC", name).field("REPLICATION FACTOR", replicas).table("PARTITIONS", partitions)
                 .table("CONFIGS", settings).sentences("NOTES", notes).sentences("WARNINGS", warnings(nowMs));
     }
@@ -89,7 +92,7 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
         long limit = number(configs.get(key));
         if (limit >= 0 && source.partitions().stream().map(RestoreSource.Partition::segments)
                 .anyMatch(segments -> !segments.all().isEmpty() && needed.applyAsLong(segments) > limit)) {
-            warnings.add(key + "=" + limit + " expires restored records at once; -c " + key + "=-1 keeps them.");
+            warnings.add(key + "=" + limit + " expires restored records immediately; -c " + key + "=-1 keeps them.");
         }
     }
 }

@@ -36,7 +36,7 @@ final class StoreOptions {
     private String location;
 
     @Option(names = "--endpoint", order = ORDER, paramLabel = "URL",
-            description = "The address of an S3 store that is not Amazon's.")
+            description = "The endpoint of an S3-compatible object store other than Amazon S3.")
     private @Nullable String endpoint;
 
     @Option(names = "--region", order = ORDER + 1, paramLabel = "REGION", description = "The region of the bucket.")

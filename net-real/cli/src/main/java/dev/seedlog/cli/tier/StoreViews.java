@@ -38,7 +38,7 @@ public final class StoreViews {
             if (!status.problem().isEmpty()) {
                 problems.add("broker " + id + " cannot use its object store");
             } else if (status.failingPartitions() > 0) {
-                problems.add("tiering fails on broker " + id);
+                problems.add("tiering is failing on broker " + id);
             }
         });
         return problems;
@@ -53,7 +53,7 @@ public final class StoreViews {
             table.add(id, status.url(), isUsable ? "ok" : status.adoptionCode().isEmpty() ? "unusable" : "read-only",
                     status.failingPartitions());
             if (!isUsable) {
-                sentences.add("The store of broker " + id + ": " + status.problem());
+                sentences.add("Object store on broker " + id + ": " + status.problem());
             }
             status.partitionProblems().forEach(problem -> sentences.add("Broker " + id + ", " + problem));
         });

@@ -22,15 +22,16 @@ import picocli.CommandLine.Option;
  * Allows a cluster to write to an object store that no longer matches the cluster metadata, for example because the
  * object store was relocated or restored.
  */
-@Command(name = "adopt", description = {"Lets the cluster write to a store that was moved or restored.",
-    "Brokers only read a store that has another URL, or is older or newer than their metadata. The command shows what"
-            + " they see, and changes something only with --execute. It deletes nothing by itself."})
+@Command(name = "adopt", description = {"Lets the cluster write to a relocated or restored object store.",
+    "Brokers treat an object store as read-only if its URL has changed, or if its contents are older or newer than the"
+            + " cluster metadata. The command shows each broker's view, and acts only with --execute. The command"
+            + " itself deletes nothing."})
 @Examples({"seedlog tier adopt", "seedlog tier adopt --execute"})
 final class TierAdopt extends ClientCommand {
     private static final String KEY = BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ADOPT.name();
     private static final long POLL_MS = 200;
 
-    @Option(names = "--execute", description = "Adopts the store.")
+    @Option(names = "--execute", description = "Adopts the object store.")
     private boolean execute;
 
     @Override
@@ -41,17 +42,17 @@ final class TierAdopt extends ClientCommand {
         if (codes.isEmpty()) {
             throw CommandFailure.failed("no broker reports an object store");
         } else if (views.areAllWritable()) {
-            warn("the store is already that of the cluster");
+            warn("the object store already belongs to this cluster");
         } else if (codes.size() > 1) {
-            throw CommandFailure.failed("the brokers do not see the same store; give all of them the same"
+            throw CommandFailure.failed("the brokers do not see the same object store; give all of them the same"
                     + " seedlog.remote.storage.url and mount, and repeat the command after a minute");
         } else if (codes.get(0).isEmpty()) {
-            throw CommandFailure.failed("an adoption does not solve this problem");
+            throw CommandFailure.failed("adopting the object store would not solve this problem");
         } else if (execute) {
             adopt(cluster, codes.get(0));
         } else {
             warn("nothing was changed; after --execute this cluster writes and deletes there, and any other cluster"
-                    + " that uses the store can no longer do so");
+                    + " that uses the object store can no longer do so");
         }
     }
 
@@ -64,10 +65,10 @@ final class TierAdopt extends ClientCommand {
         }
         setCode(cluster, null);
         if (!isAdopted) {
-            throw CommandFailure.failed("the brokers still cannot use the store; see seedlog status, and whether"
-                    + " another cluster writes there");
+            throw CommandFailure.failed("the brokers still cannot use the object store; see seedlog status, and check"
+                    + " whether another cluster writes there");
         }
-        warn("the store is adopted; seedlog status shows partitions whose objects it lacks");
+        warn("adopted the object store; seedlog status shows any partitions with missing objects");
     }
 
     private static void setCode(ClientSession cluster, @Nullable String code) {
@@ -79,7 +80,8 @@ final class TierAdopt extends ClientCommand {
         StoreViews views = new StoreViews();
         cluster.call("list the brokers", ClusterCalls.brokers(SimpleCall.ANY)).stream()
                 .filter(broker -> !broker.isFenced())
-                .forEach(broker -> views.add(broker.id(), cluster.call("describe the store of broker " + broker.id(),
+                .forEach(broker -> views.add(broker.id(), cluster.call("describe the object store of broker "
+                        + broker.id(),
                         ClusterCalls.details(new AdminCall.BrokerAt(broker.address()))).store()));
         return views;
     }

@@ -21,11 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Describes the topics in an object store. */
-@Command(name = "describe", description = {"Shows the topics in an object store, or the partitions of one.",
-    "The command needs no cluster, and writes nothing. END is the offset after the last uploaded record. UNLISTED"
-            + " counts the objects of running uploads, and those that the leader will delete. SET ASIDE counts those"
-            + " that it keeps, because they may be the only copy of records that the log has lost."},
-        footer = {"", "Exit status: 0 success, 2 usage, 3 no response from the store, 5 failed, 130 interrupted."})
+@Command(name = "describe", description = {"Shows the topics in an object store, or one topic's partitions.",
+    "The command is read-only and needs no cluster. END is the offset after the last uploaded record. UNLISTED counts"
+            + " objects from uploads in progress and objects awaiting deletion. QUARANTINED counts objects that the"
+            + " leader keeps because they may hold the only copy of records lost from the log."},
+        footer = {"", "Exit status: 0 success, 2 usage, 3 no response from the object store, 5 failed, 130"
+                + " interrupted."})
 @Examples({"seedlog tier describe s3://archive/prod", "seedlog tier describe server.properties orders"})
 final class TierDescribe extends TerminalCommand {
 
@@ -75,7 +76,7 @@ final class TierDescribe extends TerminalCommand {
         Table configs = new Table("KEY", "VALUE");
         description.configs().forEach(configs::add);
         Table good = new Table("PARTITION", "START", "END", "SEGMENTS", "SIZE", "EPOCH", "NEWEST RECORD", "UNLISTED",
-                "SET ASIDE");
+                "QUARANTINED");
         Table origins = new Table("PARTITION", "END", "ORIGIN");
         Table bad = new Table("PARTITION", "OBJECT", "PROBLEM");
         for (StoredPartition partition : partitions) {

@@ -46,8 +46,8 @@ import picocli.CommandLine.Parameters;
 
 /** Restores a topic from another cluster's object store, by creating a topic that starts with the stored records. */
 @Command(name = "restore", description = {"Creates a topic from another cluster's objects, with the same offsets.",
-    "The command shows its plan, and changes something only with --execute. It copies no records, so it takes seconds."
-            + " The new cluster needs a location of its own, to which this command must be able to write. After an"
+    "The command shows its plan, and acts only with --execute. It copies no records, so it takes seconds. The new"
+            + " cluster needs its own object store location, which must be writable by this command. After an"
             + " interruption, run it again."})
 @Examples({"seedlog tier restore s3://archive/prod orders",
     "seedlog tier restore /mnt/archive orders --as old-orders --execute"})
@@ -63,7 +63,8 @@ final class TierRestore extends ClientCommand {
     @LateInit
     private String nameOrId;
 
-    @Option(names = "--as", paramLabel = "NAME", description = "The name of the new topic. Default: the same.")
+    @Option(names = "--as", paramLabel = "NAME",
+            description = "The name of the new topic. Default: the source topic's name.")
     private @Nullable String newName;
 
     @Option(names = {"-r", "--replicas", "--replication-factor"}, paramLabel = "N",
@@ -71,15 +72,15 @@ final class TierRestore extends ClientCommand {
     private @Nullable Short replicas;
 
     @Option(names = {"-c", "--config", "--topic-config"}, paramLabel = "KEY=VALUE",
-            description = "A setting that differs from that of the source; repeatable.")
+            description = "Overrides a setting of the source topic; repeatable.")
     private Map<String, String> overrides = new LinkedHashMap<>();
 
     @Option(names = "--into", paramLabel = "LOCATION",
-            description = "The location of the new cluster. Default: the one that a broker reports.")
+            description = "The new cluster's object store location. Default: the location that a broker reports.")
     private @Nullable String into;
 
-    @Option(names = "--rebuild", description = "Finds the segments by their indexes if a manifest is missing or"
-            + " damaged. Records that were deleted last may come back.")
+    @Option(names = "--rebuild", description = "Discovers segments from their indexes if a manifest is missing or"
+            + " corrupt. Recently deleted records may reappear.")
     private boolean rebuilds;
 
     @Option(names = "--execute", description = "Restores the topic.")
@@ -132,7 +133,8 @@ final class TierRestore extends ClientCommand {
         try {
             run.complete();
         } catch (CommandFailure e) {
-            throw new CommandFailure(e.kind(), e.getMessage() + "; the topic exists, and the same command continues");
+            throw new CommandFailure(e.kind(), e.getMessage() + "; the topic exists, so run the same command again to"
+                    + " resume");
         }
     }
 

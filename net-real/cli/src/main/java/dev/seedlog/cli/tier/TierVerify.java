@@ -19,11 +19,11 @@ import picocli.CommandLine.Parameters;
 
 /** Verifies the data that tiered topics keep in the object store. */
 @Command(name = "verify", description = {"Checks the objects of tiered topics against their checksums.",
-    "The command needs no cluster, and writes nothing. The cluster may run meanwhile. Topics that are deleted or"
-            + " turned off are skipped. It also lists records that exist but are not served. Only seedlog status"
-            + " knows whether the last uploads are missing."},
-        footer = {"", "Exit status: 0 success, 1 bad or unserved objects, 2 usage, 3 no response from the store, 5"
-                + " failed, 130 interrupted."})
+    "The command is read-only, and works whether or not the cluster is running. It skips deleted topics and topics with"
+            + " tiering turned off. It also lists records that exist but are not served. Use seedlog status to detect"
+            + " whether the latest uploads are missing."},
+        footer = {"", "Exit status: 0 success, 1 bad or unserved objects, 2 usage, 3 no response from the object store,"
+                + " 5 failed, 130 interrupted."})
 @Examples({"seedlog tier verify s3://archive/prod --quick", "seedlog tier verify /mnt/archive orders"})
 final class TierVerify extends TerminalCommand {
 
@@ -60,11 +60,12 @@ final class TierVerify extends TerminalCommand {
         if (count > 0) {
             throw new CommandFailure(CommandFailure.Kind.UNHEALTHY,
                     count + (count == 1 ? " object is" : " objects are")
-                            + " missing or cannot be read; copy them back from a"
-                            + " backup, or give up their records with seedlog topic trim");
+                            + " missing or cannot be read; copy them back from a backup, or discard their records with"
+                            + " seedlog topic trim");
         } else if (!unserved.isEmpty()) {
             throw new CommandFailure(CommandFailure.Kind.UNHEALTHY, "some records exist but are not served; copy the"
-                    + " missing objects back, or move these out of the store (kafka-dump-log reads them)");
+                    + " missing objects back, or move the unserved objects out of the object store (kafka-dump-log"
+                    + " reads them)");
         } else if (topics.isEmpty()) {
             print(report());
             warn("there is no tiered topic to check");

@@ -26,7 +26,7 @@ final class S3Errors {
         if (cause instanceof AwsServiceException response) {
             return ofResponse(response);
         }
-        return new StoreException(StoreError.Kind.UNAVAILABLE, "the store cannot be reached ("
+        return new StoreException(StoreError.Kind.UNAVAILABLE, "the object store cannot be reached ("
                 + cause.getClass().getSimpleName() + ": " + oneLine(String.valueOf(cause.getMessage()))
                 + "); check the network and the endpoint");
     }
@@ -41,14 +41,14 @@ final class S3Errors {
             case "NoSuchUpload" -> StoreException.aborted();
             case "PreconditionFailed", "ConditionalRequestConflict" -> StoreException.conditionFailed();
             case "NoSuchBucket" -> rejected("the bucket does not exist; create it, or correct the URL" + source);
-            case "InvalidAccessKeyId" -> rejected("the store does not know the access key id" + source);
+            case "InvalidAccessKeyId" -> rejected("the object store did not recognize the access key id" + source);
             case "SignatureDoesNotMatch" -> rejected("the secret access key is wrong" + source);
             case "PermanentRedirect", "AuthorizationHeaderMalformed" -> rejected(
-                    "the region is wrong; configure that of the bucket" + source + messageOf(details));
+                    "the region is wrong; configure the bucket's region" + source + messageOf(details));
             case "SlowDown" -> new StoreException(StoreError.Kind.THROTTLED,
-                    "the store asks for fewer requests" + source);
+                    "the object store throttled the request" + source);
             case "BadDigest", "IncompleteBody", "RequestTimeout" -> new StoreException(StoreError.Kind.UNAVAILABLE,
-                    "the request was damaged or delayed on its way" + source);
+                    "the request was corrupted or delayed in transit" + source);
             default -> ofStatus(response.statusCode(), source + messageOf(details));
         };
     }
@@ -62,16 +62,16 @@ final class S3Errors {
             return rejected("access is denied; check the bucket, the access key and its permissions" + details);
         }
         if (status == TOO_MANY_REQUESTS) {
-            return new StoreException(StoreError.Kind.THROTTLED, "the store asks for fewer requests" + details);
+            return new StoreException(StoreError.Kind.THROTTLED, "the object store throttled the request" + details);
         }
         if (status == INSUFFICIENT_STORAGE) {
-            return rejected("the store is full" + details);
+            return rejected("the object store is full" + details);
         }
         if (status == HttpURLConnection.HTTP_NOT_IMPLEMENTED
                 || status >= HttpURLConnection.HTTP_MULT_CHOICE && status < HttpURLConnection.HTTP_INTERNAL_ERROR) {
-            return rejected("the store rejects the request" + details);
+            return rejected("the object store rejected the request" + details);
         }
-        return new StoreException(StoreError.Kind.UNAVAILABLE, "the store has failed" + details);
+        return new StoreException(StoreError.Kind.UNAVAILABLE, "the object store failed" + details);
     }
 
     private static StoreException rejected(String reason) {

@@ -111,14 +111,15 @@ final class S3Store implements BlockingStore {
         Long sizeBytes = response.contentLength();
         if (sizeBytes == null || sizeBytes > maxBytes
                 || sizeBytes > 0 && !range.startsWith("bytes " + position + "-")) {
-            throw new StoreException(StoreError.Kind.REJECTED, "the store did not respond with the requested range");
+            throw new StoreException(StoreError.Kind.REJECTED, "the object store did not respond with the requested"
+                    + " range");
         }
         int length = sizeBytes.intValue();
         byte[] bytes = allocator.apply(length);
         for (int at = 0; at < length;) {
             int read = body.read(bytes, at, Math.min(MAX_IO_BYTES, length - at));
             if (read < 0) {
-                throw new EOFException("the response ends after " + at + " of " + length + " bytes");
+                throw new EOFException("the response ended after " + at + " of " + length + " bytes");
             }
             at += read;
         }

@@ -94,9 +94,9 @@ public final class SdkS3Provider implements S3Provider {
             try {
                 return chain.resolveCredentials();
             } catch (SdkException e) {
-                throw new StoreException(StoreError.Kind.REJECTED, "there are no credentials; configure an access key, "
-                        + "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give this machine or pod a role "
-                        + "(the logger software.amazon.awssdk.auth has the details at DEBUG)");
+                throw new StoreException(StoreError.Kind.REJECTED, "there are no credentials; configure an access key,"
+                        + " set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give this host or pod a role (the"
+                        + " logger software.amazon.awssdk.auth has the details at DEBUG)");
             }
         }
 

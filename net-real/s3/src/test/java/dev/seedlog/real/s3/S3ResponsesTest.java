@@ -111,9 +111,9 @@ class S3ResponsesTest {
     @ParameterizedTest
     @CsvSource({"404, NoSuchKey, CONDITION_FAILED, expected state",
         "409, ConditionalRequestConflict, CONDITION_FAILED, expected state",
-        "503, SlowDown, THROTTLED, fewer requests", "429, '', THROTTLED, HTTP 429",
+        "503, SlowDown, THROTTLED, throttled the request", "429, '', THROTTLED, HTTP 429",
         "503, '', UNAVAILABLE, HTTP 503", "500, InternalError, UNAVAILABLE, two lines",
-        "400, BadDigest, UNAVAILABLE, damaged", "301, PermanentRedirect, REJECTED, region",
+        "400, BadDigest, UNAVAILABLE, corrupted", "301, PermanentRedirect, REJECTED, region",
         "404, '', REJECTED, HTTP 404", "501, NotImplemented, REJECTED, NotImplemented",
         "507, XMinioStorageFull, REJECTED, full"})
     void anErrorHasItsKindAndIsNotRetried(int status, String code, StoreError.Kind kind, String reason) {

@@ -71,7 +71,7 @@ class SeaweedFsTest extends ObjectStoreContract {
 
     @Test
     void aWrongKeyIsRejected() {
-        assertRejectsAll(locationWithKey("unknown", SECRET), "does not know the access key id");
+        assertRejectsAll(locationWithKey("unknown", SECRET), "did not recognize the access key id");
         assertRejectsAll(locationWithKey(KEY_ID, SECRET + "x"), "the secret access key is wrong");
     }
 
