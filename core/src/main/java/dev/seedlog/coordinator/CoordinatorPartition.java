@@ -274,7 +274,7 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
             @Override
             public void reject(Rejection rejection) {
                 isDeleting = false;
-                LOG.debug("Partition {}: could not delete the state of deleted topics: {}", leader.log().partition(),
+                LOG.debug("Partition {}: failed to delete the state of deleted topics: {}", leader.log().partition(),
                         rejection.error());
                 if (!deletions.isEmpty()) {
                     deletionRetry.startIn(RETRY_NANOS);

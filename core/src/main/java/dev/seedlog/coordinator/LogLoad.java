@@ -152,7 +152,7 @@ final class LogLoad<T> {
         buffer.bytes().checkLimit(sizeBytes);
         int read = BadSectors.readAll(region, buffer.bytes(), 0);
         if (read < sizeBytes) {
-            throw new BadBatchException(BatchError.INVALID, "the file was truncated meanwhile");
+            throw new BadBatchException(BatchError.INVALID, "the file was truncated during loading");
         }
         cursor.wrap(buffer.bytes(), 0, sizeBytes);
         readFrom = position;

@@ -81,7 +81,8 @@ public final class ClusterIdLookup {
         for (HostPort server : servers) {
             asked.add(server + (problems.containsKey(server) ? " (" + problems.get(server) + ")" : ""));
         }
-        return "a controller that returns the cluster id; one of these must run and be a controller: "
+        return "a controller that returns the cluster id; at least one of these addresses must be a running"
+                + " controller: "
                 + String.join(", ", asked);
     }
 
@@ -143,7 +144,7 @@ public final class ClusterIdLookup {
             }
             problems.remove(asking);
             if (response.errorCode() != ErrorCode.NONE.code() || response.endpointType() != CONTROLLERS) {
-                problems.put(asking, "no controller: " + ErrorCode.forCode(response.errorCode()));
+                problems.put(asking, "not a controller: " + ErrorCode.forCode(response.errorCode()));
                 LOG.warn("{}: the controller returned an error: {}", clientId, ErrorCode.forCode(response.errorCode()));
                 requireNonNull(channel).close(CloseReason.DONE);
                 return;

@@ -118,7 +118,8 @@ public final class ControllerChannel implements ControllerGateway {
         if (closed) {
             reply.reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
         } else if (outstanding() >= MAX_WAITING) {
-            reply.reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Too many requests wait for the controller."));
+            reply.reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT,
+                    "Too many requests are waiting for the controller."));
         } else {
             long deadline = env.clock().nanoTime()
                     + Math.min(Math.max(0, timeoutMs), LONGEST_TIMEOUT_MS) * NANOS_PER_MS;
@@ -178,7 +179,7 @@ public final class ControllerChannel implements ControllerGateway {
                 disconnect();
             }
             while (!closed && !waiting.isEmpty() && env.clock().nanoTime() >= retryAtNanos && askNext()) {
-                LOG.trace("{} requests wait for the controller", waiting.size());
+                LOG.trace("{} requests are waiting for the controller", waiting.size());
             }
         } finally {
             isSending = false;
@@ -378,7 +379,7 @@ public final class ControllerChannel implements ControllerGateway {
                 return channel.send(toPeerRequest(channel), attemptNanos, this);
             } catch (WireEncodingException e) {
                 if (requireCall().client() == null) {
-                    LOG.error("The {} request of version {} to the controller cannot be encoded", requireCall().api(),
+                    LOG.error("Failed to encode the {} request (version {}) for the controller", requireCall().api(),
                             version,
                             e);
                 } else {
@@ -417,7 +418,8 @@ public final class ControllerChannel implements ControllerGateway {
         public void onUnsupported(String problem) {
             RequestContext client = isDone() ? null : requireCall().client();
             if (client != null) {
-                client.connection().reject("the active controller lacks version " + version + " of " + client.api());
+                client.connection().reject(
+                        "the active controller does not support version " + version + " of " + client.api());
             }
             reject(new Rejection(ErrorCode.UNSUPPORTED_VERSION, problem));
             sendQueued();
@@ -506,7 +508,7 @@ public final class ControllerChannel implements ControllerGateway {
                 body.requireEnd(requireCall().api().toString());
                 return response;
             } catch (WireFormatException e) {
-                LOG.warn("the controller's response to {} of version {} is malformed: {}", requireCall().api(), sent,
+                LOG.warn("Failed to decode the controller's {} response (version {}): {}", requireCall().api(), sent,
                         e.getMessage());
                 return null;
             }

@@ -74,7 +74,7 @@ public final class Envelope {
         DefaultPrincipalData principal = DefaultPrincipalData.read(in, version);
         String host = HostBytes.toText(envelope.clientHostAddress().toByteArray());
         if (host == null) {
-            throw in.malformed("EnvelopeRequest.clientHostAddress", "it is no address");
+            throw in.malformed("EnvelopeRequest.clientHostAddress", "it is not a valid address");
         }
         return new ClientInfo(new Principal(principal.type(), principal.name(), principal.tokenAuthenticated()),
                 new HostPort(host, 0), listener);

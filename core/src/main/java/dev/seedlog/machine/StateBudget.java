@@ -81,6 +81,6 @@ public final class StateBudget {
     public Optional<String> excess(long used) {
         return used <= max() ? Optional.empty()
                 : Optional.of("The budget " + resource + " is exceeded: " + used + " of " + max() + " are used. The"
-                        + " node starts, but rejects growth. Give it more heap, or raise " + key);
+                        + " node starts, but rejects requests that add state. Give it more heap, or raise " + key);
     }
 }

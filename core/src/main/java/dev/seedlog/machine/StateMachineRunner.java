@@ -330,7 +330,7 @@ public final class StateMachineRunner<T> {
         try {
             return batched(machine.onDeadline(point(DecisionPoint.NO_REQUEST)));
         } catch (RuntimeException | StackOverflowError e) {
-            failures.contain("The decision of a timer", machine.getClass().getSimpleName(), e);
+            failures.contain("A timer's decision", machine.getClass().getSimpleName(), e);
             return null;
         }
     }

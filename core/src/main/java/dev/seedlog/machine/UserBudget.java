@@ -103,8 +103,8 @@ public final class UserBudget {
         long heldBytes = bytesByUser.getOrDefault(user, 0L) + adoptedBytes;
         int multiple = growth.isNewEntry() ? MULTIPLE_FOR_NEW_ENTRIES : MULTIPLE_FOR_GROWTH;
         if (heldBytes + growth.bytes() > multiple * freeBytes) {
-            throw share.rejection(usedBytes, limitBytes, growth.bytes(), " " + user + " holds " + heldBytes
-                    + ", and the rest is kept for users who hold less.");
+            throw share.rejection(usedBytes, limitBytes, growth.bytes(),
+                    " " + user + " uses " + heldBytes + ", and the rest is reserved for users with lower usage.");
         }
         return partitionBytes + growth.bytes() + (long) freeBytes;
     }

@@ -61,7 +61,7 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
         }
         Short level = given.remove(MetadataVersion.FEATURE);
         if (level != null && release != null) {
-            throw new IllegalArgumentException("give either a release version or " + MetadataVersion.FEATURE);
+            throw new IllegalArgumentException("specify either a release version or " + MetadataVersion.FEATURE);
         }
         MetadataVersion ofRelease = release == null ? MetadataVersion.LATEST : MetadataVersion.parse(release);
         ClusterFeatures features =
@@ -112,7 +112,7 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
             throw new IllegalArgumentException(setting + ": '" + text + "' is not a level", e);
         }
         if (!range.contains(level)) {
-            throw new IllegalArgumentException(setting + ": supported are levels " + range);
+            throw new IllegalArgumentException(setting + ": the supported levels are " + range);
         }
         return level;
     }

@@ -56,8 +56,8 @@ final class ClusterRecords {
             throw new IllegalArgumentException("broker " + id + " is not registered");
         }
         if (broker.epoch() != epoch) {
-            throw new IllegalArgumentException("broker " + id + " has epoch " + broker.epoch()
-                    + ", the record " + epoch);
+            throw new IllegalArgumentException(
+                    "broker " + id + " has epoch " + broker.epoch() + ", but the record has " + epoch);
         }
         return broker;
     }

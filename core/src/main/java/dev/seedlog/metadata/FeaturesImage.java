@@ -57,7 +57,7 @@ public record FeaturesImage(TreePMap<String, Short> finalized, byte zkMigrationS
         List<String> obstacles = new ArrayList<>();
         finalized.forEach((feature, level) -> {
             if (!supported.range(feature).contains(level)) {
-                obstacles.add("The cluster has finalized a feature that this version does not have: "
+                obstacles.add("The cluster has finalized a feature that this version does not support: "
                         + supported.describe(feature, level) + ". " + supported.remedy(feature, level));
             }
         });

@@ -57,8 +57,8 @@ public final class MetadataRecordCodec {
             }
             name = type.recordName() + " version " + version;
             if (version < type.lowestVersion() || version > type.highestVersion()) {
-                throw new MetadataReplayException(offset, name, "versions known here are " + type.lowestVersion()
-                        + " to " + type.highestVersion());
+                throw new MetadataReplayException(offset, name,
+                        "the supported versions are " + type.lowestVersion() + " to " + type.highestVersion());
             }
             WireMessage value = type.read(in, (short) version);
             in.requireEnd(type.recordName());

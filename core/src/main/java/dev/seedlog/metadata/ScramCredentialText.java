@@ -39,7 +39,7 @@ public final class ScramCredentialText {
             int at = item.indexOf('=');
             String key = at < 0 ? item : item.substring(0, at).strip();
             if (at < 0 || !KEYS.contains(key)) {
-                throw new IllegalArgumentException("a credential has only " + String.join(", ", KEYS)
+                throw new IllegalArgumentException("a credential may contain only " + String.join(", ", KEYS)
                         + ", each with a value");
             }
             String value = item.substring(at + 1).strip();
@@ -79,8 +79,8 @@ public final class ScramCredentialText {
         String name = values.getOrDefault("name", "");
         if (name.isEmpty() || values.containsKey("password") == values.containsKey("saltedpassword")
                 || values.containsKey("saltedpassword") && !values.containsKey("salt")) {
-            throw new IllegalArgumentException("a credential needs a name, and a password or a salted one with its"
-                    + " salt");
+            throw new IllegalArgumentException(
+                    "a credential needs a name, and a password or a salted password with its salt");
         }
         int iterations = Integer.parseInt(values.getOrDefault("iterations",
                 Integer.toString(ScramHash.MIN_ITERATIONS)));

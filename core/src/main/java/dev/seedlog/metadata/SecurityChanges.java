@@ -42,7 +42,7 @@ final class SecurityChanges {
             V is = after.get(key);
             if (lines == MAX_LINES) {
                 listener.accept(new MetadataChange.OfPermission(subject, "",
-                        kind + ": up to " + (changed.size() - lines) + " more changes at once"));
+                        kind + ": up to " + (changed.size() - lines) + " more changes in the same update"));
                 return;
             }
             if (was != is) {

@@ -67,7 +67,7 @@ public final class StorageRecords {
         }
         StoreIdentity store = StoreIdentity.parse(value);
         if (store == null) {
-            throw new IllegalArgumentException(value + " is not the identity of a store");
+            throw new IllegalArgumentException(value + " is not a valid object store identity");
         }
         return storage.with(store);
     }

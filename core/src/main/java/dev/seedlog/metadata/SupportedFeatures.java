@@ -73,7 +73,8 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
     public void check(String feature, short level) {
         if (!range(feature).contains(level)) {
             throw new UnsupportedFeatureException(
-                    "the cluster has finalized a feature that this version does not have: " + describe(feature, level));
+                    "the cluster has finalized a feature that this version does not support: "
+                            + describe(feature, level));
         }
     }
 
@@ -93,7 +94,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
             return command + "upgrade --feature " + feature + "=" + range.min() + "'";
         }
         return range.max() == 0 ? command + "disable --feature " + feature + "'"
-                : command + "downgrade --feature " + feature + "=" + range.max()
-                        + "'; if Kafka rejects that, the move needs a later release of Seedlog";
+                : command + "downgrade --feature " + feature + "=" + range.max() + "'; if Kafka rejects that, the"
+                        + " migration needs a later release of Seedlog";
     }
 }

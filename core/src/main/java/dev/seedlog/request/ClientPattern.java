@@ -34,12 +34,12 @@ public final class ClientPattern {
         PatternCost cost =
                 expression.length() > MAX_SIZE ? new PatternCost(expression.length(), 0) : PatternCost.of(expression);
         if (cost.size() > MAX_SIZE) {
-            throw new IllegalArgumentException("the expression has more than " + MAX_SIZE
-                    + " characters when its repetitions are written out");
+            throw new IllegalArgumentException(
+                    "the expression has more than " + MAX_SIZE + " characters when its repetitions are expanded");
         }
         if (cost.operators() > MAX_OPERATORS) {
-            throw new IllegalArgumentException("the expression has more than " + MAX_OPERATORS
-                    + " operators when its repetitions are written out");
+            throw new IllegalArgumentException(
+                    "the expression has more than " + MAX_OPERATORS + " operators when its repetitions are expanded");
         }
         // RE2/J folds the case of a range character by character, and never ends for some, such as U+1C80.
         if (IGNORES_CASE.matcher(expression).find()

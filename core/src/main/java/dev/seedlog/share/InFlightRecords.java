@@ -130,7 +130,7 @@ public final class InFlightRecords {
     void lock(long firstOffset, long lastOffset, String memberId, long deadlineNanos) {
         for (InFlightRange range : ranges.exactly(firstOffset, lastOffset)) {
             Invariant.check(range.state == RecordState.AVAILABLE, "share-one-lock",
-                    "a record that is not available gets a lock");
+                    "attempted to lock a record that is not available");
             range.state = RecordState.ACQUIRED;
             range.deliveryCount++;
             range.cohortSize = lastOffset - firstOffset + 1;

@@ -44,8 +44,8 @@ public final class ShareRecordCodec implements RecordCodec<ShareRecord> {
             return message instanceof ShareSnapshotValue snapshot ? snapshot(key, snapshot)
                     : update(key, (ShareUpdateValue) message);
         } catch (WireFormatException e) {
-            LOG.warn("Share partition {}: ignored a malformed record of its state, so records may be delivered again:"
-                    + " {}", key.coordinatorKey(), e.getMessage());
+            LOG.warn("Share partition {}: ignored a malformed state record, so records may be delivered again: {}",
+                    key.coordinatorKey(), e.getMessage());
             return new ShareRecord.Update(key, 0, ShareState.initial(ShareState.UNSET, 0));
         }
     }

@@ -64,7 +64,7 @@ final class TransactionExpiration {
                     end.fence(transaction, decision);
                     decision.change(() -> report(transaction));
                 } catch (RejectedException e) {
-                    LOG.debug("the next check aborts it: {}", e.getMessage());
+                    LOG.debug("Failed to abort a timed-out transaction; the next check will retry: {}", e.getMessage());
                 }
             }
         }

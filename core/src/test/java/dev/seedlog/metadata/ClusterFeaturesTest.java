@@ -52,10 +52,10 @@ class ClusterFeaturesTest {
     void rejectsInvalidFeatureLevels() {
         assertRejected("4.3", ELR, "is not a feature and its level");
         assertRejected("4.3", ELR + "=x", "is not a level");
-        assertRejected("4.3", ELR + "=2", "supported are levels 0 to 1");
-        assertRejected("4.3", "share.version=3", "supported are levels 0 to 2");
+        assertRejected("4.3", ELR + "=2", "the supported levels are 0 to 1");
+        assertRejected("4.3", "share.version=3", "the supported levels are 0 to 2");
         assertRejected("4.3", "transactions.version=0", "the features are");
-        assertRejected("4.3", "metadata.version=7", "give either a release version or metadata.version");
+        assertRejected("4.3", "metadata.version=7", "specify either a release version or metadata.version");
         assertRejected("4.3", "kraft.version=1", "the level is 0 with controller.quorum.voters");
         assertRejected("3.9", ELR + "=1", "it needs metadata.version 4.0-IV1 or later, and this is 3.9-IV0");
     }

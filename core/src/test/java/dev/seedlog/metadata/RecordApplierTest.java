@@ -142,7 +142,8 @@ class RecordApplierTest {
         rejected("leader recovery state 5 is unknown", PartitionChangeRecord.builder().topicId(ORDERS).partitionId(0)
                 .leaderRecoveryState((byte) 5).build());
         rejected("broker 8 is not registered", FenceBrokerRecord.builder().id(8).build());
-        rejected("has epoch 3, the record 4", UnregisterBrokerRecord.builder().brokerId(7).brokerEpoch(4).build());
+        rejected("has epoch 3, but the record has 4",
+                UnregisterBrokerRecord.builder().brokerId(7).brokerEpoch(4).build());
         rejected("fenced is 2", BrokerRegistrationChangeRecord.builder().brokerId(7).brokerEpoch(3).fenced((byte) 2)
                 .build());
         rejected("no access control entry", RemoveAccessControlEntryRecord.builder().id(OTHER).build());

@@ -60,7 +60,7 @@ class SecurityChangesTest {
         }
         List<String> told = changes(acls);
         assertEquals(SecurityChanges.MAX_LINES + 1, told.size());
-        assertEquals("ACL: up to 950 more changes at once", told.get(SecurityChanges.MAX_LINES));
+        assertEquals("ACL: up to 950 more changes in the same update", told.get(SecurityChanges.MAX_LINES));
     }
 
     @Test

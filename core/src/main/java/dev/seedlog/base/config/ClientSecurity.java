@@ -63,7 +63,7 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable SaslClientConfig
             throw new ConfigException(invalid + "write " + example);
         }
         if (Boolean.parseBoolean(jaas.options().get("tokenauth"))) {
-            throw new ConfigException(invalid + "this client does not log in with delegation tokens");
+            throw new ConfigException(invalid + "this client does not authenticate with delegation tokens");
         }
         return new SaslClientConfig(mechanism, jaas.username(), jaas.password(), null);
     }

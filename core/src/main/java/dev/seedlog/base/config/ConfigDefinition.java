@@ -75,7 +75,7 @@ public final class ConfigDefinition {
      * @throws IllegalArgumentException if it does not exist
      */
     public ConfigKey key(String name) {
-        return find(name).orElseThrow(() -> new IllegalArgumentException("no configuration is called " + name));
+        return find(name).orElseThrow(() -> new IllegalArgumentException("there is no configuration named " + name));
     }
 
     /** The names of all keys, sorted. */

@@ -26,8 +26,8 @@ public final class ConsumerAssignorNames {
     /** A warning for each other entry. */
     static List<String> warnings(Config config) {
         return all(config).filter(name -> !BUILT_IN.contains(name))
-                .map(name -> BrokerConfigKeys.GROUP_CONSUMER_ASSIGNORS + " names " + name
-                        + ", which is ignored; only " + String.join(" and ", BUILT_IN) + " exist")
+                .map(name -> BrokerConfigKeys.GROUP_CONSUMER_ASSIGNORS + " contains " + name + ", which is"
+                        + " ignored; only " + String.join(" and ", BUILT_IN) + " exist")
                 .toList();
     }
 

@@ -34,8 +34,8 @@ public final class CordonedLogDirs {
         List<String> named = config.getList(BrokerConfigKeys.CORDONED_LOG_DIRS);
         List<String> known = logDirs.stream().map(resolve).toList();
         if (!named.equals(List.of(ALL)) && !named.stream().map(resolve).allMatch(known::contains)) {
-            throw config.invalid(BrokerConfigKeys.CORDONED_LOG_DIRS, "it must be " + ALL
-                    + ", or some of the log directories " + String.join(", ", logDirs));
+            throw config.invalid(BrokerConfigKeys.CORDONED_LOG_DIRS,
+                    "it must be " + ALL + ", or a subset of the log directories " + String.join(", ", logDirs));
         }
     }
 

@@ -44,11 +44,11 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
     Optional<String> whyIgnored() {
         String lowerCase = listener.toLowerCase(Locale.ROOT);
         if (!listener.equals(lowerCase)) {
-            return Optional.of("the name of the listener must be in lower case");
+            return Optional.of("the listener name must be lowercase");
         }
         if (mechanism != null && !hasEffect()) {
-            return Optional.of("SASL mechanism '" + mechanism + "' has no such setting; set " + PREFIX + listener + "."
-                    + key);
+            return Optional.of("SASL mechanism '" + mechanism + "' does not support this setting; set " + PREFIX
+                    + listener + "." + key);
         }
         return Optional.empty();
     }
@@ -61,7 +61,7 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
     Optional<String> whyIgnored(Set<String> listeners) {
         String name = ListenerParser.upper(listener);
         return listeners.contains(name) ? whyIgnored()
-                : Optional.of("there is no listener " + name + "; there are " + String.join(", ", listeners));
+                : Optional.of("there is no listener " + name + "; the listeners are " + String.join(", ", listeners));
     }
 
     /** Whether the override has an effect if the key is implemented and the listener exists. */

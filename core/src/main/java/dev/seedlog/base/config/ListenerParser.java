@@ -64,8 +64,8 @@ final class ListenerParser {
                         + BrokerConfigKeys.LISTENERS + " (" + String.join(", ", binds.keySet()) + ")");
             }
             if (at.host().equals(WILDCARD)) {
-                throw invalid(BrokerConfigKeys.ADVERTISED_LISTENERS, "clients cannot connect to " + WILDCARD
-                        + "; name an address of this machine");
+                throw invalid(BrokerConfigKeys.ADVERTISED_LISTENERS,
+                        "clients cannot connect to " + WILDCARD + "; specify an address of this host");
             }
         });
         // early.start.listeners is only validated: controller listeners always start early, and no other can.
@@ -109,7 +109,7 @@ final class ListenerParser {
                 throw invalid(key, "in '" + item + "', " + e.getMessage());
             }
             if (endpoints.put(name, at) != null) {
-                throw invalid(key, "the listener " + name + " is there twice");
+                throw invalid(key, "the listener " + name + " is defined twice");
             }
             if (distinctAddresses && at.port() != 0 && !seen.add(at)) {
                 throw invalid(key, "two listeners have the address " + at);

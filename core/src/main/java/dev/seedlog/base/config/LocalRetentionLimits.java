@@ -67,12 +67,12 @@ public enum LocalRetentionLimits {
         long limit = limit(config);
         if (limit >= 0 && copyLag(config) > limit) {
             throw new ConfigException(keyPrefix + lag + "=" + copyLag(config) + " exceeds the local retention of "
-                    + limit + "; lower it, or set it to -1 for the same value");
+                    + limit + "; lower it, or set it to -1 to use the local retention");
         }
         long max = config.getLong(total);
         if (max >= 0 && (limit < 0 || limit > max)) {
             throw new ConfigException(keyPrefix + local + "=" + limit + (limit < 0 ? " (no limit)" : "") + " exceeds "
-                    + keyPrefix + total + "=" + max + "; lower it, or set it to -2 for the same value");
+                    + keyPrefix + total + "=" + max + "; lower it, or set it to -2 to use the total retention");
         }
     }
 }

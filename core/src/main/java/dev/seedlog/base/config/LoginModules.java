@@ -31,9 +31,8 @@ record LoginModules(String source, List<JaasEntry> entries) {
         for (JaasEntry entry : entries) {
             if (!entry.module().equals(KERBEROS_MODULE) && Arrays.stream(SaslMechanism.values())
                     .noneMatch(mechanism -> mechanism.loginModule().equals(entry.module()))) {
-                throw new ConfigException("Unsupported login module " + entry.module() + " in " + source
-                        + ": plugins are not loaded; write Kafka's PlainLoginModule, ScramLoginModule or"
-                        + " OAuthBearerLoginModule");
+                throw new ConfigException("Unsupported login module " + entry.module() + " in " + source + ": plugins"
+                        + " are not loaded; use Kafka's PlainLoginModule, ScramLoginModule or OAuthBearerLoginModule");
             }
         }
     }
@@ -60,9 +59,10 @@ record LoginModules(String source, List<JaasEntry> entries) {
         LoginModules common = new LoginModules(BrokerConfigKeys.SASL_JAAS_CONFIG.name(), parse(own));
         if (mechanism == SaslMechanism.PLAIN
                 && common.entries.stream().noneMatch(entry -> entry.module().equals(mechanism.loginModule()))) {
-            throw new ConfigException("Missing required configuration " + name + ": the users of listener " + listener
-                    + " must be " + mechanism.loginModule() + " required user_NAME=\"PASSWORD\"; there, or in the"
-                    + " section " + SERVER_SECTION + " of the file that -Djava.security.auth.login.config names");
+            throw new ConfigException("Missing required configuration " + name + ": define the users of listener "
+                    + listener + " as " + mechanism.loginModule() + " required user_NAME=\"PASSWORD\"; in that setting,"
+                    + " or in the section " + SERVER_SECTION + " of the file that"
+                    + " -Djava.security.auth.login.config names");
         }
         return common;
     }

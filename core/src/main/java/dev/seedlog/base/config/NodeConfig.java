@@ -122,13 +122,14 @@ public final class NodeConfig {
         listeners.stream().filter(listener -> listener.protocol().hasSasl())
                 .forEach(listener -> warnings.addAll(TokenConfig.warnings(config, listener.name())));
         config.entry(BrokerConfigKeys.BROKER_ID).ifPresent(entry -> warnings.add(entry.name() + " (" + entry.source()
-                + ") is deprecated; write " + BrokerConfigKeys.NODE_ID));
+                + ") is deprecated; use " + BrokerConfigKeys.NODE_ID));
         TieredStorageSettings.warning(config).ifPresent(warnings::add);
         if (config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             for (ConfigKey key : List.of(BrokerConfigKeys.SUPER_USERS,
                     BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)) {
-                config.entry(key).ifPresent(entry -> warnings.add(key + " (" + entry.source() + ") has no effect:"
-                        + " without " + BrokerConfigKeys.AUTHORIZER_CLASS_NAME + " everybody may do everything"));
+                config.entry(key).ifPresent(entry -> warnings.add(key + " (" + entry.source() + ") has no"
+                        + " effect: without " + BrokerConfigKeys.AUTHORIZER_CLASS_NAME + " all operations are allowed"
+                        + " for all users"));
             }
         }
         return warnings;
@@ -349,7 +350,7 @@ public final class NodeConfig {
         // security.inter.broker.protocol selects the listener that has the name of that protocol.
         boolean namesProtocol = config.isSet(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL);
         if (name != null && namesProtocol) {
-            throw config.invalid(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL, "it excludes "
+            throw config.invalid(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL, "it cannot be set together with "
                     + BrokerConfigKeys.INTER_BROKER_LISTENER_NAME);
         }
         if (name != null || namesProtocol) {
@@ -367,8 +368,8 @@ public final class NodeConfig {
         for (String item : config.getList(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS)) {
             QuorumVoter voter = QuorumVoter.parse(item);
             if (read.stream().anyMatch(other -> other.id() == voter.id())) {
-                throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS, "voter " + voter.id()
-                        + " is there twice; give each controller its own id");
+                throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS,
+                        "voter " + voter.id() + " is listed twice; give each controller its own id");
             }
             read.add(voter);
         }
@@ -388,25 +389,25 @@ public final class NodeConfig {
                     + BrokerConfigKeys.CONTROLLER_LISTENER_NAMES + "=" + String.join(",", controllerListenerNames));
         }
         if (!has(ProcessRole.CONTROLLER) && anyController) {
-            throw config.invalid(BrokerConfigKeys.LISTENERS, "a node that is no controller must not listen as "
+            throw config.invalid(BrokerConfigKeys.LISTENERS, "a broker-only node must not have the listener "
                     + String.join(" or ", controllerListenerNames));
         }
         if (!has(ProcessRole.BROKER) && anyOther) {
-            throw config.invalid(BrokerConfigKeys.LISTENERS, "a node that is no broker must listen only as "
+            throw config.invalid(BrokerConfigKeys.LISTENERS, "a dedicated controller may only have the listeners "
                     + String.join(" or ", controllerListenerNames));
         }
         boolean interBrokerListens = listeners.stream().anyMatch(listener -> !listener.controller()
                 && listener.advertised() != null && interBrokerListenerName.equals(Optional.of(listener.name())));
         if (has(ProcessRole.BROKER) && !interBrokerListens) {
             throw config.invalid(anyOther ? BrokerConfigKeys.INTER_BROKER_LISTENER_NAME : BrokerConfigKeys.LISTENERS,
-                    "a broker needs an advertised listener that is none of "
-                            + BrokerConfigKeys.CONTROLLER_LISTENER_NAMES + ", for clients and other brokers");
+                    "a broker needs an advertised listener that is not in " + BrokerConfigKeys.CONTROLLER_LISTENER_NAMES
+                            + ", for clients and other brokers");
         }
     }
 
     private void checkQuorum() {
         if (clusterId().filter(id -> id.chars().anyMatch(Character::isWhitespace)).isPresent()) {
-            throw config.invalid(BrokerConfigKeys.SEEDLOG_CLUSTER_ID, "a cluster id contains no blanks");
+            throw config.invalid(BrokerConfigKeys.SEEDLOG_CLUSTER_ID, "a cluster id must not contain whitespace");
         }
         if (config.getBoolean(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE) && !has(ProcessRole.CONTROLLER)) {
             throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE,
@@ -415,7 +416,7 @@ public final class NodeConfig {
         boolean votes = voters.stream().anyMatch(voter -> voter.id() == nodeId);
         if (!voters.isEmpty() && votes != has(ProcessRole.CONTROLLER)) {
             throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS, "node " + nodeId
-                    + (votes ? " is a voter but no controller" : " is a controller but no voter"));
+                    + (votes ? " is a voter but not a controller" : " is a controller but not a voter"));
         }
         if (voters.isEmpty() && bootstrapControllers().isEmpty() && !has(ProcessRole.CONTROLLER)) {
             throw new ConfigException("Missing required configuration "
@@ -429,8 +430,8 @@ public final class NodeConfig {
         Set<String> users = new LinkedHashSet<>();
         for (String user : config.getRequiredString(BrokerConfigKeys.SUPER_USERS).split(";")) {
             if (!user.isBlank() && user.strip().indexOf(':') <= 0) {
-                throw config.invalid(BrokerConfigKeys.SUPER_USERS, "'" + user.strip()
-                        + "' must be like User:admin; semicolons separate users");
+                throw config.invalid(BrokerConfigKeys.SUPER_USERS,
+                        "'" + user.strip() + "' must have the form User:admin; semicolons separate users");
             }
             if (!user.isBlank()) {
                 users.add(user.strip());
@@ -446,7 +447,7 @@ public final class NodeConfig {
             return;
         }
         if (!authorizer.equals(STANDARD_AUTHORIZER)) {
-            throw config.invalid(BrokerConfigKeys.AUTHORIZER_CLASS_NAME, "plugins are not loaded; write "
+            throw config.invalid(BrokerConfigKeys.AUTHORIZER_CLASS_NAME, "plugins are not loaded; use "
                     + STANDARD_AUTHORIZER);
         }
         superUsers();
@@ -479,8 +480,8 @@ public final class NodeConfig {
     private void checkSelector() {
         String selector = config.getString(BrokerConfigKeys.REPLICA_SELECTOR_CLASS);
         if (selector != null && !selector.equals(RACK_AWARE_SELECTOR)) {
-            throw config.invalid(BrokerConfigKeys.REPLICA_SELECTOR_CLASS, "plugins are not loaded; write "
-                    + RACK_AWARE_SELECTOR + ", or remove the setting");
+            throw config.invalid(BrokerConfigKeys.REPLICA_SELECTOR_CLASS,
+                    "plugins are not loaded; use " + RACK_AWARE_SELECTOR + ", or remove the setting");
         }
     }
 }

@@ -56,8 +56,8 @@ public final class NodeSaslConfig {
         SaslClientConfig authentication = SaslClientConfig.of(node.config(), file, listener, key);
         if (authentication.mechanism().isScram() && node.has(ProcessRole.CONTROLLER)
                 && Math.max(node.voters().size(), node.bootstrapControllers().size()) > 1) {
-            throw node.config().forListener(listener).invalid(key, "the credentials of SCRAM are in the metadata log,"
-                    + " which controllers can only commit after they have logged in to each other; write PLAIN or"
+            throw node.config().forListener(listener).invalid(key, "SCRAM credentials are stored in the metadata log,"
+                    + " which controllers cannot commit until they have authenticated to each other; use PLAIN or"
                     + " OAUTHBEARER");
         }
         return authentication;

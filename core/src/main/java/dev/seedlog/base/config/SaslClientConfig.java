@@ -30,11 +30,11 @@ public record SaslClientConfig(SaslMechanism mechanism, @Nullable String usernam
                     TokenEndpoint.of(config.forMechanism(listener, name), modules.merged(mechanism), listener));
         }
         JaasEntry entry = modules.ownAuthentication().orElseThrow(() -> new ConfigException("The listener " + listener
-                + " is for nodes, so " + modules.source() + " also needs username=\"NAME\" and"
-                + " password=\"PASSWORD\", with which this node logs in to others by " + name));
+                + " is used between nodes, so " + modules.source() + " also needs username=\"NAME\" and"
+                + " password=\"PASSWORD\", which this node uses to authenticate with " + name));
         if (Boolean.parseBoolean(entry.options().get("tokenauth"))) {
-            throw new ConfigException("Unsupported option tokenauth in " + modules.source()
-                    + ": nodes do not log in with delegation tokens; write the name and password of a user");
+            throw new ConfigException("Unsupported option tokenauth in " + modules.source() + ": nodes do not"
+                    + " authenticate with delegation tokens; specify a user name and password");
         }
         return new SaslClientConfig(mechanism, entry.username(), entry.password(), null);
     }

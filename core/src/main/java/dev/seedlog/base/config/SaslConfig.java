@@ -50,7 +50,8 @@ public final class SaslConfig {
             }
         }
         if (reauthenticationMs.isEmpty()) {
-            throw own.invalid(BrokerConfigKeys.SASL_ENABLED_MECHANISMS, "listener " + listener + " needs one");
+            throw own.invalid(BrokerConfigKeys.SASL_ENABLED_MECHANISMS,
+                    "listener " + listener + " needs at least one mechanism");
         }
         return new SaslConfig(reauthenticationMs, users, tokens, own);
     }

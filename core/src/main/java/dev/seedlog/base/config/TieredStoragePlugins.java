@@ -34,7 +34,7 @@ final class TieredStoragePlugins {
             boolean hasStore = config.getNonEmptyString(BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_URL) != null;
             throw new ConfigException("Plugins are not loaded, and tiered storage is built in. Records that Kafka has"
                     + " tiered are not read. Remove " + String.join(", ", named)
-                    + (hasStore ? "" : ", and write: " + String.join(" ", replacement(config))));
+                    + (hasStore ? "" : ", and set: " + String.join(" ", replacement(config))));
         }
     }
 

@@ -26,7 +26,7 @@ public final class TieredStorageSettings {
     public static Optional<ObjectStoreConfig> objectStore(Config config) {
         String endpoint = config.getRequiredString(ENDPOINT);
         if (!endpoint.isEmpty() && !ObjectStoreAddresses.isEndpoint(endpoint)) {
-            throw config.invalidHidden(ENDPOINT, "it must be like https://HOST:PORT, without a user or a query"
+            throw config.invalidHidden(ENDPOINT, "it must have the form https://HOST:PORT, without a user or a query"
                     + CREDENTIALS);
         }
         String region = config.getRequiredString(REGION);

@@ -52,7 +52,7 @@ public record TlsStore(String type, @Nullable String location, @Nullable String 
             throw contradiction(file, "is empty; name a file, or remove the setting");
         }
         if (certificates != null && location != null) {
-            throw contradiction(file, "and " + inline + " exclude each other");
+            throw contradiction(file, "and " + inline + " are mutually exclusive");
         }
         if (certificates != null && !isPem()) {
             throw contradiction(inline, "needs " + typeKey + "=PEM, but that is " + type);

@@ -30,8 +30,8 @@ public record TokenEndpoint(DocumentAddress address, @Nullable String clientId, 
         String url = config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
         if (url == null) {
             throw new ConfigException("Missing required configuration "
-                    + BrokerConfigKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL + ": the file or the address of the token"
-                    + " with which this node logs in to others on listener " + listener);
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL + ": the file or URL of the token that this"
+                    + " node uses to authenticate to other nodes on listener " + listener);
         }
         DocumentAddress address = DocumentAddress.of(config, url, jaas);
         long retryBackoffMs = config.getLong(BrokerConfigKeys.SASL_LOGIN_RETRY_BACKOFF_MS);
@@ -47,7 +47,7 @@ public record TokenEndpoint(DocumentAddress address, @Nullable String clientId, 
                 retryBackoffMaxMs);
         if (endpoint.clientId == null || endpoint.clientSecret == null) {
             throw new ConfigException("Missing required configuration " + id + " or " + secret + ": " + url
-                    + " grants tokens for these; signed assertions are not available");
+                    + " requires client credentials to issue tokens; signed assertions are not supported");
         }
         return endpoint;
     }

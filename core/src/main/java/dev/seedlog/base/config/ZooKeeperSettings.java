@@ -43,7 +43,7 @@ public final class ZooKeeperSettings {
     }
 
     private static ConfigException rejection(String setting, String instead) {
-        return new ConfigException(setting + " configures a broker for ZooKeeper, but Seedlog only has KRaft. Each"
+        return new ConfigException(setting + " configures a broker for ZooKeeper, but Seedlog only supports KRaft. Each"
                 + " broker would become a cluster of its own. Remove it, and set on each node: " + instead
                 + ". For existing data, see specs/guides/migrate.md, \"Migrate from ZooKeeper\"");
     }

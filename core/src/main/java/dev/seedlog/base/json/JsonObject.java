@@ -44,7 +44,7 @@ public final class JsonObject {
             }
             JsonObject object = readObject(parser);
             if (parser.nextToken() != null) {
-                throw new JsonException("there is text behind the JSON object");
+                throw new JsonException("there is text after the JSON object");
             }
             return object;
         } catch (IOException e) {
@@ -106,10 +106,10 @@ public final class JsonObject {
     public long number(String name, long min, long max) {
         Object value = required(name);
         if (!(value instanceof Long number)) {
-            throw new JsonException("'" + name + "' is not a whole number");
+            throw new JsonException("'" + name + "' is not an integer");
         }
         if (number < min || number > max) {
-            throw new JsonException("'" + name + "' is " + number + ", and not between " + min + " and " + max);
+            throw new JsonException("'" + name + "' is " + number + ", but must be between " + min + " and " + max);
         }
         return number;
     }
@@ -131,7 +131,7 @@ public final class JsonObject {
     public String text(String name) {
         Object value = required(name);
         if (!(value instanceof String text)) {
-            throw new JsonException("'" + name + "' is not a text");
+            throw new JsonException("'" + name + "' is not a string");
         }
         return text;
     }

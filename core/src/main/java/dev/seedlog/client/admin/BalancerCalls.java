@@ -101,8 +101,8 @@ public final class BalancerCalls {
             return AdminCall.Response.failed(errorCode, message);
         }
         return field != null ? AdminCall.Response.of(field)
-                : AdminCall.Response.failed(ErrorCode.UNSUPPORTED_VERSION.code(), "The active controller has no"
-                        + " balancer, because it is Kafka or an earlier Seedlog. Upgrade all controllers, or use"
+                : AdminCall.Response.failed(ErrorCode.UNSUPPORTED_VERSION.code(), "The active controller does not"
+                        + " support the balancer. Run Seedlog on all controllers, or use"
                         + " kafka-reassign-partitions.sh.");
     }
 }

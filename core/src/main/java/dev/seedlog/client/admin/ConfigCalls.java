@@ -107,7 +107,8 @@ public final class ConfigCalls {
             if (error != ErrorCode.NONE && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
                 return new AdminCall.Response<>(error, error != ErrorCode.TOPIC_AUTHORIZATION_FAILED
                         ? result.errorMessage()
-                        : "the user may not describe the configuration of topic '" + result.resourceName() + "'", null);
+                        : "the user is not authorized to describe the configuration of topic '" + result.resourceName()
+                                + "'", null);
             }
             for (DescribeConfigsResourceResult config : result.configs()) {
                 try {

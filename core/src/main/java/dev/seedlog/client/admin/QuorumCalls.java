@@ -87,7 +87,7 @@ public final class QuorumCalls {
                 return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
             }
             if (response.topics().size() != 1 || response.topics().get(0).partitions().size() != 1) {
-                throw new WireFormatException("DescribeQuorumResponse", 0, "not exactly one partition");
+                throw new WireFormatException("DescribeQuorumResponse", 0, "expected exactly one partition");
             }
             DescribeQuorumResponse.PartitionData quorum = response.topics().get(0).partitions().get(0);
             return quorum.errorCode() != 0 ? AdminCall.Response.failed(quorum.errorCode(), quorum.errorMessage())

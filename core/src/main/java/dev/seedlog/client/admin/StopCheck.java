@@ -75,7 +75,7 @@ public final class StopCheck {
 
     private void onQuorumFailed(ErrorCode error, @Nullable String message) {
         if (error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
-            fail(error, "the user may not describe the cluster");
+            fail(error, "the user is not authorized to describe the cluster");
         } else if (!isTransient(error)) {
             fail(error, message);
         } else if (hasRetriedQuorum) {
@@ -133,7 +133,7 @@ public final class StopCheck {
 
     private void listHostedTopics(ClusterCalls.Broker node) {
         if (!liveBrokers.contains(nodeId)) {
-            fail(ErrorCode.BROKER_NOT_AVAILABLE, "it does not respond at " + node.address() + ", and is not fenced");
+            fail(ErrorCode.BROKER_NOT_AVAILABLE, "it did not respond at " + node.address() + ", and is not fenced");
             return;
         }
         call(ClusterCalls.hostedTopics(new AdminCall.BrokerAt(node.address())), topics -> {
@@ -166,7 +166,8 @@ public final class StopCheck {
             long hidden = omitted.topics().stream()
                     .filter(topic -> topic.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()).count();
             if (hidden > 0) {
-                fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED, "the user may not describe " + hidden + " of its topics");
+                fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                        "the user is not authorized to describe " + hidden + " of its topics");
             } else {
                 describeMinIsr(metadata);
             }

@@ -75,7 +75,7 @@ final class FetchDecoder {
         } else if (!whole && slice.lengthBytes() > 0) {
             // The broker would return the same bytes again. Kafka's consumer fails here, too.
             corrupted = true;
-            listener.onCorrupt(partition, next, "not one whole batch in " + slice.lengthBytes() + " bytes");
+            listener.onCorrupt(partition, next, "no complete batch in " + slice.lengthBytes() + " bytes");
         }
         return next;
     }

@@ -65,7 +65,7 @@ public final class ConsumeTransformProduce {
         /** Checks the group. */
         public Settings {
             if (group.autoCommitIntervalMs() > 0) {
-                throw new IllegalArgumentException("offsets are committed by transactions alone");
+                throw new IllegalArgumentException("offsets must be committed only through transactions");
             }
         }
     }
@@ -215,7 +215,7 @@ public final class ConsumeTransformProduce {
 
         @Override
         public CommitListener onCommitting(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets) {
-            throw new IllegalStateException("offsets are committed by transactions alone");
+            throw new IllegalStateException("offsets must be committed only through transactions");
         }
 
         @Override

@@ -179,7 +179,7 @@ public final class TransactionalProducer {
 
     private void requireOpen() {
         if (state != TransactionalProducerState.IN_TRANSACTION) {
-            throw new IllegalStateException("no transaction takes anything in state " + state);
+            throw new IllegalStateException("cannot add to a transaction in state " + state);
         }
     }
 

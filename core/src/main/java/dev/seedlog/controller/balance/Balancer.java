@@ -200,7 +200,7 @@ public final class Balancer implements BalancerRequests {
 
     private void logStalls(ClusterSurvey survey) {
         new Stalls(survey, schedule, progress).all().stream().findFirst().ifPresent(stall -> stalls.add(stepNanos,
-                "The balancer waits",
+                "The balancer is waiting",
                 ": " + stall.subject() + " " + stall.reason() + ". See 'seedlog balance status'"));
     }
 

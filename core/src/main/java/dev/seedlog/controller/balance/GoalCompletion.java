@@ -95,9 +95,9 @@ final class GoalCompletion {
         if (!voters.isDynamic()) {
             return "the quorum is static";
         } else if (voters.ids().size() == 1) {
-            return "it is the only one";
+            return "it is the only voter";
         }
-        return survey.state().keepsVoter(id) ? "that was requested" : null;
+        return survey.state().keepsVoter(id) ? "--keep-voter was specified" : null;
     }
 
     /** Whether the other voters could commit by themselves. */

@@ -41,7 +41,8 @@ final class GoalRequest {
     GoalRequest(BalancerRequestField field) {
         this.field = field;
         this.action = Arrays.stream(BalancerAction.values()).filter(each -> each.name().equals(field.action()))
-                .findAny().orElseThrow(() -> invalid("The active controller does not know this action; upgrade it."));
+                .findAny().orElseThrow(() -> invalid(
+                        "The active controller does not support this action; upgrade it."));
     }
 
     boolean isExecuted() {
@@ -140,13 +141,13 @@ final class GoalRequest {
         int factor = field.replicationFactor();
         int staying = staying(image, state);
         if (factor < 1 || factor > staying) {
-            throw invalidFactor("The replication factor must be from 1 to " + staying + ", the number of brokers.");
+            throw invalidFactor("The replication factor must be between 1 and " + staying + ", the number of brokers.");
         }
         int minIsr = new LeadershipChanges(image, controller.schema()).minIsr(topic.name());
         if (factor < minIsr
                 && topic.partitions().values().stream().anyMatch(each -> each.assignment().target().size() > factor)) {
-            throw invalidFactor("Topic " + topic.name() + " has min.insync.replicas=" + minIsr
-                    + "; lower that before its replication factor.");
+            throw invalidFactor("Topic " + topic.name() + " has min.insync.replicas=" + minIsr + "; lower that setting"
+                    + " before you lower the replication factor.");
         }
         return state.withReplicationFactor(topic.id(), factor);
     }
@@ -155,14 +156,14 @@ final class GoalRequest {
         TopicImage topic = requireTopic(image);
         PartitionImage partition = topic.partition(field.partition());
         if (partition == null) {
-            throw invalid("Topic " + topic.name() + " has no partition " + field.partition() + "; its last one is "
-                    + (topic.partitionCount() - 1) + ".");
+            throw invalid("Topic " + topic.name() + " has no partition " + field.partition() + "; its last"
+                    + " partition is " + (topic.partitionCount() - 1) + ".");
         }
         int factor = partition.assignment().target().size();
         if (field.replicas().size() != factor || new TreeSet<>(field.replicas()).size() != factor) {
             throw invalid("Partition " + topic.name() + "-" + field.partition() + " has " + factor
-                    + (factor == 1 ? " replica, so name one broker."
-                            : " replicas, so name as many different brokers."));
+                    + (factor == 1 ? " replica, so specify one broker."
+                            : " replicas, so specify that many distinct brokers."));
         }
         field.replicas().forEach(broker -> requireRegistered(image, broker));
         NewPartitions.requireStaying(image, field.replicas());
@@ -173,14 +174,15 @@ final class GoalRequest {
         TopicImage topic = image.topics().topic(field.topic());
         if (topic == null) {
             throw invalid(TopicNames.problem(field.topic()) == null ? "There is no topic " + field.topic() + "."
-                    : "No topic can have this name.");
+                    : "The topic name is invalid.");
         }
         return topic;
     }
 
     private static BalancerImage withinLimit(BalancerImage next) {
         if (next.assignments().size() + next.replicationFactors().size() > MAX_TOPIC_GOALS) {
-            throw invalid("The balancer has " + MAX_TOPIC_GOALS + " changes of topics to make; wait for some of them.");
+            throw invalid("The balancer already has " + MAX_TOPIC_GOALS + " pending topic changes; wait for some of"
+                    + " them to finish.");
         }
         return next;
     }
@@ -202,9 +204,10 @@ final class GoalRequest {
             return;
         }
         Obstacle first = own.get(0);
-        String others = own.size() == 1 ? "" : " (as do " + (own.size() - 1) + " more)";
+        String others = own.size() == 1 ? "" : " (" + (own.size() - 1) + " more also blocked)";
         String remedy = action != BalancerAction.DECOMMISSION ? "" : first.cause() == Obstacle.Cause.LOSES_RACK
-                ? "; add a broker to its rack, or accept that with --force" : "; --force moves the others meanwhile";
+                ? "; add a broker to its rack, or accept that with --force"
+                : "; use --force to reassign the other partitions in the meantime";
         throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                 "Partition " + first.subject() + " " + first.reason() + others + remedy + ".");
     }
@@ -231,7 +234,7 @@ final class GoalRequest {
                 (each.partition() == null ? "Broker " + each.brokerId() : "Partition " + each.subject()) + " "
                         + each.reason() + "."));
         if (obstacles.size() > MAX_OBSTACLE_NOTES) {
-            notes.add(obstacles.size() - MAX_OBSTACLE_NOTES + " more partitions cannot move now.");
+            notes.add(obstacles.size() - MAX_OBSTACLE_NOTES + " more partitions cannot be reassigned now.");
         }
         if (action == BalancerAction.BALANCE) {
             survey.awaited().forEach(id -> notes.add("Broker " + id + " " + Stalls.AWAITED + "."));
@@ -241,7 +244,8 @@ final class GoalRequest {
         if (action == BalancerAction.DECOMMISSION && voters.ids().contains(id)) {
             String keptBecause = GoalCompletion.whyVoterStays(survey, id);
             notes.add(keptBecause == null
-                    ? "Node " + id + " is a voter too, and leaves the quorum last, unless you add --keep-voter."
+                    ? "Node " + id + " is also a voter. The last step removes it from the quorum, unless you add"
+                            + " --keep-voter."
                     : "Node " + id + " stays a voter, because " + keptBecause
                             + ". Keep it running, with process.roles=controller.");
         }
@@ -257,7 +261,7 @@ final class GoalRequest {
         } else if (action == BalancerAction.CANCEL_DECOMMISSION && !state.isDecommissioning(id)) {
             return List.of("Broker " + id + " was not being decommissioned.");
         } else if (action == BalancerAction.CANCEL_DECOMMISSION && image.cluster().broker(id) == null) {
-            return List.of("Broker " + id + " is unregistered already, and joins again only when it is restarted.");
+            return List.of("Broker " + id + " is already unregistered. Restart it to rejoin the cluster.");
         }
         return List.of();
     }

@@ -78,7 +78,7 @@ final class PlanQueue {
     void add(@Nullable GoalRequest request, DecisionBuilder<MetadataRecord> decision) {
         if (request != null && jobs.size() >= MAX_REQUESTS) {
             throw new RejectedException(ErrorCode.INVALID_REQUEST,
-                    "The controller has " + MAX_REQUESTS + " plans to make already; try again later.");
+                    "The controller already has " + MAX_REQUESTS + " pending plan requests; try again later.");
         }
         DecisionPoint at = decision.at();
         decision.change(() -> {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the partitions and brokers that are blocking the balancer, each with a reason for the operator. */
 final class Stalls {
-    static final String AWAITED = "is down, and the balance ends only when it is back, decommissioned, or dead for"
-            + " seedlog.balancer.dead.broker.timeout.ms";
+    static final String AWAITED = "is down, and balancing cannot finish until it returns, is decommissioned, or has"
+            + " been down for seedlog.balancer.dead.broker.timeout.ms";
 
     private final ClusterSurvey survey;
     private final LogSizes sizes;
@@ -47,7 +47,7 @@ final class Stalls {
         for (int id : survey.state().decommissioning()) {
             if (!survey.hasReplicas(id) && GoalCompletion.isRemovableVoter(survey, id)
                     && !GoalCompletion.hasMajorityWithout(voters, id)) {
-                add("broker " + id, "stays a voter until a majority of the others has caught up; behind are "
+                add("broker " + id, "stays a voter until a majority of the other voters has caught up; lagging voters: "
                         + voters.lagging().stream().filter(voter -> voter != id).toList());
             }
         }
@@ -101,29 +101,29 @@ final class Stalls {
                     : null;
         }
         if (copying.isEmpty()) {
-            return "keeps its old replicas, because too few of the others are in sync; behind are " + behind;
+            return "keeps its old replicas, because too few target replicas are in sync; lagging replicas: " + behind;
         }
         for (int broker : copying) {
             if (!survey.image().cluster().isActive(broker)) {
-                return "waits for broker " + broker + ", which is down";
+                return "is waiting for broker " + broker + ", which is down";
             } else if (survey.isOffline(partition, broker)) {
-                return "waits for broker " + broker + ", whose log directory is offline";
+                return "is waiting for broker " + broker + ", whose log directory is offline";
             } else if (hasStoppedGaining && survey.isFull(broker)) {
-                return "waits for broker " + broker + ", whose disks are full";
+                return "is waiting for broker " + broker + ", whose disks are full";
             }
         }
         boolean isMeasured = sizes.isKnown(partition.leader()) && sizes.isKnown(copying.get(0));
-        return !hasStoppedGaining || !isMeasured ? null : "does not catch up on broker " + copying.get(0)
-                + "; seedlog.balancer.throttle.bytes.per.second may be below the rate of its writes";
+        return !hasStoppedGaining || !isMeasured ? null : "is not catching up on broker " + copying.get(0)
+                + "; seedlog.balancer.throttle.bytes.per.second may be below the partition's write rate";
     }
 
     private void ofWaiting(Schedule schedule) {
         Move next = schedule.waiting().get(0);
         if (survey.settings().maxReassignmentsPerBroker() == 0) {
             add(next.partition().toString(),
-                    "cannot begin to move, because seedlog.balancer.max.reassignments.per.broker is 0");
+                    "cannot start its reassignment, because seedlog.balancer.max.reassignments.per.broker is 0");
         } else if (!schedule.hasBegun() && survey.nowNanos() - schedule.plannedNanos() > Balancer.IDLE_STEP_NANOS) {
-            add(next.partition().toString(), "waits for room on brokers " + next.change().added());
+            add(next.partition().toString(), "is waiting for capacity on brokers " + next.change().added());
         }
     }
 

@@ -74,7 +74,7 @@ public final class MetadataBudget {
                     ? " This is the limit of broker " + account.name() + "." : "";
             if (isOfUser
                     && (account.equals(MetadataAccount.TOPICS) || account.kind() == MetadataAccount.Kind.REPLICAS)) {
-                reason += " Another " + limit / RESERVED_PART + " are kept for administrators.";
+                reason += " Another " + limit / RESERVED_PART + " are reserved for administrators.";
                 limit = withoutReserve(limit);
             }
             requireNonNull(budgets.get(account.kind())).admit(usage.of(account), limit, added, reason);

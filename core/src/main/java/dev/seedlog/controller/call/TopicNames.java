@@ -25,8 +25,8 @@ public final class TopicNames {
             return "Topic name is invalid: '" + name + "' is not allowed.";
         }
         if (name.length() > MAX_LENGTH) {
-            return "Topic name is invalid: it has " + name.length() + " characters, the longest allowed has "
-                    + MAX_LENGTH + ": '" + name + "'.";
+            return "Topic name is invalid: it has " + name.length() + " characters, but the maximum is " + MAX_LENGTH
+                    + ": '" + name + "'.";
         }
         for (int i = 0; i < name.length(); i++) {
             if (!isLegal(name.charAt(i))) {

@@ -173,16 +173,16 @@ public final class AlterConfigsHandler {
             case ConfigResource.BROKER -> requireNodeId(resource.name());
             case ConfigResource.GROUP -> {
                 if (resource.name().isEmpty()) {
-                    throw new RejectedException(ErrorCode.INVALID_REQUEST, "A group must be named.");
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST, "The group name must not be empty.");
                 }
             }
             case ConfigResource.CLIENT_METRICS -> {
                 if (resource.name().isEmpty()) {
-                    throw new RejectedException(ErrorCode.INVALID_REQUEST, "A subscription must be named.");
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST, "The subscription name must not be empty.");
                 }
             }
             case ConfigResource.BROKER_LOGGER -> throw new RejectedException(ErrorCode.INVALID_REQUEST,
-                    "Log levels are altered at their broker.");
+                    "Log level changes must be sent directly to the broker.");
             default -> throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "Unknown resource type " + resource.type() + ".");
         }
@@ -269,7 +269,7 @@ public final class AlterConfigsHandler {
 
     private static void requireOnce(String key, Map<String, String> changes) {
         if (changes.containsKey(key)) {
-            throw new RejectedException(ErrorCode.INVALID_REQUEST, key + " is there more than once.");
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, key + " is specified more than once.");
         }
     }
 

@@ -30,9 +30,8 @@ public final class SeedlogFeature {
             TreePMap<String, String> values) {
         if (resource.type() == ConfigResource.TOPIC && image.features().level(SupportedFeatures.SEEDLOG) == 0
                 && ConfigsImage.isTiered(values) && !image.configs().hasTieredTopic()) {
-            throw new RejectedException(ErrorCode.INVALID_CONFIG, "A tiered topic closes the way back to Kafka and to"
-                    + " earlier releases, so it needs " + SupportedFeatures.SEEDLOG + "=1; raise it with"
-                    + " 'seedlog migrate finish'");
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, "A tiered topic prevents a rollback to Kafka, so"
+                    + " it needs " + SupportedFeatures.SEEDLOG + "=1; raise it with 'seedlog migrate finish'");
         }
     }
 
@@ -44,12 +43,12 @@ public final class SeedlogFeature {
      */
     static @Nullable String problem(MetadataImage image, List<Integer> otherVoters, short level) {
         if (level < image.features().level(SupportedFeatures.SEEDLOG)) {
-            return "it is never lowered, because Kafka fails on the record that has raised it";
+            return "it cannot be lowered, because Kafka cannot replay the record that raised it";
         }
         for (int voter : level == 0 ? List.<Integer>of() : otherVoters) {
             ControllerImage registered = image.cluster().controllers().get(voter);
             if (registered == null || !registered.supported(SupportedFeatures.SEEDLOG).contains(level)) {
-                return "voter " + voter + " has not announced it; " + (image.metadataVersion()
+                return "voter " + voter + " has not announced support for it; " + (image.metadataVersion()
                         .hasControllerRegistration() ? "start that node with this release of Seedlog"
                                 : "first raise " + MetadataVersion.FEATURE + " to " + MetadataVersion.V3_7_IV0);
             }

@@ -122,20 +122,21 @@ public final class UpdateFeaturesHandler {
         short level = update.maxVersionLevel();
         short present = image.features().level(update.feature());
         if (kind == null) {
-            throw rejected(update, "type " + update.upgradeType() + " of an update is not known");
+            throw rejected(update, "upgrade type " + update.upgradeType() + " is unknown");
         }
         if (level < 0) {
-            throw rejected(update, "levels are not negative");
+            throw rejected(update, "the level must not be negative");
         }
         if (update.feature().equals(SupportedFeatures.KRAFT)) {
-            throw rejected(update, "it is the quorum's, and cannot be changed");
+            throw rejected(update, "it is managed by the quorum and cannot be changed");
         }
         checkSupport(update);
         if (level < present && kind == Kind.UPGRADE) {
-            throw rejected(update, "that is less than " + present + ", and a downgrade was not asked for");
+            throw rejected(update,
+                    "that is below the current level " + present + ", and a downgrade was not requested");
         }
         if (level > present && kind != Kind.UPGRADE) {
-            throw rejected(update, "that is more than " + present + ", and a downgrade was asked for");
+            throw rejected(update, "that is above the current level " + present + ", and a downgrade was requested");
         }
         if (update.feature().equals(MetadataVersion.FEATURE) && level < present) {
             checkNothingIsLost(update);
@@ -157,7 +158,7 @@ public final class UpdateFeaturesHandler {
         checkSupport(update, "this controller", supported.range(update.feature()), "");
         for (BrokerImage broker : image.cluster().brokers().values()) {
             checkSupport(update, "broker " + broker.id(), broker.supported(update.feature()),
-                    (broker.isSeedlog() ? "; start it with a release that has the level"
+                    (broker.isSeedlog() ? "; start it with a release that supports the level"
                             : "; it last ran Kafka, so start it with Seedlog") + ", or unregister it if it is gone");
         }
         if (update.feature().equals(SupportedFeatures.SEEDLOG)) {
@@ -174,7 +175,7 @@ public final class UpdateFeaturesHandler {
 
     private static void checkSupport(FeatureUpdateKey update, String who, VersionRange range, String remedy) {
         if (!range.contains(update.maxVersionLevel())) {
-            throw rejected(update, who + " has levels " + range + remedy);
+            throw rejected(update, who + " supports levels " + range + remedy);
         }
     }
 
@@ -182,7 +183,8 @@ public final class UpdateFeaturesHandler {
     private void checkNothingIsLost(FeatureUpdateKey update) {
         for (int level = update.maxVersionLevel() + 1; level <= image.metadataVersion().level(); level++) {
             if (requireNonNull(MetadataVersion.ofLevel(level)).changesRecords()) {
-                throw rejected(update, MetadataVersion.ofLevel(level) + " has brought records that it does not have");
+                throw rejected(update, MetadataVersion.ofLevel(level) + " introduced metadata records that the"
+                        + " requested version does not support");
             }
         }
     }
@@ -212,7 +214,7 @@ public final class UpdateFeaturesHandler {
     }
 
     private static RejectedException rejected(FeatureUpdateKey update, String why) {
-        return new RejectedException(ErrorCode.INVALID_UPDATE_VERSION, "No feature is changed: " + update.feature()
-                + " cannot be set to " + update.maxVersionLevel() + ", " + why + ".");
+        return new RejectedException(ErrorCode.INVALID_UPDATE_VERSION, "No features were changed: " + update.feature()
+                + " cannot be set to " + update.maxVersionLevel() + ": " + why + ".");
     }
 }

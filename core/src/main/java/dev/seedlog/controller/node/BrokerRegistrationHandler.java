@@ -78,14 +78,14 @@ public final class BrokerRegistrationHandler {
     Decision<MetadataRecord, BrokerRegistrationResponse> decide(BrokerRegistrationRequest request, DecisionPoint at) {
         if (!settings.clusterId().equals(request.clusterId())) {
             throw new RejectedException(ErrorCode.INCONSISTENT_CLUSTER_ID, "The broker belongs to cluster "
-                    + request.clusterId() + ", this is " + settings.clusterId() + ".");
+                    + request.clusterId() + ", but this is cluster " + settings.clusterId() + ".");
         }
         BrokerImage existing = image.cluster().broker(request.brokerId());
         boolean sameProcess = existing != null && existing.incarnationId().equals(request.incarnationId());
         if (existing != null && !sameProcess && sessions.isAlive(existing, at.nowNanos())
                 && !(hasItsDirectories(request, existing) && hasItsHost(request, existing))) {
             throw new RejectedException(ErrorCode.DUPLICATE_BROKER_REGISTRATION,
-                    "Another broker is registered with id " + request.brokerId() + ", and alive.");
+                    "Another live broker is already registered with id " + request.brokerId() + ".");
         }
         if (request.isMigratingZkBroker()) {
             throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
@@ -144,7 +144,8 @@ public final class BrokerRegistrationHandler {
         boolean isSeedlog = intact != null || DirectoryEpochsField.isIn(request);
         if (existing.epoch() != claimedEpoch && isSeedlog) {
             throw new RejectedException(ErrorCode.STALE_BROKER_EPOCH, "Broker " + request.brokerId()
-                    + " was registered with epoch " + existing.epoch() + " since it had epoch " + claimedEpoch + ".");
+                    + " has re-registered with epoch " + existing.epoch() + ", so epoch " + claimedEpoch
+                    + " is stale.");
         }
         return existing.epoch() == claimedEpoch;
     }
@@ -189,7 +190,7 @@ public final class BrokerRegistrationHandler {
             }
             if (!seen.add(directory)) {
                 throw new RejectedException(ErrorCode.INVALID_REGISTRATION,
-                        "Directory id " + directory + " is there more than once.");
+                        "Directory id " + directory + " is listed more than once.");
             }
         }
         for (BrokerImage broker : image.cluster().brokers().values()) {
@@ -246,7 +247,7 @@ public final class BrokerRegistrationHandler {
         for (BrokerRegistrationRequest.Listener listener : request.listeners()) {
             if (!names.add(listener.name())) {
                 throw new RejectedException(ErrorCode.INVALID_REGISTRATION,
-                        "Listener " + listener.name() + " is there more than once.");
+                        "Listener " + listener.name() + " is listed more than once.");
             }
             endpoints.add(BrokerEndpoint.builder().name(listener.name()).host(listener.host()).port(listener.port())
                     .securityProtocol(listener.securityProtocol()).build());

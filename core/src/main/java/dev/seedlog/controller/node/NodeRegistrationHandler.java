@@ -109,7 +109,7 @@ public final class NodeRegistrationHandler {
         MetadataImage image = active.image();
         if (id == active.settings().nodeId()) {
             throw new RejectedException(ErrorCode.INVALID_REQUEST,
-                    "Controller " + id + " is the active one. Stop it before you unregister it.");
+                    "Controller " + id + " is the active controller. Stop it before you unregister it.");
         }
         if (!image.metadataVersion().hasControllerUnregistration()) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION, "Unregistering a controller needs "

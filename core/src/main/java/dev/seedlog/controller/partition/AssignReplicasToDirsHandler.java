@@ -78,7 +78,7 @@ public final class AssignReplicasToDirsHandler {
         if (!image.metadataVersion().hasDirectories() && proposed == null && ofKafka == null
                 && !hasOnlyLogEnds(request)) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
-                    "The cluster's metadata.version has no directories.");
+                    "The cluster's metadata.version does not support directory assignment.");
         }
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
         if (proposed != null && image.storage().store().canBecome(proposed)) {

@@ -48,7 +48,7 @@ public final class NewPartitions {
     public static void requireStaying(MetadataImage image, List<Integer> brokers) {
         for (int broker : brokers) {
             if (BalancerImage.of(image).isDecommissioning(broker)) {
-                throw invalid("Broker " + broker + " is being decommissioned, so it gets no new replicas.");
+                throw invalid("Broker " + broker + " is being decommissioned, so it cannot receive new replicas.");
             }
         }
     }

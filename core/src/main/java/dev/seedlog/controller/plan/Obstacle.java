@@ -34,7 +34,7 @@ public record Obstacle(ReassignmentReason goal, @Nullable TopicPartition partiti
     public String reason() {
         String limits = " below seedlog.balancer.max.disk.percent and seedlog.broker.max.replicas";
         if (partition == null) {
-            return "is too full, and no other broker has room for its replicas" + limits;
+            return "is too full, and no other broker has capacity for its replicas" + limits;
         }
         boolean isChosen = goal == ReassignmentReason.REQUESTED;
         return switch (goal) {
@@ -46,8 +46,9 @@ public record Obstacle(ReassignmentReason goal, @Nullable TopicPartition partiti
             case REASSIGNING -> "another reassignment is in progress";
             case NO_BROKER -> (isChosen ? "that broker is" : "all brokers without a replica of it are")
                     + " down, cordoned, in maintenance or being removed";
-            case LOSES_RACK -> "it would lose a rack: the only available brokers are in its other racks";
-            case NO_SPACE -> (isChosen ? "that broker has no room" : "no suitable broker has room") + limits;
+            case LOSES_RACK -> "it would span fewer racks: all available brokers are in racks that already have"
+                    + " a replica";
+            case NO_SPACE -> (isChosen ? "that broker has no capacity" : "no suitable broker has capacity") + limits;
         };
     }
 }

@@ -81,7 +81,7 @@ public final class CreateAclsHandler {
         }
         return AddressRange.isMeant(host) && AddressRange.parse(host) == null
                 ? new Rejection(ErrorCode.INVALID_REQUEST,
-                        "Invalid CIDR notation in the host: it must be like 10.0.0.0/8 or 2001:db8::/32.")
+                        "Invalid CIDR notation in the host: it must have the form 10.0.0.0/8 or 2001:db8::/32.")
                 : Rejection.of(ErrorCode.NONE);
     }
 
@@ -114,7 +114,7 @@ public final class CreateAclsHandler {
             return "The only valid name for the CLUSTER resource is " + AclResource.CLUSTER_NAME;
         }
         return wanted.principal().indexOf(':') >= 0 ? null
-                : "Could not parse principal from `" + wanted.principal() + "`: it must be like User:alice";
+                : "Could not parse principal from `" + wanted.principal() + "`: it must have the form User:alice";
     }
 
     private static final class Call extends ControllerCall<CreateAclsRequest, CreateAclsResponse> {

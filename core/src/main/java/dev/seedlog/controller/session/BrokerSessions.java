@@ -151,10 +151,10 @@ public final class BrokerSessions {
     /** Logs that partitions wait for brokers, once the wait has lasted for a session. */
     public void logAbsent(List<Integer> brokers, long sinceNanos, long nowNanos) {
         if (nowNanos - sinceNanos > timeoutNanos) {
-            absences.add(nowNanos, "Partitions have no leader since 'seedlog recover', because the logs of brokers "
-                    + brokers + " are not compared yet",
-                    ". Start these brokers, with all their log directories. To give up the records that only they"
-                            + " have, unregister them, or run an unclean election for a partition");
+            absences.add(nowNanos, "Partitions have had no leader since 'seedlog recover', because the logs of brokers "
+                    + brokers + " have not been compared yet",
+                    ". Start these brokers, with all their log directories. To discard the records that only they have,"
+                            + " unregister them, or run an unclean election for a partition");
         }
     }
 

@@ -99,7 +99,7 @@ public final class CreatePartitionsHandler {
         }
         if (asked.count() < before) {
             throw new RejectedException(ErrorCode.INVALID_PARTITIONS, "Topic " + topic.name() + " has " + before
-                    + " partition(s), so " + asked.count() + " would not be more.");
+                    + " partition(s), so " + asked.count() + " would not be an increase.");
         }
         records.reserve(asked.count() - before);
         quota.requireWithinRate();

@@ -198,7 +198,8 @@ public final class CreateTopicsHandler {
         for (int id = 0; id < partitions.size(); id++) {
             if (!partitions.containsKey(id)) {
                 throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                        "The manual assignment must have partitions from 0 on without a gap, but has no " + id + ".");
+                        "The manual assignment must number partitions consecutively from 0, but partition " + id
+                                + " is missing.");
             }
         }
         return partitions;

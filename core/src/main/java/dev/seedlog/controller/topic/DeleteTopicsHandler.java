@@ -89,13 +89,13 @@ public final class DeleteTopicsHandler {
     private void delete(DeleteTopicState topic) {
         if (topic.name() != null && !topic.topicId().isZero()) {
             add(topic.name(), topic.topicId(), ErrorCode.INVALID_REQUEST,
-                    "A topic is given by name or by id, not by both.");
+                    "Specify a topic by name or by id, not both.");
         } else if (topic.name() != null) {
             deleteNamed(topic.name());
         } else if (!topic.topicId().isZero()) {
             deleteGiven(topic.topicId());
         } else {
-            add(null, Uuid.ZERO, ErrorCode.INVALID_REQUEST, "Neither the name nor the id of a topic is given.");
+            add(null, Uuid.ZERO, ErrorCode.INVALID_REQUEST, "Neither a topic name nor a topic id was specified.");
         }
     }
 
@@ -111,7 +111,7 @@ public final class DeleteTopicsHandler {
             add(name, Uuid.ZERO, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.message());
         } else if (timesGiven.containsKey(topic.id())) {
-            add(name, topic.id(), ErrorCode.INVALID_REQUEST, "The topic is given by name and by id.");
+            add(name, topic.id(), ErrorCode.INVALID_REQUEST, "The topic was specified both by name and by id.");
         } else {
             remove(topic);
         }

@@ -108,7 +108,7 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
                 return type;
             }
         }
-        throw new IllegalArgumentException("a type of groups is missing in GroupType");
+        throw new IllegalArgumentException("a group type is missing from GroupType");
     }
 
     /** OffsetCommit with the semantics of a version. All topics in the request exist. */

@@ -151,7 +151,7 @@ public final class ShareGroups implements Groups {
             ShareGroup.RunningChange running = draft.group().running();
             if (running == null || running.id() != change.id()) {
                 throw new RejectedException(ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                        "The share coordinator has responded too late.");
+                        "The share coordinator did not respond in time.");
             }
             draft.end(change, failed);
             return finish(draft, null);
@@ -163,7 +163,7 @@ public final class ShareGroups implements Groups {
             throw new RejectedException(ErrorCode.NON_EMPTY_GROUP, ErrorCode.NON_EMPTY_GROUP.message());
         } else if (draft.isChanging()) {
             throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-                    "Another change of the group's offsets is running.");
+                    "Another change to the group's offsets is in progress.");
         }
     }
 

@@ -87,7 +87,7 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
             return;
         }
         HeartbeatRules.require(known == null || group.isEmpty(), "Topology updates are not supported yet. The topology"
-                + " differs from that of the other members. Stop all of them before you start the new one.");
+                + " differs from the group's topology. Stop all members before you start the new topology.");
         group.setTopology(topology);
         append(group.records().topology(topology));
     }

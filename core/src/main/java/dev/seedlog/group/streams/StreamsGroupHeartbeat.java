@@ -137,7 +137,7 @@ final class StreamsGroupHeartbeat {
         Set<String> missing = new LinkedHashSet<>(config.requiredTags(groupId));
         member.tags().forEach(tag -> missing.remove(tag.key()));
         if (!missing.isEmpty()) {
-            status.add(StreamsStatus.MISSING_CLIENT_TAGS.with("The member lacks the client tags " + missing
+            status.add(StreamsStatus.MISSING_CLIENT_TAGS.with("The member is missing the client tags " + missing
                     + ". Set client.tag.KEY for each in the application."));
         }
     }

@@ -53,7 +53,7 @@ final class StreamsTopology {
         check(subtopologies.put(id, subtopology) == null, "Subtopology " + id + " occurs twice.");
         check(!sources(subtopology).isEmpty(), "No source topics found for subtopology " + id);
         for (String source : sources(subtopology)) {
-            check(readerByTopic.put(source, id) == null, "Topic " + source + " is a source twice.");
+            check(readerByTopic.put(source, id) == null, "Topic " + source + " is used as a source more than once.");
             requiredTopics.add(source);
         }
         for (TopicInfo changelog : subtopology.stateChangelogTopics()) {
@@ -66,7 +66,7 @@ final class StreamsTopology {
         check(subtopology.copartitionGroups().stream()
                 .allMatch(group -> areIndexes(group.sourceTopics(), subtopology.sourceTopics())
                         && areIndexes(group.repartitionSourceTopics(), subtopology.repartitionSourceTopics())),
-                "A copartition group of subtopology " + id + " refers to a topic that the subtopology lacks.");
+                "A copartition group of subtopology " + id + " refers to a topic that is not in the subtopology.");
     }
 
     private static boolean areIndexes(List<? extends Number> indexes, List<?> of) {

@@ -45,7 +45,7 @@ record TaskOffsets(List<TaskOffset> offsets, List<TaskOffset> endOffsets) {
                 new TreeSet<>(Comparator.comparing(TaskOffset::subtopologyId).thenComparingInt(TaskOffset::partition));
         for (StreamsGroupHeartbeatRequest.TaskOffset each : sent) {
             HeartbeatRules.require(sorted.add(TaskOffset.builder().subtopologyId(each.subtopologyId())
-                    .partition(each.partition()).offset(each.offset()).build()), "Task offsets name a task twice.");
+                    .partition(each.partition()).offset(each.offset()).build()), "Duplicate task in task offsets.");
         }
         return List.copyOf(sorted);
     }

@@ -56,12 +56,12 @@ final class DescribeClientQuotasHandler {
             requireValid(component);
             if (filter.put(component.entityType(), component) != null) {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST,
-                        "Entity type " + component.entityType() + " is more than once in the filter.");
+                        "Entity type " + component.entityType() + " appears more than once in the filter.");
             }
         }
         if (filter.containsKey(QuotaEntity.IP) && filter.size() > 1) {
             throw new RejectedException(ErrorCode.INVALID_REQUEST,
-                    "A filter of IP addresses cannot be combined with one of users or client ids.");
+                    "An IP address filter cannot be combined with a user or client id filter.");
         }
         return filter;
     }
@@ -79,7 +79,7 @@ final class DescribeClientQuotasHandler {
         }
         if ((component.matchType() == EXACT) != (component.match() != null)) {
             throw new RejectedException(ErrorCode.INVALID_REQUEST,
-                    "A name must be given to match it exactly, and only then.");
+                    "A name is required for an exact match, and is not allowed for other match types.");
         }
     }
 

@@ -50,7 +50,7 @@ final class DescribeClusterHandler {
             context.respond(DescribeClusterResponse.builder()
                     .errorCode(mismatch(request.endpointType(), context.version()).code())
                     .errorMessage("This endpoint is a " + (ofController ? "controller" : "broker")
-                            + "'s, not one of type " + request.endpointType() + ".")
+                            + " endpoint, but the request specified endpoint type " + request.endpointType() + ".")
                     .build());
             return;
         }

@@ -125,7 +125,7 @@ final class DescribeConfigsHandler {
                 return levels(resource);
             default:
                 return rejected(resource, ErrorCode.INVALID_REQUEST,
-                        "Configurations of resources of type " + resource.resourceType() + " are not served");
+                        "Configuration resource type " + resource.resourceType() + " is not supported");
         }
     }
 

@@ -39,8 +39,8 @@ final class InternalTopicFilters {
     private static final String CREATION_MESSAGE = "A client with CREATE on the cluster may create "
             + InternalTopics.CONSUMER_OFFSETS + " and " + InternalTopics.TRANSACTION_STATE + " once, with " + POLICY
             + "=" + COMPACT + " and at most " + MAX_PARTITIONS + " partitions.";
-    private static final String PARTITIONS_MESSAGE = "Internal topics keep their number of partitions, unless "
-            + BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE + "=true.";
+    private static final String PARTITIONS_MESSAGE = "The partition count of an internal topic cannot be"
+            + " changed unless " + BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE + "=true.";
 
     private final boolean isWritable;
     private final boolean isOfController;

@@ -91,7 +91,8 @@ public final class LogLevelStage implements RequestStage {
                             "Levels can only be set or deleted, not " + config.configOperation() + ".");
                 }
                 if (changes.containsKey(config.name()) || config.configOperation() == SET && config.value() == null) {
-                    throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " needs one level.");
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " needs exactly one"
+                            + " log level.");
                 }
                 changes.put(config.name(), config.configOperation() == DELETE ? null : config.value());
             }

@@ -120,7 +120,7 @@ final class TopicAutoCreation {
 
     /** The line has no topic, because clients can ask for any number of them, and equal lines are printed once. */
     private static void warnOfReplicationFactor(NewTopicSettings settings, @Nullable String problem) {
-        LOG.warn("Topic not created, because {} cannot be met: {}", settings.describeReplicas(), problem);
+        LOG.warn("Failed to auto-create a topic, because {} cannot be met: {}", settings.describeReplicas(), problem);
     }
 
     /** A request that waits for new topics. */

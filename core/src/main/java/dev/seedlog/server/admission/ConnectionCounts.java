@@ -53,8 +53,8 @@ public final class ConnectionCounts implements ConnectionAdmission {
         Map<String, Integer> found = new LinkedHashMap<>();
         byHost.forEach((host, max) -> network.findAddresses(host, addresses -> {
             if (addresses.isEmpty()) {
-                LOG.warn("max.connections.per.ip.overrides: the host name {} cannot be resolved; its limit of {}"
-                        + " connections is ignored", host, max);
+                LOG.warn("max.connections.per.ip.overrides: failed to resolve host name {}; its limit of {} connections"
+                        + " is ignored", host, max);
             }
             addresses.forEach(address -> found.put(address, max));
         }));

@@ -59,8 +59,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
             } else if (resource.type() == ConfigResource.CLIENT_METRICS) {
                 ClientMetricsConfig.parse(after);
             } else if (!after.isEmpty()) {
-                throw new ConfigException("configurations of resources of type " + resource.type()
-                        + " are not served");
+                throw new ConfigException("configuration resource type " + resource.type() + " is not supported");
             }
         } catch (ConfigException e) {
             // Kafka's brokers check their own settings, and report every problem as an invalid request.
@@ -75,8 +74,8 @@ public final class BrokerConfigSchema implements ConfigSchema {
         after.forEach((name, value) -> DynamicBrokerKeys.ofAuthentications(name).ifPresent(override -> {
             if (!value.equals(before.get(name))
                     && node.controllerListenerNames().stream().anyMatch(override.listener()::equalsIgnoreCase)) {
-                throw new ConfigException("Cannot update " + name + " dynamically: nodes log in at controllers before"
-                        + " they can read it; change it in the node's own configuration and restart it");
+                throw new ConfigException("Cannot update " + name + " dynamically: nodes authenticate to controllers"
+                        + " before they can read it; change it in the node's own configuration and restart it");
             }
         }));
     }

@@ -160,7 +160,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void reject(String why) {
-        host.logRejection("Closing a connection of " + remote().host() + ": " + why);
+        host.logRejection("Closing a connection from " + remote().host() + ": " + why);
         close(CloseReason.PROTOCOL_ERROR);
     }
 
@@ -237,7 +237,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             servedSinceNanos = nowNanos;
         }
         if (isAuthenticating() && nowNanos - servedSinceNanos >= Nanos.ofMillis(timeouts.authenticationMs())) {
-            timeOut("it has not logged in within seedlog.authentication.timeout.ms");
+            timeOut("it did not authenticate within seedlog.authentication.timeout.ms");
         } else if (!readsHeld && input.hasTimedOut(nowNanos, timeouts.receiveMs())) {
             timeOut("its request has stalled for seedlog.request.receive.timeout.ms");
         } else if (output.hasTimedOut(nowNanos, timeouts.sendMs())) {
@@ -247,7 +247,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     private void timeOut(String why) {
         if (!closed) {
-            host.logRejection("Closing a connection of " + remote().host() + ": " + why);
+            host.logRejection("Closing a connection from " + remote().host() + ": " + why);
             close(CloseReason.STALLED);
         }
     }
@@ -469,7 +469,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         /** Clients without an identity are one user, so that they cannot outweigh others with many addresses. */
         @Override
         public String user() {
-            return !identified || client.principal() == null ? "clients that have not logged in" : client.user();
+            return !identified || client.principal() == null ? "unauthenticated clients" : client.user();
         }
 
         @Override

@@ -302,7 +302,7 @@ public final class ConnectionManager {
 
     void report(AccessEvent.AuthenticationFailed authentication) {
         if (rejected.add(nanoTime(),
-                "Login of a client from " + authentication.host() + " on listener " + authentication.listener()
+                "Authentication of a client from " + authentication.host() + " on listener " + authentication.listener()
                         + " failed: " + authentication.reason(),
                 "")) {
             env.probes().happened(authentication);
@@ -311,11 +311,11 @@ public final class ConnectionManager {
 
     void logDropped(String host, int frameBytes) {
         limited.add(nanoTime(), "Rejected a request that can never fit into memory",
-                ": " + host + " sent " + frameBytes + " bytes; enlarge the heap, or send smaller requests");
+                ": " + host + " sent " + frameBytes + " bytes; increase the heap size, or send smaller requests");
     }
 
     void logEviction(String user, String host, long bytes) {
-        limited.add(nanoTime(), "Closing a connection of " + user + ", who uses the most memory while it is short",
+        limited.add(nanoTime(), "Memory is low; closing a connection of " + user + ", the largest memory user",
                 ": " + host + " had " + bytes + " of this shard's " + budget.limitBytes() + " bytes");
     }
 
@@ -411,8 +411,8 @@ public final class ConnectionManager {
             return false;
         }
         env.probes().hit("connection.stranger-displaced");
-        limited.add(nanoTime(), "Closing a connection that has not logged in or sent a request, to make room for a new"
-                + " one", ": it came from " + stranger.remote().host());
+        limited.add(nanoTime(), "Closing a connection that has not authenticated or sent a request, to accept a new"
+                + " connection", ": it came from " + stranger.remote().host());
         stranger.close(CloseReason.OVER_LIMIT);
         return true;
     }
@@ -438,13 +438,14 @@ public final class ConnectionManager {
     }
 
     private void replace(ClientConnection leastRecentlyUsed) {
-        limited.add(nanoTime(), "Closing the least recently used connection, of " + leastRecentlyUsed.remote().host()
+        limited.add(nanoTime(), "Closing the least recently used connection, from " + leastRecentlyUsed.remote().host()
                 + ", because a broker has connected and max.connections is reached", "");
         leastRecentlyUsed.close(CloseReason.OVER_LIMIT);
     }
 
     private void rejected(ClientConnection client) {
-        limited.add(nanoTime(), "Rejected a connection of " + client.remote().host() + " because of a limit",
+        limited.add(nanoTime(),
+                "Rejected a connection from " + client.remote().host() + " because of a connection limit",
                 "; this shard has " + connections.size() + " connections");
     }
 

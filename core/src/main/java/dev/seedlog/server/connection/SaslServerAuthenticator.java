@@ -114,11 +114,11 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
         SaslMechanism chosen = SaslMechanism.find(request.mechanism())
                 .filter(listener.config().mechanisms()::contains).orElse(null);
         if (chosen == null) {
-            fail("the client asks for a SASL mechanism that is not enabled",
+            fail("the client requested a SASL mechanism that is not enabled",
                     () -> context.respond(response.errorCode(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code()).build()));
         } else if (again && (chosen != mechanism
                 || hasReauthenticated && host.nanoTime() - startNanos < SHORTEST_SESSION_NANOS)) {
-            fail("the client logs in again twice within a second, or with another mechanism",
+            fail("the client re-authenticated twice within a second, or with another mechanism",
                     () -> context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build()));
         } else if (!listener.isReady(chosen)) {
             // An error would be final for the client; it tries again after a lost connection.
@@ -161,7 +161,7 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     @Override
     public void apiVersions(RequestContext context, Runnable serve) {
         if (state == AuthenticationState.MESSAGES) {
-            fail("the client sends ApiVersions after SaslHandshake",
+            fail("the client sent ApiVersions after SaslHandshake",
                     () -> context.respond(ApiVersionsResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE)));
         } else {
             serve.run();
@@ -194,7 +194,7 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
 
     private void authenticated(Principal user, @Nullable String tokenId) throws SaslException {
         if (principal != null && !principal.isSameUser(user)) {
-            throw new SaslException("the client logs in again as another user");
+            throw new SaslException("the client re-authenticated as another user");
         }
         count();
         principal = user;

@@ -63,9 +63,10 @@ final class ShareStateChanges {
     /** Runs a state change that a heartbeat triggered. If the change fails, a later heartbeat retries it. */
     void runUnattended(StateChange change) {
         run(change, Reply.of(results -> firstError(results.values()).ifPresent(error -> warnings.add(clock.nanoTime(),
-                "Could not initialize share partitions, so their members wait: " + error.error(),
+                "Failed to initialize share partitions, so they cannot be assigned yet: " + error.error(),
                 " (group " + change.groupId() + (error.message() == null ? ")" : "; " + error.message() + ")"))),
-                rejection -> LOG.debug("Group {}: initialization not recorded: {}", change.groupId(), rejection)));
+                rejection -> LOG.debug(
+                        "Group {}: failed to record share partition initialization: {}", change.groupId(), rejection)));
     }
 
     /** Deletes all share state of an empty share group. For any other group, {@code then} runs immediately. */

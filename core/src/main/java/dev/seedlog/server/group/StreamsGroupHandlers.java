@@ -77,7 +77,7 @@ final class StreamsGroupHandlers {
                 .failsWithErrorCode(StreamsGroupTopologyDescriptionUpdateResponse::ofError)
                 .handledBy((context, request) -> context.respond(StreamsGroupTopologyDescriptionUpdateResponse.builder()
                         .errorCode(ErrorCode.UNSUPPORTED_VERSION.code())
-                        .errorMessage("This broker stores no descriptions of topologies.").build()));
+                        .errorMessage("This broker does not store topology descriptions.").build()));
     }
 
     private void heartbeat(RequestContext context, StreamsGroupHeartbeatRequest request) {

@@ -116,7 +116,7 @@ final class ProduceHandler {
         } else if (replica.requireLeader().isTransactional(records)) {
             // Permission for the transactional id was only checked if the request names it.
             return response.pending.addRejected(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
-                    "the request has records of a transaction, but no transactional id");
+                    "the request has transactional records, but no transactional id");
         }
         return response.appendOrDefer(response.parts.size(), requireNonNull(grant), replica.requireLeader(), records,
                 null);

@@ -75,7 +75,7 @@ public final class RequestPipeline {
             throw new InvalidRequestException("API key " + request.apiKey() + " is not served");
         }
         if (!AuthenticationStage.allows(connection, requireNonNull(api))) {
-            throw new InvalidRequestException(api + " needs a login");
+            throw new InvalidRequestException(api + " requires authentication");
         }
         if (row.definition().serves(request.version())) {
             decode(connection, row, request);

@@ -35,7 +35,7 @@ final class PlainExchange implements SaslExchange {
             throw new SaslException("a PLAIN message needs a user name and a password");
         }
         if (!fields[0].isEmpty() && !fields[0].equals(name)) {
-            throw new SaslException("the client requests an authorization id that is not its user name");
+            throw new SaslException("the client requested an authorization id that is not its user name");
         }
         String password = users.get(name);
         // Unknown users take the same time.

@@ -44,7 +44,7 @@ final class ScramExchange implements SaslExchange {
     @Override
     public byte[] respondTo(byte[] message) throws SaslException {
         if (user != null) {
-            throw new SaslException("a SCRAM login has only two messages");
+            throw new SaslException("a SCRAM exchange has only two messages");
         }
         String text = ScramMessage.text(message);
         return (credential == null ? first(text) : last(text)).getBytes(StandardCharsets.UTF_8);
@@ -53,7 +53,7 @@ final class ScramExchange implements SaslExchange {
     private String first(String text) throws SaslException {
         int idEnd = text.indexOf(',', ScramMessage.HEADER.length() - 1);
         if (!text.startsWith("n,") || idEnd < 0) {
-            throw new SaslException("a SCRAM login must begin with 'n,', because there is no channel binding");
+            throw new SaslException("a SCRAM exchange must begin with 'n,', because channel binding is not supported");
         }
         header = text.substring(0, idEnd + 1);
         String bare = text.substring(idEnd + 1);
@@ -61,7 +61,7 @@ final class ScramExchange implements SaslExchange {
         String claimed = ScramMessage.unescape(message.value(0, 'n'));
         String id = header.substring("n,".length(), idEnd);
         if (!id.isEmpty() && !id.equals("a=" + message.value(0, 'n'))) {
-            throw new SaslException("the client requests an authorization id that is not its user name");
+            throw new SaslException("the client requested an authorization id that is not its user name");
         }
         tokenId = message.attributes().contains("tokenauth=true") ? claimed : null;
         nonce = message.nonce(1) + serverNonce;
@@ -77,7 +77,7 @@ final class ScramExchange implements SaslExchange {
         byte[] proof = message.bytes(message.attributes().size() - 1, 'p');
         String repeated = ScramMessage.base64(header.getBytes(StandardCharsets.UTF_8));
         if (!message.value(0, 'c').equals(repeated) || !message.nonce(1).equals(nonce)) {
-            throw new SaslException("the last SCRAM message does not belong to the first");
+            throw new SaslException("the final SCRAM message does not match the first message");
         }
         String authMessage = firstMessages + "," + text.substring(0, text.lastIndexOf(",p="));
         boolean proven = hash.isProof(proof, requireNonNull(credential).storedKey(), authMessage);

@@ -42,7 +42,7 @@ final class TokenExchange implements SaslExchange {
             token = verifier.verify(tokenIn(text));
             if (!id.equals(",") && !id.equals("a=" + token.user() + ",")) {
                 token = null;
-                throw new SaslException("the client requests an authorization id that is not its user name");
+                throw new SaslException("the client requested an authorization id that is not its user name");
             }
             return new byte[0];
         } catch (SaslException e) {

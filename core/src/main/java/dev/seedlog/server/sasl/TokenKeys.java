@@ -78,7 +78,7 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
             return;
         }
         if (keys == null || keys.size() != read.size()) {
-            LOG.info("Read {} keys for tokens from {}", read.size(), config.keys());
+            LOG.info("Read {} token verification keys from {}", read.size(), config.keys());
         }
         keys = read;
         reading = false;
@@ -89,8 +89,8 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
 
     @Override
     public void onFailure(String reason) {
-        LOG.error("The keys for tokens cannot be read; {}: {}", keys == null ? "no client can log in with a token"
-                : "the old ones stay in use", reason);
+        LOG.error("Failed to read the token verification keys; {}: {}",
+                keys == null ? "no client can authenticate with a token" : "the previous keys remain in use", reason);
         reading = false;
         refresh.startIn(Nanos.ofMillis(retryMs));
         // The pause doubles from sasl.oauthbearer.jwks.endpoint.retry.backoff.ms to

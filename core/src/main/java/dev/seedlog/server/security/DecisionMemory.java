@@ -34,7 +34,7 @@ final class DecisionMemory implements MemoryAccount.Owner {
 
     @Override
     public String user() {
-        return "the cache of permissions";
+        return "the authorization cache";
     }
 
     @Override

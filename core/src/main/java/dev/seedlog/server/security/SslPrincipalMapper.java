@@ -56,7 +56,7 @@ public final class SslPrincipalMapper {
             return Pattern.compile(text);
         } catch (PatternSyntaxException e) {
             throw new ConfigException("Invalid value for configuration ssl.principal.mapping.rules: '" + text
-                    + "' is no regular expression: " + e.getDescription());
+                    + "' is not a valid regular expression: " + e.getDescription());
         }
     }
 

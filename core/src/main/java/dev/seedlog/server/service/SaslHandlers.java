@@ -57,6 +57,6 @@ public final class SaslHandlers {
 
     private static SaslAuthenticateResponse authenticateFailure(ErrorCode error) {
         return SaslAuthenticateResponse.builder().errorCode(error.code())
-                .errorMessage("this connection does not log in with SASL").build();
+                .errorMessage("this connection does not use SASL authentication").build();
     }
 }

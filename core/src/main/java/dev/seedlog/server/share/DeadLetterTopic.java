@@ -34,7 +34,7 @@ record DeadLetterTopic(String name, Config broker, BrokerShard shard) {
                     : "it does not exist, and errors.deadletterqueue.auto.create.topics.enable is false";
         }
         return config().getBoolean(TopicConfigKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE) ? null
-                : "it lacks errors.deadletterqueue.group.enable=true";
+                : "it does not have errors.deadletterqueue.group.enable=true";
     }
 
     int maxBatchBytes() {

@@ -184,11 +184,11 @@ final class DeadLetterWrite {
 
     private void onError(ErrorCode error) {
         if (!error.isRetriable()) {
-            giveUp("it has responded with " + error);
+            giveUp("the write failed with " + error);
         } else if (!isCancelled) {
             context.metrics().deadLettersWritten(0);
             if (backoffNanos == MAX_BACKOFF_NANOS) {
-                context.warn("Records wait for their dead-letter topic: " + error, partition);
+                context.warn("Records are waiting for their dead-letter topic: " + error, partition);
             }
             retryLater();
         }

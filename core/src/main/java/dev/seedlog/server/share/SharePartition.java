@@ -151,7 +151,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
             case UNKNOWN_TOPIC_OR_PARTITION -> ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
             default -> ErrorCode.UNKNOWN_SERVER_ERROR;
         }, cause.message());
-        unload("its state cannot be read: " + cause.error());
+        unload("failed to read its state: " + cause.error());
     }
 
     /** Adds a subscriber, and returns its ticket for {@link #hasRecordsFor}. */
@@ -256,7 +256,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
     /** Starts the work that the last change has made due. */
     void advance() {
         if (state == State.LOADING && subscriberCount == 0) {
-            unload("no session has it");
+            unload("no share session uses it");
         } else if (isActive()) {
             writer.advance();
             writeDeadLetters();
@@ -268,7 +268,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
             chargeMemory();
             if (subscriberCount == 0 && deadlineNanos == InFlightRecords.NONE && deadLetters == null
                     && records.isWritten(records.lastChange())) {
-                unload("no session has it");
+                unload("no share session uses it");
             } else {
                 wakeIfReady();
             }
@@ -344,6 +344,6 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
 
     @Override
     public void evict() {
-        unload("its user has too much memory");
+        unload("its user is using too much memory");
     }
 }

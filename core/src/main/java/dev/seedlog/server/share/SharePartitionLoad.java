@@ -88,7 +88,7 @@ final class SharePartitionLoad {
                     } else if (found.error() == ErrorCode.NONE) {
                         then.accept(found.offset());
                     } else {
-                        context.warn("Could not find the first offset of a share partition: " + found.error(),
+                        context.warn("Failed to find the first offset of a share partition: " + found.error(),
                                 partition);
                         backoff.startIn(BACKOFF_NANOS);
                     }
@@ -104,7 +104,7 @@ final class SharePartitionLoad {
             }
             // Kafka's consumer ends at COORDINATOR_NOT_AVAILABLE, so its fetches wait without an error.
             failure = rejection.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE ? null : rejection;
-            context.warn("Could not load a share partition: " + Rejection.textOf(rejection), partition);
+            context.warn("Failed to load a share partition: " + Rejection.textOf(rejection), partition);
             backoff.startIn(BACKOFF_NANOS);
         });
     }

@@ -97,7 +97,7 @@ public final class ShareService implements BrokerService {
     @Override
     public void stop() {
         isStopped = true;
-        partitions.all().forEach(partition -> partition.unload("the broker shuts down"));
+        partitions.all().forEach(partition -> partition.unload("the broker is shutting down"));
         context.states().stop();
     }
 }

@@ -115,9 +115,9 @@ final class StateWriter {
     private void onFailed(Rejection rejection) {
         switch (rejection.error()) {
             case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, INVALID_REQUEST, UNKNOWN_TOPIC_OR_PARTITION ->
-                    partition.unload("the share coordinator has responded with " + rejection.error());
+                    partition.unload("the share coordinator responded with " + rejection.error());
             default -> {
-                context.warn("Could not store the state of a share partition: " + Rejection.textOf(rejection),
+                context.warn("Failed to store the state of a share partition: " + Rejection.textOf(rejection),
                         partition);
                 failWaiting(rejection);
                 backoff = backoff != null ? backoff : context.newTimer("share state write", partition::advance);

@@ -107,11 +107,11 @@ public final class ClientTelemetry {
             shown.replace(id, ClientAttributes.labels(id, context), payload, clock.nanoTime());
             return ErrorCode.NONE;
         } catch (BadBatchException e) {
-            LOG.debug("Telemetry of client {} is rejected: {}", id, e.getMessage());
+            LOG.debug("Rejected telemetry from client {}: {}", id, e.getMessage());
             // telemetry.max.bytes limits a push.
             return e.error() == BatchError.TOO_LARGE ? ErrorCode.TELEMETRY_TOO_LARGE : ErrorCode.INVALID_RECORD;
         } catch (WireFormatException e) {
-            LOG.debug("Telemetry of client {} is rejected: {}", id, e.getMessage());
+            LOG.debug("Rejected telemetry from client {}: {}", id, e.getMessage());
             return ErrorCode.INVALID_RECORD;
         }
     }

@@ -158,7 +158,7 @@ final class ProtobufReader {
 
     private void need(long lengthBytes) {
         if (lengthBytes < 0 || lengthBytes > end - position) {
-            throw malformed(lengthBytes + " more bytes are needed, " + (end - position) + " are there");
+            throw malformed(lengthBytes + " more bytes are needed, but only " + (end - position) + " remain");
         }
     }
 

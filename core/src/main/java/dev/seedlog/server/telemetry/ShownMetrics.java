@@ -71,8 +71,8 @@ final class ShownMetrics {
     /** Logs how many metrics were not shown since the last call. */
     void logLeftOut() {
         if (leftOut > 0) {
-            LOG.warn("Left out {} metrics of clients in the last minute: a node shows at most {} of all clients, {} of "
-                    + "one, and {} bytes", leftOut, MAX_OF_NODE, MAX_OF_CLIENT, MAX_BYTES_OF_NODE);
+            LOG.warn("Dropped {} client metrics in the last minute: a node exposes at most {} in total, {} per client,"
+                    + " and {} bytes", leftOut, MAX_OF_NODE, MAX_OF_CLIENT, MAX_BYTES_OF_NODE);
             leftOut = 0;
         }
     }

@@ -227,7 +227,7 @@ public final class FrameAssembler {
         close();
         handler.onBadSize(new FrameSizeException("a frame of " + size
                 + " bytes is not allowed; it must be 1 to " + largestBytes + (looksLikeTls() ? "; the peer seems to use"
-                        + " TLS where plain text is spoken, or the reverse" : "")));
+                        + " TLS on a plaintext connection, or the reverse" : "")));
     }
 
     /** Whether the size prefix is really the start of a TLS record: a handshake or an alert of any version. */

@@ -128,7 +128,7 @@ public final class PeerChannel {
         try {
             isSent = channel.send(next.request.api(), version, message, next.timeoutNanos, next.handler);
         } catch (WireEncodingException e) {
-            reject(next, peer + " cannot get this " + next.request.api() + " request: " + e.getMessage());
+            reject(next, peer + " cannot accept this " + next.request.api() + " request: " + e.getMessage());
             return;
         }
         if (!isSent) {
@@ -166,7 +166,7 @@ public final class PeerChannel {
                 versions = new PeerVersions(response.apiKeys());
                 sendWaiting();
             } else {
-                warnings.add(clock.nanoTime(), peer + " rejects " + Api.API_VERSIONS + " with "
+                warnings.add(clock.nanoTime(), peer + " rejected " + Api.API_VERSIONS + " with "
                         + ErrorCode.forCode(response.errorCode()) + ". See its log.", "");
                 close(CloseReason.PROTOCOL_ERROR);
             }

@@ -94,7 +94,7 @@ final class NodeToken implements DocumentHandler {
             refresh.startIn(Math.max(SHORTEST_REFRESH_NANOS, leftNanos / 5 * 4));
         } catch (InvalidJwtException | MalformedClaimException | JoseException e) {
             // The exceptions quote the token, which is a secret.
-            onFailure(endpoint.address() + ": the content is no token");
+            onFailure(endpoint.address() + ": the content is not a token");
         }
     }
 
@@ -105,8 +105,9 @@ final class NodeToken implements DocumentHandler {
 
     @Override
     public void onFailure(String reason) {
-        failures.add(env.clock().nanoTime(), "The token of this node cannot be read; "
-                + (current == null ? "it cannot log in to others" : "the old one stays in use"), ": " + reason);
+        failures.add(env.clock().nanoTime(), "Failed to read this node's token; " + (current == null
+                ? "the node cannot authenticate to other nodes"
+                : "the previous token remains in use"), ": " + reason);
         refresh.startIn(Nanos.ofMillis(retryMs));
         // The pause doubles from sasl.login.retry.backoff.ms to sasl.login.retry.backoff.max.ms.
         retryMs = Math.min(2 * retryMs, endpoint.retryBackoffMaxMs());

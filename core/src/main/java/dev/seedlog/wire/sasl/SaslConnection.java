@@ -129,7 +129,7 @@ final class SaslConnection implements Connection {
     }
 
     private void fail(String why, CloseReason reason) {
-        failures.accept("Login to " + connection.remote() + " failed: " + why);
+        failures.accept("Authentication to " + connection.remote() + " failed: " + why);
         close(reason);
         owner.onClosed(reason);
     }

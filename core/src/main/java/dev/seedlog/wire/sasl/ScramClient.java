@@ -52,7 +52,7 @@ final class ScramClient implements SaslClient {
     private void receiveSalt(String text, ScramMessage received) throws SaslException {
         String both = received.nonce(0);
         if (!both.startsWith(nonce) || both.length() == nonce.length()) {
-            throw new SaslException("the server's nonce does not continue the client's");
+            throw new SaslException("the server's nonce does not start with the client's nonce");
         }
         salt = received.bytes(1, 's');
         try {
@@ -61,7 +61,7 @@ final class ScramClient implements SaslClient {
             throw new SaslException("the number of iterations is invalid");
         }
         if (iterations < ScramHash.MIN_ITERATIONS || iterations > MAX_ITERATIONS) {
-            throw new SaslException("the server asks for " + iterations + " iterations, which is not between "
+            throw new SaslException("the server requested " + iterations + " iterations, which is not between "
                     + ScramHash.MIN_ITERATIONS + " and " + MAX_ITERATIONS);
         }
         next = "c=" + ScramMessage.HEADER_BASE64 + ",r=" + both;

@@ -71,7 +71,7 @@ public record ScramMessage(List<String> attributes) {
      */
     public String value(int position, char name) throws SaslException {
         if (position >= attributes.size() || !attributes.get(position).startsWith(name + "=")) {
-            throw new SaslException("a SCRAM message lacks the attribute " + name);
+            throw new SaslException("a SCRAM message is missing the attribute " + name);
         }
         return attributes.get(position).substring(2);
     }

@@ -19,7 +19,7 @@ final class TokenClient implements SaslClient {
     @Override
     public void receive(byte[] message) throws SaslException {
         if (message.length > 0) {
-            throw new SaslException("the server rejects the token of this node");
+            throw new SaslException("the server rejected this node's token");
         }
         accepted = true;
     }

@@ -91,7 +91,7 @@ class NodeConfigTest {
         NodeConfig node = NodeConfig.of(Config.of(entries("broker.id", "4", "process.roles", "broker", "listeners",
                 "PLAINTEXT://:9092", "controller.listener.names", "C", "controller.quorum.bootstrap.servers", "x:1")));
         assertEquals(4, node.nodeId());
-        assertTrue(node.warnings().toString().contains("is deprecated; write node.id"));
+        assertTrue(node.warnings().toString().contains("is deprecated; use node.id"));
         assertEquals(List.of(new HostPort("x", 1)), node.bootstrapControllers());
         assertEquals(List.of("C"), node.controllerListenerNames());
     }
@@ -102,7 +102,7 @@ class NodeConfigTest {
         "listeners; 'PLAINTEXT://a:70000,CONTROLLER://:3'; port 70000",
         "listeners; 'PLAINTEXT://a:x,CONTROLLER://:3'; 'x' is not a number",
         "listeners; 'PLAINTEXT://:1,CONTROLLER://:1'; two listeners have the address :1",
-        "listeners; 'PLAINTEXT://:1,plaintext://:2,CONTROLLER://:3'; the listener PLAINTEXT is there twice",
+        "listeners; 'PLAINTEXT://:1,plaintext://:2,CONTROLLER://:3'; the listener PLAINTEXT is defined twice",
         "listeners; 'PLAINTEXT://:1'; a controller needs a listener for each of controller.listener.names=CONTROLLER",
         "listeners; 'CONTROLLER://:1'; a broker needs an advertised listener",
         "listeners; 'OTHER://:1,CONTROLLER://:2'; listener OTHER has no protocol",
@@ -119,12 +119,12 @@ class NodeConfigTest {
         "advertised.listeners; PLAINTEXT://0.0.0.0:9092; clients cannot connect to 0.0.0.0",
         "advertised.listeners; OTHER://a:9092; OTHER is not one of listeners",
         "inter.broker.listener.name; NONE; a broker needs an advertised listener",
-        "process.roles; broker; a node that is no controller must not listen as CONTROLLER",
-        "process.roles; controller; a node that is no broker must listen only as CONTROLLER",
+        "process.roles; broker; a broker-only node must not have the listener CONTROLLER",
+        "process.roles; controller; a dedicated controller may only have the listeners CONTROLLER",
         "controller.quorum.voters; 1@a; each item must be ID@HOST:PORT",
         "controller.quorum.voters; x@a:1; each item must be ID@HOST:PORT",
-        "controller.quorum.voters; '1@a:1,1@b:1'; voter 1 is there twice",
-        "controller.quorum.voters; 2@a:1; node 1 is a controller but no voter",
+        "controller.quorum.voters; '1@a:1,1@b:1'; voter 1 is listed twice",
+        "controller.quorum.voters; 2@a:1; node 1 is a controller but not a voter",
         "controller.quorum.bootstrap.servers; a; no port",
         "listener.security.protocol.map; CONTROLLER; 'CONTROLLER' is not NAME:PROTOCOL",
         "listener.security.protocol.map; CONTROLLER:TLS; there is no protocol 'TLS'",
@@ -154,10 +154,11 @@ class NodeConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "listener.name.client.ssl.client.auth; required; 'there is no listener CLIENT; there are CLIENTS, CONTROLLER'",
+        "listener.name.client.ssl.client.auth; required; 'there is no listener CLIENT; the listeners are CLIENTS,"
+                + " CONTROLLER'",
         "listener.name.client.max.connections; 5; there is no listener CLIENT",
         "listener.name.clients.plain.ssl.truststore.location; x; set listener.name.clients.ssl.truststore.location",
-        "listener.name.CLIENTS.ssl.client.auth; required; must be in lower case",
+        "listener.name.CLIENTS.ssl.client.auth; required; must be lowercase",
     })
     void aRestrictionThatNoListenerFollowsIsRejected(String name, String value, String why) {
         String message = assertThrows(ConfigException.class, () -> standalone("listeners",
@@ -170,7 +171,7 @@ class NodeConfigTest {
     @CsvSource(delimiter = ';', value = {
         "listener.name.removed.ssl.keystore.location; x; there is no listener REMOVED",
         "listener.name.removed.ssl.client.auth; none; there is no listener REMOVED",
-        "listener.name.PLAINTEXT.ssl.keystore.location; x; must be in lower case",
+        "listener.name.PLAINTEXT.ssl.keystore.location; x; must be lowercase",
         "listener.name.plaintext.gssapi.sasl.jaas.config; x; has no effect",
         "sasl.login.refresh.buffer.seconds; 120; has no effect",
         "group.min.session.timeout.ms; 2000000; no consumer can join a group",
@@ -214,7 +215,7 @@ class NodeConfigTest {
         standalone("super.users", "admin");
         String why = assertThrows(ConfigException.class, () -> standalone("super.users", "admin",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")).getMessage();
-        assertTrue(why.contains("'admin' must be like User:admin"), why);
+        assertTrue(why.contains("'admin' must have the form User:admin"), why);
     }
 
     private static NodeConfig standalone(String... namesAndValues) {

@@ -80,7 +80,7 @@ class SaslConfigTest {
     @Test
     void aLoginModuleOfAnotherMechanismIsRejected() {
         String message = problem("sasl.enabled.mechanisms", "PLAIN", "sasl.jaas.config", SCRAM + "password=secret;");
-        assertTrue(message.contains("must be " + PLAIN.split(" ")[0]), message);
+        assertTrue(message.contains(" as " + PLAIN.split(" ")[0]), message);
         assertTrue(!message.contains("secret"), message);
     }
 
@@ -132,7 +132,7 @@ class SaslConfigTest {
             "controller.quorum.voters", "1@a:2,2@b:2", "sasl.mechanism.controller.protocol", "PLAIN"};
         assertEquals(2, node(settings).sasl().listener("CONTROLLER").mechanisms().size());
         settings[9] = "SCRAM-SHA-256";
-        assertTrue(problem(settings).contains("the credentials of SCRAM are in the metadata log"));
+        assertTrue(problem(settings).contains("SCRAM credentials are stored in the metadata log"));
     }
 
     @Test

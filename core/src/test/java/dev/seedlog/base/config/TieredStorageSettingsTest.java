@@ -78,7 +78,7 @@ class TieredStorageSettingsTest {
     void rejectsAPluginOnlyWithTieredStorage(String key) {
         node(key + "=x");
         assertRejected("Remove " + key + " (here:1)", URL, key + "=x");
-        assertRejected("and write: " + OWN + "url=s3://BUCKET/PREFIX", ENABLED, key + "=x");
+        assertRejected("and set: " + OWN + "url=s3://BUCKET/PREFIX", ENABLED, key + "=x");
     }
 
     @Test
@@ -90,7 +90,7 @@ class TieredStorageSettingsTest {
     @Test
     void translatesTheSettingsOfAivensPlugin() {
         assertRejected("Records that Kafka has tiered are not read. Remove remote.log.storage.manager.class.name"
-                + " (here:1), and write: " + OWN + "url=s3://b/p " + OWN + "region=eu-1 " + OWN
+                + " (here:1), and set: " + OWN + "url=s3://b/p " + OWN + "region=eu-1 " + OWN
                 + "endpoint=http://host:9000 " + OWN + "access.key.id=KEY " + OWN + "secret.access.key=SECRET",
                 ENABLED, PLUGIN, "rsm.config.storage.s3.bucket.name=b", "rsm.config.key.prefix=p/",
                 "rsm.config.storage.s3.region=eu-1", "rsm.config.storage.s3.endpoint.url=http://host:9000",

@@ -34,7 +34,7 @@ class FetchDecoderTest {
     @Test
     void reportsAResponseWithoutACompleteBatch() {
         assertEquals(0, decode(10));
-        assertEquals(List.of("not one whole batch in 10 bytes"), seen);
+        assertEquals(List.of("no complete batch in 10 bytes"), seen);
     }
 
     @Test

@@ -156,7 +156,7 @@ class UpdateFeaturesHandlerTest {
 
         cluster.controller.shareQuorumWith(List::of);
         set(raise);
-        assertTrue(rejected(update(SupportedFeatures.SEEDLOG, 0, UNSAFE)).contains("never lowered"));
+        assertTrue(rejected(update(SupportedFeatures.SEEDLOG, 0, UNSAFE)).contains("cannot be lowered"));
         assertEquals(ErrorCode.UNSUPPORTED_VERSION,
                 cluster.rejection(BrokerRegistrationHandler.CALL, cluster.registration(0, 71).build()).error());
     }

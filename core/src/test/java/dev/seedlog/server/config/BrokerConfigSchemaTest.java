@@ -54,7 +54,7 @@ class BrokerConfigSchemaTest {
                 "org.apache.kafka.common.security.plain.PlainLoginModule required user_node=new;");
         RejectedException rejected = assertThrows(RejectedException.class,
                 () -> validate(ConfigResource.broker(1), changed, NOTHING));
-        assertTrue(rejected.getMessage().contains("nodes log in at controllers before"), rejected.getMessage());
+        assertTrue(rejected.getMessage().contains("nodes authenticate to controllers before"), rejected.getMessage());
         validate(ConfigResource.broker(1), changed.plus("max.connections", "9"), changed);
     }
 
@@ -106,7 +106,7 @@ class BrokerConfigSchemaTest {
     void namesOfListenersMustBeInLowerCase() {
         RejectedException rejected = assertThrows(RejectedException.class, () -> validate(
                 ConfigResource.ALL_BROKERS, NOTHING.plus("listener.name.EXTERNAL.max.connections", "100"), NOTHING));
-        assertTrue(rejected.getMessage().contains("must be in lower case"), rejected.getMessage());
+        assertTrue(rejected.getMessage().contains("must be lowercase"), rejected.getMessage());
     }
 
     /** A directory of Apache Kafka can have settings that this version rejects. */

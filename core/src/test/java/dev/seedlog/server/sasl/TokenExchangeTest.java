@@ -241,7 +241,7 @@ class TokenExchangeTest {
         documents.respond("no keys");
         passMillis(20_000);
         documents.respond("{\"keys\":[1]}");
-        assertEquals("alice", user(verifier, sign(claims(), key)), "the old ones stay in use");
+        assertEquals("alice", user(verifier, sign(claims(), key)), "the previous keys remain in use");
         passMillis(20_000);
         documents.respond(keys(key));
         passMillis(10_000);

@@ -35,7 +35,7 @@ class CertificatePrincipalsTest {
     @Test
     void aRuleWithAnInvalidPatternIsRejected() {
         assertTrue(assertThrows(ConfigException.class, () -> SslPrincipalMapper.parse("RULE:^CN=(.*/$1/"))
-                .getMessage().contains("'^CN=(.*' is no regular expression"));
+                .getMessage().contains("'^CN=(.*' is not a valid regular expression"));
     }
 
     private static NodeConfig node(String... settings) {

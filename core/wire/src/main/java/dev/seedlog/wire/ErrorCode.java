@@ -3,12 +3,12 @@ package dev.seedlog.wire;
 /** The Kafka protocol error codes, with the same numbers and names as in Kafka. */
 public enum ErrorCode {
 
-    /** The server failed in a way that it did not expect. */
-    UNKNOWN_SERVER_ERROR(-1, false, "The server failed in a way that it did not expect."),
+    /** The server encountered an unexpected error. */
+    UNKNOWN_SERVER_ERROR(-1, false, "The server encountered an unexpected error."),
     /** No error. */
     NONE(0, false, "No error."),
     /** The offset lies before the partition's log start or after its end. */
-    OFFSET_OUT_OF_RANGE(1, false, "The offset lies before the partition's log start or behind its end."),
+    OFFSET_OUT_OF_RANGE(1, false, "The offset is before the partition's log start offset or after its log end offset."),
     /** The batch's checksum or size is wrong. */
     CORRUPT_MESSAGE(2, true, "The batch's checksum or size is wrong."),
     /** This broker has no such topic or partition. */
@@ -19,8 +19,8 @@ public enum ErrorCode {
     LEADER_NOT_AVAILABLE(5, true, "The partition has no leader at the moment."),
     /** This broker does not lead the partition, or holds no replica of it. */
     NOT_LEADER_OR_FOLLOWER(6, true, "This broker does not lead the partition, or holds no replica of it."),
-    /** The time of the request ran out. */
-    REQUEST_TIMED_OUT(7, true, "The time of the request ran out."),
+    /** The request timed out. */
+    REQUEST_TIMED_OUT(7, true, "The request timed out."),
     /** The broker cannot be reached. */
     BROKER_NOT_AVAILABLE(8, false, "The broker cannot be reached."),
     /** The replica cannot be reached. */
@@ -29,12 +29,12 @@ public enum ErrorCode {
     MESSAGE_TOO_LARGE(10, false, "The batch is larger than the broker or topic allows."),
     /** Another controller has taken over. */
     STALE_CONTROLLER_EPOCH(11, false, "Another controller has taken over."),
-    /** The text committed along with the offset is too long. */
-    OFFSET_METADATA_TOO_LARGE(12, false, "The text committed along with the offset is too long."),
-    /** The connection closed before the response came. */
-    NETWORK_EXCEPTION(13, true, "The connection closed before the response came."),
-    /** The coordinator is still reading its state. */
-    COORDINATOR_LOAD_IN_PROGRESS(14, true, "The coordinator is still reading its state."),
+    /** The offset commit metadata is too large. */
+    OFFSET_METADATA_TOO_LARGE(12, false, "The offset commit metadata is too large."),
+    /** The connection closed before the response was received. */
+    NETWORK_EXCEPTION(13, true, "The connection closed before the response was received."),
+    /** The coordinator is still loading its state. */
+    COORDINATOR_LOAD_IN_PROGRESS(14, true, "The coordinator is still loading its state."),
     /** There is no coordinator at the moment. */
     COORDINATOR_NOT_AVAILABLE(15, true, "There is no coordinator at the moment."),
     /** Another broker is the coordinator. */
@@ -43,11 +43,11 @@ public enum ErrorCode {
     INVALID_TOPIC_EXCEPTION(17, false, "The topic's name is not allowed, or not for this operation."),
     /** The batch is larger than a log segment. */
     RECORD_LIST_TOO_LARGE(18, false, "The batch is larger than a log segment."),
-    /** Fewer replicas are in sync than min.insync.replicas asks for; nothing was written. */
-    NOT_ENOUGH_REPLICAS(19, true, "Fewer replicas are in sync than min.insync.replicas asks for; nothing was written."),
-    /** The records were written, but fewer replicas are in sync than min.insync.replicas asks for. */
+    /** Fewer replicas are in sync than min.insync.replicas requires; nothing was written. */
+    NOT_ENOUGH_REPLICAS(19, true, "Fewer replicas are in sync than min.insync.replicas requires; nothing was written."),
+    /** The records were written, but fewer replicas are in sync than min.insync.replicas requires. */
     NOT_ENOUGH_REPLICAS_AFTER_APPEND(20, true,
-            "The records were written, but fewer replicas are in sync than min.insync.replicas asks for."),
+            "The records were written, but fewer replicas are in sync than min.insync.replicas requires."),
     /** acks must be -1, 0 or 1. */
     INVALID_REQUIRED_ACKS(21, false, "acks must be -1, 0 or 1."),
     /** The group has moved on to another generation. */
@@ -75,34 +75,34 @@ public enum ErrorCode {
     INVALID_TIMESTAMP(32, false, "A record's timestamp is outside what the topic accepts."),
     /** The broker does not offer this SASL mechanism. */
     UNSUPPORTED_SASL_MECHANISM(33, false, "The broker does not offer this SASL mechanism."),
-    /** The request does not fit the state of authentication. */
-    ILLEGAL_SASL_STATE(34, false, "The request does not fit the state of authentication."),
-    /** This version of the request is not served. */
-    UNSUPPORTED_VERSION(35, false, "This version of the request is not served."),
-    /** A topic of this name exists. */
-    TOPIC_ALREADY_EXISTS(36, false, "A topic of this name exists."),
+    /** The request is not valid in the current SASL state. */
+    ILLEGAL_SASL_STATE(34, false, "The request is not valid in the current SASL state."),
+    /** This version of the request is not supported. */
+    UNSUPPORTED_VERSION(35, false, "This version of the request is not supported."),
+    /** A topic with this name already exists. */
+    TOPIC_ALREADY_EXISTS(36, false, "A topic with this name already exists."),
     /** The number of partitions is not allowed. */
     INVALID_PARTITIONS(37, false, "The number of partitions is not allowed."),
     /** The replication factor is below 1 or above the number of usable brokers. */
     INVALID_REPLICATION_FACTOR(38, false, "The replication factor is below 1 or above the number of usable brokers."),
-    /** The assignment of replicas is not allowed. */
-    INVALID_REPLICA_ASSIGNMENT(39, false, "The assignment of replicas is not allowed."),
+    /** The replica assignment is invalid. */
+    INVALID_REPLICA_ASSIGNMENT(39, false, "The replica assignment is invalid."),
     /** A configuration value is not allowed. */
     INVALID_CONFIG(40, false, "A configuration value is not allowed."),
     /** Another node is the active controller. */
     NOT_CONTROLLER(41, true, "Another node is the active controller."),
-    /** The request contradicts itself or the protocol. */
-    INVALID_REQUEST(42, false, "The request contradicts itself or the protocol."),
-    /** The format of the records does not support this. */
-    UNSUPPORTED_FOR_MESSAGE_FORMAT(43, false, "The format of the records does not support this."),
+    /** The request is malformed or inconsistent. */
+    INVALID_REQUEST(42, false, "The request is malformed or inconsistent."),
+    /** The record format does not support this request. */
+    UNSUPPORTED_FOR_MESSAGE_FORMAT(43, false, "The record format does not support this request."),
     /** The cluster's policy forbids this. */
     POLICY_VIOLATION(44, false, "The cluster's policy forbids this."),
     /** The producer's sequence does not follow the last one written. */
     OUT_OF_ORDER_SEQUENCE_NUMBER(45, false, "The producer's sequence does not follow the last one written."),
-    /** The producer's sequence was written before. */
-    DUPLICATE_SEQUENCE_NUMBER(46, false, "The producer's sequence was written before."),
-    /** The producer's epoch is an old one. */
-    INVALID_PRODUCER_EPOCH(47, false, "The producer's epoch is an old one."),
+    /** The broker received a duplicate sequence number. */
+    DUPLICATE_SEQUENCE_NUMBER(46, false, "The broker received a duplicate sequence number."),
+    /** The producer's epoch is stale. */
+    INVALID_PRODUCER_EPOCH(47, false, "The producer's epoch is stale."),
     /** The transaction's state does not allow this. */
     INVALID_TXN_STATE(48, false, "The transaction's state does not allow this."),
     /** The producer id does not belong to the transactional id. */
@@ -117,16 +117,16 @@ public enum ErrorCode {
     TRANSACTIONAL_ID_AUTHORIZATION_FAILED(53, false, "Not authorized for the transactional id."),
     /** The cluster has no authorizer. */
     SECURITY_DISABLED(54, false, "The cluster has no authorizer."),
-    /** Not tried, since another part of the request failed. */
-    OPERATION_NOT_ATTEMPTED(55, false, "Not tried, since another part of the request failed."),
+    /** The operation was not attempted, because another part of the request failed. */
+    OPERATION_NOT_ATTEMPTED(55, false, "The operation was not attempted, because another part of the request failed."),
     /** The disk that holds the log failed. */
     KAFKA_STORAGE_ERROR(56, true, "The disk that holds the log failed."),
     /** The broker has no such log directory. */
     LOG_DIR_NOT_FOUND(57, false, "The broker has no such log directory."),
     /** Authentication failed. */
     SASL_AUTHENTICATION_FAILED(58, false, "Authentication failed."),
-    /** Nothing is known of the producer; its records may have been removed by retention. */
-    UNKNOWN_PRODUCER_ID(59, false, "Nothing is known of the producer; its records may have been removed by retention."),
+    /** The producer id is unknown; its records may have been removed by retention. */
+    UNKNOWN_PRODUCER_ID(59, false, "The producer id is unknown; its records may have been removed by retention."),
     /** The partition is being reassigned. */
     REASSIGNMENT_IN_PROGRESS(60, false, "The partition is being reassigned."),
     /** Delegation tokens are turned off. */
@@ -149,34 +149,35 @@ public enum ErrorCode {
     GROUP_ID_NOT_FOUND(69, false, "There is no such group."),
     /** The broker has no such fetch session. */
     FETCH_SESSION_ID_NOT_FOUND(70, true, "The broker has no such fetch session."),
-    /** The fetch session is at another epoch. */
-    INVALID_FETCH_SESSION_EPOCH(71, true, "The fetch session is at another epoch."),
-    /** The leader has no listener of the name on which the request came. */
-    LISTENER_NOT_FOUND(72, true, "The leader has no listener of the name on which the request came."),
+    /** The fetch session epoch is invalid. */
+    INVALID_FETCH_SESSION_EPOCH(71, true, "The fetch session epoch is invalid."),
+    /** The leader has no listener matching the listener that received the request. */
+    LISTENER_NOT_FOUND(72, true, "The leader has no listener matching the listener that received the request."),
     /** Deleting topics is turned off. */
     TOPIC_DELETION_DISABLED(73, false, "Deleting topics is turned off."),
     /** The leader epoch of the request is older than the broker's. */
     FENCED_LEADER_EPOCH(74, true, "The leader epoch of the request is older than the broker's."),
     /** The leader epoch of the request is newer than the broker's. */
     UNKNOWN_LEADER_EPOCH(75, true, "The leader epoch of the request is newer than the broker's."),
-    /** The compression does not exist, or not in this version of the request. */
-    UNSUPPORTED_COMPRESSION_TYPE(76, false, "The compression does not exist, or not in this version of the request."),
-    /** The broker has registered again since then. */
-    STALE_BROKER_EPOCH(77, false, "The broker has registered again since then."),
+    /** The compression type is unknown, or not supported by this request version. */
+    UNSUPPORTED_COMPRESSION_TYPE(76, false,
+            "The compression type is unknown, or not supported by this request version."),
+    /** The broker epoch is stale. */
+    STALE_BROKER_EPOCH(77, false, "The broker epoch is stale."),
     /** The new leader does not know its high watermark yet. */
     OFFSET_NOT_AVAILABLE(78, true, "The new leader does not know its high watermark yet."),
     /** Join again with the member id given here. */
     MEMBER_ID_REQUIRED(79, false, "Join again with the member id given here."),
     /** The preferred leader cannot lead at the moment. */
     PREFERRED_LEADER_NOT_AVAILABLE(80, true, "The preferred leader cannot lead at the moment."),
-    /** The group has as many members as it may have. */
-    GROUP_MAX_SIZE_REACHED(81, false, "The group has as many members as it may have."),
+    /** The group has reached its maximum size. */
+    GROUP_MAX_SIZE_REACHED(81, false, "The group has reached its maximum size."),
     /** Another member has joined with the same group.instance.id. */
     FENCED_INSTANCE_ID(82, false, "Another member has joined with the same group.instance.id."),
     /** No replica that may lead the partition is available. */
     ELIGIBLE_LEADERS_NOT_AVAILABLE(83, true, "No replica that may lead the partition is available."),
-    /** The partition has the leader that it should have. */
-    ELECTION_NOT_NEEDED(84, true, "The partition has the leader that it should have."),
+    /** The partition does not need a leader election. */
+    ELECTION_NOT_NEEDED(84, true, "The partition does not need a leader election."),
     /** The partition is not being reassigned. */
     NO_REASSIGNMENT_IN_PROGRESS(85, false, "The partition is not being reassigned."),
     /** The group consumes the topic, so its offsets cannot be deleted. */
@@ -185,14 +186,14 @@ public enum ErrorCode {
     INVALID_RECORD(87, false, "The broker rejected the records as invalid."),
     /** A transaction that commits offsets is still open. */
     UNSTABLE_OFFSET_COMMIT(88, true, "A transaction that commits offsets is still open."),
-    /** The quota is used up. */
-    THROTTLING_QUOTA_EXCEEDED(89, true, "The quota is used up."),
+    /** The throttling quota was exceeded. */
+    THROTTLING_QUOTA_EXCEEDED(89, true, "The throttling quota was exceeded."),
     /** A newer producer has taken over the transactional id. */
     PRODUCER_FENCED(90, false, "A newer producer has taken over the transactional id."),
-    /** The request names something that does not exist. */
-    RESOURCE_NOT_FOUND(91, false, "The request names something that does not exist."),
-    /** The request names the same thing twice. */
-    DUPLICATE_RESOURCE(92, false, "The request names the same thing twice."),
+    /** The request refers to a resource that does not exist. */
+    RESOURCE_NOT_FOUND(91, false, "The request refers to a resource that does not exist."),
+    /** The request refers to the same resource twice. */
+    DUPLICATE_RESOURCE(92, false, "The request refers to the same resource twice."),
     /** The credential does not meet the requirements. */
     UNACCEPTABLE_CREDENTIAL(93, false, "The credential does not meet the requirements."),
     /** Sender or receiver is not among the expected voters. */
@@ -207,8 +208,8 @@ public enum ErrorCode {
     SNAPSHOT_NOT_FOUND(98, false, "There is no such snapshot."),
     /** The position is not within the snapshot. */
     POSITION_OUT_OF_RANGE(99, false, "The position is not within the snapshot."),
-    /** This broker has no topic of this id. */
-    UNKNOWN_TOPIC_ID(100, true, "This broker has no topic of this id."),
+    /** This broker has no topic with this id. */
+    UNKNOWN_TOPIC_ID(100, true, "This broker has no topic with this id."),
     /** Another broker is registered with this id. */
     DUPLICATE_BROKER_REGISTRATION(101, false, "Another broker is registered with this id."),
     /** No broker is registered with this id. */
@@ -219,16 +220,16 @@ public enum ErrorCode {
     INCONSISTENT_CLUSTER_ID(104, false, "The request is meant for another cluster."),
     /** There is no such transactional id. */
     TRANSACTIONAL_ID_NOT_FOUND(105, false, "There is no such transactional id."),
-    /** The fetch session mixes requests with topic ids and without. */
-    FETCH_SESSION_TOPIC_ID_ERROR(106, true, "The fetch session mixes requests with topic ids and without."),
-    /** The proposed ISR has a replica that may not be in it. */
-    INELIGIBLE_REPLICA(107, false, "The proposed ISR has a replica that may not be in it."),
+    /** The fetch session mixes requests with and without topic ids. */
+    FETCH_SESSION_TOPIC_ID_ERROR(106, true, "The fetch session mixes requests with and without topic ids."),
+    /** The proposed ISR contains an ineligible replica. */
+    INELIGIBLE_REPLICA(107, false, "The proposed ISR contains an ineligible replica."),
     /** The partition was changed and has a new leader. */
     NEW_LEADER_ELECTED(108, false, "The partition was changed and has a new leader."),
     /** The offset is in tiered storage only. */
     OFFSET_MOVED_TO_TIERED_STORAGE(109, false, "The offset is in tiered storage only."),
     /** The member epoch is stale. The member must release all its partitions and rejoin. */
-    FENCED_MEMBER_EPOCH(110, false, "The member's epoch is an old one: give up all partitions and join again."),
+    FENCED_MEMBER_EPOCH(110, false, "The member epoch is fenced: abandon all partitions and rejoin."),
     /** Another member still holds the instance id. */
     UNRELEASED_INSTANCE_ID(111, false, "Another member still holds the instance id."),
     /** The group does not support the assignor. */
@@ -239,10 +240,10 @@ public enum ErrorCode {
     MISMATCHED_ENDPOINT_TYPE(114, false, "The request was sent to the wrong kind of endpoint."),
     /** This kind of endpoint is not supported. */
     UNSUPPORTED_ENDPOINT_TYPE(115, false, "This kind of endpoint is not supported."),
-    /** There is no controller of this id. */
-    UNKNOWN_CONTROLLER_ID(116, false, "There is no controller of this id."),
-    /** The telemetry subscription is not known or an old one. */
-    UNKNOWN_SUBSCRIPTION_ID(117, false, "The telemetry subscription is not known or an old one."),
+    /** There is no controller with this id. */
+    UNKNOWN_CONTROLLER_ID(116, false, "There is no controller with this id."),
+    /** The telemetry subscription is unknown or outdated. */
+    UNKNOWN_SUBSCRIPTION_ID(117, false, "The telemetry subscription is unknown or outdated."),
     /** The telemetry is larger than the broker accepts. */
     TELEMETRY_TOO_LARGE(118, false, "The telemetry is larger than the broker accepts."),
     /** The controller rejected the registration. */
@@ -253,12 +254,12 @@ public enum ErrorCode {
     INVALID_RECORD_STATE(121, false, "The record's state does not allow this acknowledgement."),
     /** The broker has no such share session. */
     SHARE_SESSION_NOT_FOUND(122, true, "The broker has no such share session."),
-    /** The share session is at another epoch. */
-    INVALID_SHARE_SESSION_EPOCH(123, true, "The share session is at another epoch."),
-    /** The state epoch of the share group is another one. */
-    FENCED_STATE_EPOCH(124, false, "The state epoch of the share group is another one."),
-    /** The voter's key is not this replica's. */
-    INVALID_VOTER_KEY(125, false, "The voter's key is not this replica's."),
+    /** The share session epoch is invalid. */
+    INVALID_SHARE_SESSION_EPOCH(123, true, "The share session epoch is invalid."),
+    /** The share group state epoch does not match. */
+    FENCED_STATE_EPOCH(124, false, "The share group state epoch does not match."),
+    /** The voter key does not match this replica's key. */
+    INVALID_VOTER_KEY(125, false, "The voter key does not match this replica's key."),
     /** The voter is in the set already. */
     DUPLICATE_VOTER(126, false, "The voter is in the set already."),
     /** The voter is not in the set. */
@@ -271,10 +272,10 @@ public enum ErrorCode {
     STREAMS_INVALID_TOPOLOGY(130, false, "The streams topology is not allowed."),
     /** The epoch of the streams topology is not allowed. */
     STREAMS_INVALID_TOPOLOGY_EPOCH(131, false, "The epoch of the streams topology is not allowed."),
-    /** The epoch of the streams topology is an old one. */
-    STREAMS_TOPOLOGY_FENCED(132, false, "The epoch of the streams topology is an old one."),
-    /** The broker has as many share sessions as it may have. */
-    SHARE_SESSION_LIMIT_REACHED(133, true, "The broker has as many share sessions as it may have."),
+    /** The epoch of the streams topology is stale. */
+    STREAMS_TOPOLOGY_FENCED(132, false, "The epoch of the streams topology is stale."),
+    /** The broker has reached its share session limit. */
+    SHARE_SESSION_LIMIT_REACHED(133, true, "The broker has reached its share session limit."),
     /** A group could not be deleted; its result has the reason. */
     GROUP_DELETION_FAILED(134, false, "A group could not be deleted; its result has the reason."),
     /** The description of a streams topology could not be stored. */

@@ -7,6 +7,6 @@ public final class UnsupportedFieldException extends WireEncodingException {
 
     /** The field is given as message and path, such as {@code ProduceRequest.topicData[].topicId}. */
     public UnsupportedFieldException(String field, short version) {
-        super(field, "is set, but version " + version + " does not have it");
+        super(field, "is set, but version " + version + " does not support it");
     }
 }

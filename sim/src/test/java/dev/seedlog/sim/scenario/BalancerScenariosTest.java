@@ -150,7 +150,7 @@ class BalancerScenariosTest {
     void movesAreFewThrottledAndNamedWhenTheyDoNotCatchUp() {
         try (var t = withEmptyBroker(brokers(2, 2).config(THROTTLE, SLOW).config(MAX_MOVES, "2"), 12, 1)) {
             t.balancer().balance();
-            t.runFor(30_000).balancer().expectStall("does not catch up on broker 3");
+            t.runFor(30_000).balancer().expectStall("is not catching up on broker 3");
 
             assertEquals(2, allPartitions(t).stream().filter(each -> each.assignment().isChanging()).count());
             assertEquals(List.of(2.0, 4.0),
@@ -212,7 +212,7 @@ class BalancerScenariosTest {
             assertTrue(topic(t, "new").partitions().values().stream().allMatch(each -> each.replicas().contains(3)));
             expectRemoved(t, 4);
             assertEquals("evacuation", t.balancer().expectMove().reason());
-            assertEquals("Broker 2 is being decommissioned, so it gets no new replicas.",
+            assertEquals("Broker 2 is being decommissioned, so it cannot receive new replicas.",
                     t.balancer().rejection(BalancerCalls.ofMove(new TopicPartition("new", 0), List.of(2))));
             t.operator().configure(THROTTLE, FAST);
             t.balancer().expectRest();
@@ -264,8 +264,8 @@ class BalancerScenariosTest {
     void anOnlyReplicaThatIsOfflineIsNamedAndWaitedFor() {
         try (var t = fill(on(on(Scenario.on(brokers(8, 3)), "sole", 2), "pair", 2, 3), "sole")) {
             t.expect(t.node(2).kill()).fenced();
-            assertEquals("Partition sole-0 cannot leave broker 2, because it has no leader to copy from; --force moves"
-                    + " the others meanwhile.", t.balancer().rejection(removal(2)));
+            assertEquals("Partition sole-0 cannot leave broker 2, because it has no leader to copy from; use --force to"
+                    + " reassign the other partitions in the meantime.", t.balancer().rejection(removal(2)));
 
             t.balancer().execute(BalancerCalls.ofDecommission(2, true, false))
                     .expectStall("sole-0 cannot leave broker 2");
@@ -335,7 +335,7 @@ class BalancerScenariosTest {
 
             t.node(first).kill();
             t.operator().configure(THROTTLE, FAST);
-            t.balancer().expectStall("orders-0 waits for broker " + first + ", which is down");
+            t.balancer().expectStall("orders-0 is waiting for broker " + first + ", which is down");
 
             t.runFor(30_000).balancer().expectRest();
             assertEquals(List.of(7 - first), topic(t, "orders").partition(0).replicas());
@@ -390,7 +390,7 @@ class BalancerScenariosTest {
             t.balancer().decommission(t.node(1)).expectStall("broker 1 stays a voter");
             t.runFor(10_000).voters().expect(t.node(1), t.node(2), t.node(3));
             assertFalse(isRegistered(t, 1));
-            assertEquals(List.of("Broker 1 is unregistered already, and joins again only when it is restarted."),
+            assertEquals(List.of("Broker 1 is already unregistered. Restart it to rejoin the cluster."),
                     t.balancer().plan(BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, 1)).notes());
 
             t.node(3).start();
@@ -443,15 +443,17 @@ class BalancerScenariosTest {
             int first = topic(t, "orders").partition(0).replicas().stream().min(Integer::compare).orElseThrow();
 
             assertEquals("There is no broker 9; the brokers are 2, 3, 4, 5.", balancer.rejection(removal(9)));
-            assertEquals("Partition orders-0 cannot leave broker 5, because it would lose a rack: the only available"
-                    + " brokers are in its other racks; add a broker to its rack, or accept that with --force.",
+            assertEquals("Partition orders-0 cannot leave broker 5, because it would span fewer racks: all available"
+                    + " brokers are in racks that already have a replica; add a broker to its rack, or accept that"
+                    + " with --force.",
                     balancer.rejection(removal(5)));
-            assertEquals("The replication factor must be from 1 to 4, the number of brokers.",
+            assertEquals("The replication factor must be between 1 and 4, the number of brokers.",
                     balancer.rejection(BalancerCalls.ofReplicationFactor("orders", 5)));
-            assertEquals("Topic orders has min.insync.replicas=2; lower that before its replication factor.",
+            assertEquals("Topic orders has min.insync.replicas=2; lower that setting before you lower the"
+                    + " replication factor.",
                     balancer.rejection(BalancerCalls.ofReplicationFactor("orders", 1)));
             assertEquals("There is no topic other.", balancer.rejection(BalancerCalls.ofReplicationFactor("other", 1)));
-            assertEquals("Partition orders-0 has 3 replicas, so name as many different brokers.",
+            assertEquals("Partition orders-0 has 3 replicas, so specify that many distinct brokers.",
                     balancer.rejection(BalancerCalls.ofMove(orders, List.of(2, 2, 3))));
             assertFalse(BalancerImage.of(t.cluster().metadata()).hasWork());
 
@@ -464,7 +466,7 @@ class BalancerScenariosTest {
             t.cluster().brokers().forEach(node -> node.disk().setCapacity(10L << 30));
             t.cluster().brokers().forEach(node -> node.disk().fillUpTo(1_400L << 20));
             t.runFor(4_000);
-            assertTrue(balancer.rejection(removal(first)).contains("no suitable broker has room"));
+            assertTrue(balancer.rejection(removal(first)).contains("no suitable broker has capacity"));
         }
     }
 
@@ -491,7 +493,7 @@ class BalancerScenariosTest {
             t.cluster().awaitUntil(() -> outcomes.size() == 20);
 
             assertEquals(16, Collections.frequency(outcomes, "planned"), outcomes.toString());
-            assertEquals("The controller has 16 plans to make already; try again later.", outcomes.get(0));
+            assertEquals("The controller already has 16 pending plan requests; try again later.", outcomes.get(0));
         }
     }
 
@@ -501,7 +503,7 @@ class BalancerScenariosTest {
             t.node(1).speak(Dialect.KAFKA_3_9).restart();
             t.runFor(5_000);
 
-            assertEquals("The active controller has no balancer, because it is Kafka or an earlier Seedlog. Upgrade all"
+            assertEquals("The active controller does not support the balancer. Run Seedlog on all"
                     + " controllers, or use kafka-reassign-partitions.sh.", t.balancer().rejection(removal(2)));
         }
     }

@@ -71,7 +71,7 @@ class StuckReassignmentsTest {
     @Test
     void aNewControllerDoesNotClaimThatNoMoveIsLeft() {
         try (var t = on(Scenario.on(brokers(9, 2).config(MAX_MOVES, "0")), "orders", 2)) {
-            t.balancer().decommission(t.node(2)).expectStall("cannot begin to move");
+            t.balancer().decommission(t.node(2)).expectStall("cannot start its reassignment");
 
             t.node(1).restart();
             t.cluster().awaitUntil(() -> {
@@ -128,7 +128,7 @@ class StuckReassignmentsTest {
                     .findAny().orElseThrow();
             disk.faults().where(path -> path.startsWith(holder + "/orders-0")).failWrites(1_000);
             t.operator().configure(THROTTLE, FAST);
-            t.runFor(10_000).balancer().expectStall("orders-0 waits for broker 3, whose log directory is offline");
+            t.runFor(10_000).balancer().expectStall("orders-0 is waiting for broker 3, whose log directory is offline");
             t.runFor(50_000).balancer().expectRest();
             expectRemoved(t, 2);
             disk.faults().clear();
@@ -147,7 +147,7 @@ class StuckReassignmentsTest {
 
             String rejection = t.runFor(4_000).balancer()
                     .rejection(BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, 2));
-            assertTrue(rejection.contains("no suitable broker has room"), rejection);
+            assertTrue(rejection.contains("no suitable broker has capacity"), rejection);
         }
     }
 

@@ -68,7 +68,7 @@ class BalanceCommandTest {
 
     private static CommandRun stalled(RealCluster cluster, String line) {
         CommandRun run = CommandRun.against(cluster.bootstrapServers()).start(line);
-        cluster.awaitUntil(() -> run.err().contains("waiting: orders-0 cannot begin to move"));
+        cluster.awaitUntil(() -> run.err().contains("waiting: orders-0 cannot start its reassignment"));
         return run;
     }
 

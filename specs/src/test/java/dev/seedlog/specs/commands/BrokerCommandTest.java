@@ -76,11 +76,11 @@ class BrokerCommandTest {
             cluster.createTopic(TopicSpec.named("orders"));
             cluster.createTopic(TopicSpec.named("secret"));
             CommandRun.of(cluster, "acl create -u * -o describe -t orders").succeeds();
-            awaitRejection(cluster, "the user may not describe the configuration of topic 'orders'");
+            awaitRejection(cluster, "the user is not authorized to describe the configuration of topic 'orders'");
             CommandRun.of(cluster, "acl create -u bob -o all -t secret").succeeds();
-            awaitRejection(cluster, "the user may not describe 1 of its topics");
+            awaitRejection(cluster, "the user is not authorized to describe 1 of its topics");
             CommandRun.of(cluster, "acl create -u bob -o all --cluster").succeeds();
-            awaitRejection(cluster, "the user may not describe the cluster");
+            awaitRejection(cluster, "the user is not authorized to describe the cluster");
         }
     }
 }

@@ -90,7 +90,7 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
     @Test
     void rejectsSettingsThatNoListenerFollows() {
         String unknown = "listener.name.client.ssl.client.auth";
-        assertRejected("1", unknown, "required", unknown + ": there is no listener CLIENT; there are ");
+        assertRejected("1", unknown, "required", unknown + ": there is no listener CLIENT; the listeners are ");
         assertRejected("1", "listener.name.plaintext.plain.ssl.truststore.location", "/x",
                 "set listener.name.plaintext.ssl.truststore.location");
         AlterConfigsResponse.AlterConfigsResourceResponse replaced = client.call(Api.ALTER_CONFIGS, 2,

@@ -85,9 +85,9 @@ class TransactionSettingsTest extends SingleNodeTest {
         restartWith("transaction.state.log.replication.factor", "2");
         try (CollectedLog log = new CollectedLog("TopicAutoCreation")) {
             assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, payments.findCoordinator(), "there is one broker");
-            assertEquals(List.of("WARN Topic not created, because transaction.state.log.replication.factor=2 cannot be"
-                    + " met: Unable to replicate the partition 2 time(s): only 1 broker(s) are registered and not"
-                    + " cordoned."),
+            assertEquals(List.of("WARN Failed to auto-create a topic, because"
+                    + " transaction.state.log.replication.factor=2 cannot be met: Unable to replicate the partition 2"
+                    + " time(s): only 1 broker(s) are registered and not cordoned."),
                     log.lines());
         }
         restartWith("transaction.state.log.replication.factor", "1");

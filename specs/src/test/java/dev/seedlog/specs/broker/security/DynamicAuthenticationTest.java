@@ -92,7 +92,8 @@ class DynamicAuthenticationTest extends SingleNodeTest {
         assertRejected(USERS, MODULE + "user_admin=secret", "it must end with ';'");
         assertRejected(USERS, MODULE + "user_admin=\"${env:PASSWORD}\";", "only resolved at startup");
         assertRejected(USERS.replace("clients", "client"), MODULE + ";", "there is no listener CLIENT");
-        assertRejected(USERS.replace("clients", "controller"), MODULE + ";", "nodes log in at controllers before");
+        assertRejected(USERS.replace(
+                "clients", "controller"), MODULE + ";", "nodes authenticate to controllers before");
         assertRejected(MECHANISMS, "SCRAM-SHA-256", "does not enable PLAIN");
         assertRejected(MECHANISMS, "PLAIN,OAUTHBEARER", "tokens without a signature are not accepted");
         // The list begins with the default, which is GSSAPI.
