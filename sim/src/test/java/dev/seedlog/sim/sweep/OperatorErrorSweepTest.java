@@ -14,9 +14,9 @@ class OperatorErrorSweepTest {
     @CsvSource(delimiter = '|', textBlock = """
             store, earlier copy, second node, after delete records | alerts
             metadata, lost, all nodes, after tiering off and on    | alerts
-            manifest, cloned, all nodes, after reassignment        | continues
+            manifest, cloned, all nodes, after tiering on          | continues
             manifest, cloned, all nodes, after writes              | partitions wait
-            metadata, earlier copy, all nodes, after reassignment  | alerts, reuses offsets, `mv`
+            metadata, earlier copy, all nodes, after reassignment  | partitions wait, reuses offsets, `mv`
             """)
     void anOperatorErrorCostsNoRecord(String name, String outcome) {
         OperatorErrorCase tried =
