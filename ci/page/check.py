@@ -60,7 +60,7 @@ class PageTest(unittest.TestCase):
     def load(self, page):
         self.browser.get(page.as_uri())
         WebDriverWait(self.browser, PATIENCE_SECONDS).until(lambda _: self.text('#title') != 'Loading…')
-        self.assertNotIn('cannot be shown', self.text('#title'))
+        self.assertNotIn('Failed to load', self.text('#title'))
 
     def open_history(self, status, entries, name='history.edn'):
         with open(self.work / name, 'w') as file:
@@ -202,7 +202,7 @@ class PageTest(unittest.TestCase):
         stale = 600_000
         self.open_history(1, (operation(i % 10, 'read', 0) if i == stale else operation(i % 10, 'write', i)
                               for i in range(1_000_000)))
-        self.assertIn('Of 1,000,000 operation events, the page has the 250,000', self.text('#notes'))
+        self.assertIn('Of 1,000,000 operation events, the timeline shows the 250,000', self.text('#notes'))
         self.assertIn('process 0 write: value 0', self.texts('.order .evidence'))
         self.assertIn('process 0 read: value 0', self.texts('.order .evidence'))
         # The work of a frame is bounded by the pixels, and not by the events.

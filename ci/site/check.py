@@ -87,7 +87,7 @@ class SiteTest(unittest.TestCase):
         self.browser.switch_to.frame(self.find('iframe'))
         self.addCleanup(self.browser.switch_to.default_content)
         self.wait(lambda: self.find('#title').text != 'Loading…')
-        self.assertNotIn('cannot be shown', self.find('#title').text)
+        self.assertNotIn('Failed to load', self.find('#title').text)
 
     def test_the_sidebar_leads_to_the_javadoc(self):
         self.open('')

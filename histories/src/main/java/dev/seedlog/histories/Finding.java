@@ -23,7 +23,7 @@ public record Finding(String subject, HistoryViolation earliest, int count, long
     public String text() {
         String all = subject.isEmpty() ? null : switch (anomaly()) {
             case "lost-write" -> "lost " + counted("acknowledged record");
-            case "hole" -> "lost " + counted("record") + " but not those behind";
+            case "hole" -> "lost " + counted("record") + " but kept later records";
             case "duplicate" -> "has " + counted("record") + " twice";
             case "inconsistent-offsets" -> "showed a second record at an offset " + counted("time");
             case "offset-out-of-range" -> "rejected a valid position " + counted("time");

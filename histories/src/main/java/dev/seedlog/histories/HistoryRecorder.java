@@ -46,7 +46,7 @@ public final class HistoryRecorder {
      */
     public void begin(Extras description) {
         if (entries.size() != 0) {
-            throw new IllegalStateException("a history begins with its beginning");
+            throw new IllegalStateException("the first entry of a history must be its begin marker");
         }
         started = true;
         nemesis(F.HISTORY_BEGIN, OpValue.num(FORMAT_VERSION), description);
@@ -59,7 +59,7 @@ public final class HistoryRecorder {
      */
     public Lane lane() {
         if (lanes.size() == concurrency) {
-            throw new IllegalStateException("a history with " + concurrency + " lanes has no room for another one");
+            throw new IllegalStateException("a history cannot have more than " + concurrency + " lanes");
         }
         Lane lane = new Lane(entries, lanes.size(), concurrency);
         lanes.add(lane);

@@ -69,11 +69,12 @@ public final class MediaCorruption {
         SimFile wrong = disk.file(other);
         boolean overlap = file == wrong && Math.max(from, to) - Math.min(from, to) < length;
         if (length > file.size() - from || length > wrong.size() - to || overlap) {
-            throw new IllegalArgumentException(length + " bytes cannot get from " + from + " of " + path + " to " + to
-                    + " of " + other);
+            throw new IllegalArgumentException(
+                    length + " bytes cannot be misdirected from position " + from + " of " + path + " to position " + to
+                            + " of " + other);
         }
         disk.note(Trace.Kind.DISK_FAULT, from, to);
-        disk.report(path, "lacks " + length + " bytes from byte " + from + " on, which were written to " + other);
+        disk.report(path, "is missing " + length + " bytes from byte " + from + " on, which were written to " + other);
         byte[] missing = file.bytes(from, length);
         file.corruption(from, new byte[length]);
         wrong.corruption(to, missing);

@@ -454,7 +454,8 @@ public final class SimDisk {
             at = at instanceof SimDirectory directory ? directory.entries().get(names.get(i)) : null;
         }
         if (names.isEmpty() || !(at instanceof SimDirectory parent)) {
-            throw new DiskException(at == null ? Kind.NOT_FOUND : Kind.IO_ERROR, path, "no directory to be in", null);
+            throw new DiskException(at == null ? Kind.NOT_FOUND : Kind.IO_ERROR, path,
+                    "the parent directory does not exist", null);
         }
         return parent;
     }

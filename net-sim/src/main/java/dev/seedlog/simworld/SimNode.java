@@ -86,7 +86,7 @@ public final class SimNode {
      */
     public void start(int shardCount, NodeProgram program) {
         if (running()) {
-            throw new IllegalStateException("node " + name + " runs already");
+            throw new IllegalStateException("node " + name + " is already running");
         }
         machine.powerOn();
         incarnation++;

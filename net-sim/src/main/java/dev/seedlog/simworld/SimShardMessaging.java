@@ -94,7 +94,8 @@ final class SimShardMessaging implements Shards {
     @Override
     public void reply(int to, int requests, ShardMessage reply) {
         if (requests < 1 || owed[to] < requests) {
-            throw new IllegalStateException("shard " + self() + " owes shard " + to + " no reply to " + requests);
+            throw new IllegalStateException(
+                    "shard " + self() + " cannot reply to shard " + to + ": invalid request count " + requests);
         }
         owed[to] -= requests;
         leaving.add(new Mail(to, reply, requests));

@@ -47,7 +47,7 @@ public final class SimWorld {
     /** Creates a host with an empty disk, and a process that is not started yet. The host name is {@code name}. */
     public SimNode node(String name) {
         if (tcp.machine(name) != null) {
-            throw new IllegalArgumentException("there is a machine '" + name + "' already");
+            throw new IllegalArgumentException("host '" + name + "' already exists");
         }
         return addNode(tcp.addMachine(name), name);
     }

@@ -85,9 +85,9 @@ final class StoreExchange<T> {
         } else if (isHitBy(StoreFault.REJECTION)) {
             fail(StoreError.Kind.REJECTED, "the bucket does not exist, or the key is wrong");
         } else if (isHitBy(StoreFault.THROTTLING)) {
-            fail(StoreError.Kind.THROTTLED, "the store asks for fewer requests");
+            fail(StoreError.Kind.THROTTLED, "the object store is throttling requests");
         } else if (kind.needsSpace() && isHitBy(StoreFault.FULL)) {
-            fail(StoreError.Kind.REJECTED, "the store is full");
+            fail(StoreError.Kind.REJECTED, "the object store is full");
         } else {
             serve.accept(this);
         }

@@ -45,7 +45,7 @@ public final class HistoryChecker implements OpSink {
     private final ListAppendChecker lists = new ListAppendChecker();
     private final Violations seen = new Violations();
     private final Set<String> kinds = new TreeSet<>();
-    private final Set<String> unjudged = new TreeSet<>();
+    private final Set<String> unchecked = new TreeSet<>();
     private final Map<Integer, String> names = new TreeMap<>();
     private long operations;
 
@@ -106,7 +106,7 @@ public final class HistoryChecker implements OpSink {
             case "crash", "debug-topic-partitions" -> {
                 // These have no data to check.
             }
-            default -> unjudged.add("operations :" + op.f() + " are not judged");
+            default -> unchecked.add("operations :" + op.f() + " are not checked");
         }
     }
 
@@ -144,26 +144,26 @@ public final class HistoryChecker implements OpSink {
 
     /** Ends the history and returns the result. */
     public CheckResult finish() {
-        List<String> undecided = new ArrayList<>(unjudged);
+        List<String> undecided = new ArrayList<>(unchecked);
         List<Violations> found = new ArrayList<>(List.of(seen, partitions.summary(), transactions.summary()));
         found.add(shares.summary(partitions::records));
         shares.undrained().forEach(group -> undecided.add("share group " + group
-                + " has a partition without a final :share-offsets, so its last records are not judged"));
+                + " has a partition without a final :share-offsets, so its last records are not checked"));
         RegisterChecker.Result ofRegisters = registers.finish();
         for (String name : ofRegisters.undecided()) {
-            undecided.add("the search for an order of the operations was given up"
-                    + (name.isEmpty() ? "" : ", of register " + name));
+            undecided.add("the search for a valid operation order was abandoned"
+                    + (name.isEmpty() ? "" : ", for register " + name));
         }
         found.addAll(List.of(registers.summary(), groups.summary(), sets.summary(), queues.summary(), lists.summary()));
         if (kinds.contains("sets") && !sets.wasRead()) {
             undecided.add("the set was never read");
         }
         if (queues.missing() > 0) {
-            undecided.add(queues.missing() + " values were enqueued and did not come out; perhaps they were left in "
-                    + "the queue, or removed by a dequeue without a response");
+            undecided.add(queues.missing() + " values were enqueued and never dequeued; perhaps they were left in"
+                    + " the queue, or removed by a dequeue without a response");
         }
         if (kinds.isEmpty() && undecided.isEmpty()) {
-            undecided.add("there is no operation that could be judged");
+            undecided.add("the history has no operations that can be checked");
         }
         return new CheckResult(operations, List.copyOf(kinds), ordered(found), undecided);
     }

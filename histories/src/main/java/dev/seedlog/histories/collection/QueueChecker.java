@@ -146,12 +146,13 @@ public final class QueueChecker implements OpSink {
         int possible = element.asked - element.rejected;
         if (element.taken > possible) {
             violations.add(possible == 0 ? UNEXPECTED : DUPLICATED, HistoryViolation.NO_KEY,
-                    "value " + value + " came out "
-                            + element.taken + " times, and went in " + possible + " times at most",
+                    "value " + value + " was dequeued "
+                            + element.taken + " times, but enqueued at most " + possible + " times",
                     element.askedAt,
                     element.acknowledgedAt, element.takenAt);
         } else if (element.takenEarlyAt >= 0) {
-            violations.add(UNEXPECTED, HistoryViolation.NO_KEY, "value " + value + " came out before it was enqueued",
+            violations.add(UNEXPECTED, HistoryViolation.NO_KEY,
+                    "value " + value + " was dequeued before it was enqueued",
                     element.takenEarlyAt, element.askedAt);
         }
     }

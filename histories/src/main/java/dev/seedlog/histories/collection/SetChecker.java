@@ -113,14 +113,14 @@ public final class SetChecker implements OpSink {
         if (element.firstReadAt >= 0 && element.possibleAdds == 0) {
             String why = element.addedAt < 0 ? "was never added"
                     : element.firstReadAt < element.addedAt ? "was added later" : "was rejected";
-            violations.add(UNEXPECTED, HistoryViolation.NO_KEY, "value " + value + " was read, and " + why,
+            violations.add(UNEXPECTED, HistoryViolation.NO_KEY, "value " + value + " was read, but " + why,
                     element.addedAt,
                     element.firstReadAt);
         } else if (element.missingAt > element.knownAt) {
             boolean lost = element.missingAt > element.shownAt;
             violations.add(lost ? LOST : STALE, HistoryViolation.NO_KEY,
-                    "value " + value + " was known to be there, and a "
-                            + "read did not show it" + (lost ? ", nor did a later one" : ", though a later one did"),
+                    "value " + value + " was known to be in the set, but a read did not return it"
+                            + (lost ? ", nor did a later one" : ", though a later one did"),
                     element.addedAt, element.knownAt, element.missingAt, element.missingResponse);
         }
     }

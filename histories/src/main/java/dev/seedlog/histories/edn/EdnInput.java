@@ -51,7 +51,7 @@ final class EdnInput implements Parseable {
         while (c != END_OF_INPUT && (inComment || c == ';' || CharClassify.isWhitespace((char) c))) {
             if (!inComment && c < ' ' && !Character.isWhitespace(c)) {
                 // edn-java treats every control character as whitespace, including the zeros in a corrupt file.
-                throw new UnreadableHistoryException(line, "the control character " + c + " begins no value");
+                throw new UnreadableHistoryException(line, "the control character " + c + " cannot start a value");
             }
             inComment = c == ';' || inComment && c != '\n';
             c = read();

@@ -67,10 +67,10 @@ final class EdnParser {
         } catch (EdnIOException e) {
             throw e.getCause();
         } catch (EdnException | NumberFormatException e) {
-            throw error(String.valueOf(in.isAtEnd() ? "the history is cut short: " + e.getMessage() : e.getMessage()));
+            throw error(String.valueOf(in.isAtEnd() ? "the history is truncated: " + e.getMessage() : e.getMessage()));
         } catch (StackOverflowError e) {
             // edn-java recurses for each tag and within discarded values, where it calls no builder.
-            throw error("values are nested too deep");
+            throw error("values are nested too deeply");
         }
     }
 
@@ -87,12 +87,12 @@ final class EdnParser {
             in.read();
             withinList = false;
             if (in.skipBlank() != EdnInput.END_OF_INPUT) {
-                throw error("there is something behind the end of the vector");
+                throw error("unexpected content after the end of the vector");
             }
         }
         Object value = parser.nextValue(in);
         if (value == END && withinList) {
-            throw new EdnSyntaxException("the vector that it is in never ends");
+            throw new EdnSyntaxException("the enclosing vector is never closed");
         }
         return convert(value);
     }

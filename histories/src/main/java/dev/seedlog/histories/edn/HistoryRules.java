@@ -45,10 +45,10 @@ final class HistoryRules {
      */
     void check(Op op, long line) {
         if (ended) {
-            throw new BadShapeException("there is an operation behind the end of the history");
+            throw new BadShapeException("there is an operation after the end of the history");
         }
         if (op.index() <= lastIndex) {
-            throw new BadShapeException("index " + op.index() + " comes behind index " + lastIndex);
+            throw new BadShapeException("index " + op.index() + " comes after index " + lastIndex);
         }
         if (op.timeNanos() < lastNanos) {
             throw new BadShapeException("the time goes back from " + lastNanos + " to " + op.timeNanos());
@@ -75,13 +75,13 @@ final class HistoryRules {
      */
     void finish() {
         if (started && !ended) {
-            throw new BadShapeException("the history is cut short: its end is missing");
+            throw new BadShapeException("the history is truncated: its end is missing");
         }
         Iterator<Map.Entry<Integer, Process>> open = processes.entrySet().stream()
                 .filter(entry -> entry.getValue().open != null).sorted(Map.Entry.comparingByKey()).iterator();
         if (open.hasNext()) {
             Map.Entry<Integer, Process> first = open.next();
-            throw new BadShapeException("the history is cut short: process " + first.getKey()
+            throw new BadShapeException("the history is truncated: process " + first.getKey()
                     + " has not completed its operation in line " + first.getValue().openLine);
         }
         if (entries == 0) {
@@ -130,8 +130,8 @@ final class HistoryRules {
     private void invoke(Op op, long line) {
         Process process = processes.computeIfAbsent(op.process(), unseen -> new Process());
         if (process.open != null) {
-            throw new BadShapeException("process " + op.process() + " invokes a second operation, and has not "
-                    + "completed the one in line " + process.openLine);
+            throw new BadShapeException("process " + op.process()
+                    + " invokes a second operation before completing the operation in line " + process.openLine);
         }
         if (process.endedLine > 0) {
             throw new BadShapeException("process " + op.process() + " continues after its end in line "
@@ -149,13 +149,13 @@ final class HistoryRules {
         Op invoked = process.open;
         process.open = null;
         if (!invoked.f().equals(op.f())) {
-            throw new BadShapeException("process " + op.process() + " completes :" + op.f() + ", and invoked :"
+            throw new BadShapeException("process " + op.process() + " completes :" + op.f() + ", but invoked :"
                     + invoked.f() + " in line " + process.openLine);
         }
         if (!responses(op.type(), invoked.value(), op.value())) {
             throw new BadShapeException(
-                    "process " + op.process() + " completes with a value that is no response to what "
-                            + "it invoked in line " + process.openLine);
+                    "process " + op.process() + " completes with a value that does not match its invocation in line "
+                            + process.openLine);
         }
         if (op.type() == OpType.INFO) {
             process.endedLine = line;

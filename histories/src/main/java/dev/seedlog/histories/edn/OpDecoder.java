@@ -107,7 +107,7 @@ final class OpDecoder {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Object key = entry.getKey();
             if (!(key instanceof Keyword name)) {
-                throw new BadShapeException("an operation has the key " + Shape.text(key) + ", which is no keyword");
+                throw new BadShapeException("an operation has the key " + Shape.text(key) + ", which is not a keyword");
             }
             switch (name.name()) {
                 case "process", "type", "f", "value", "index", "time" -> {

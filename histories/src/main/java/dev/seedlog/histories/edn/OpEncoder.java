@@ -93,7 +93,7 @@ final class OpEncoder {
             }
             return seen.offset() == Finding.NO_OFFSET ? fields : fields.put("offset", seen.offset());
         }
-        throw new IllegalStateException("a value without a shape: " + value);
+        throw new IllegalStateException("unsupported operation value: " + value);
     }
 
     private static Fields member(String group, String member, long generation) {

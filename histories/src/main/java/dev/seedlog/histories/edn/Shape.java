@@ -18,7 +18,7 @@ final class Shape {
         if (value instanceof Long number) {
             return number;
         }
-        throw new BadShapeException(what + " should be a whole number and is " + text(value));
+        throw new BadShapeException(what + " should be an integer but is " + text(value));
     }
 
     static long numberOrNil(@Nullable Object value, long nil, String what) {
@@ -36,7 +36,7 @@ final class Shape {
     static int key(Object value, String what) {
         long number = number(value, what);
         if (number < 0 || number > Integer.MAX_VALUE) {
-            throw new BadShapeException(what + " should be a number from 0 to " + Integer.MAX_VALUE + " and is "
+            throw new BadShapeException(what + " should be a number from 0 to " + Integer.MAX_VALUE + " but is "
                     + number);
         }
         return (int) number;
@@ -46,34 +46,34 @@ final class Shape {
         if (value instanceof Boolean flag) {
             return flag;
         }
-        throw new BadShapeException(what + " should be true or false and is " + text(value));
+        throw new BadShapeException(what + " should be true or false but is " + text(value));
     }
 
     static String string(Object value, String what) {
         if (value instanceof String string) {
             return string;
         }
-        throw new BadShapeException(what + " should be a string and is " + text(value));
+        throw new BadShapeException(what + " should be a string but is " + text(value));
     }
 
     static String keyword(Object value, String what) {
         if (value instanceof Keyword keyword) {
             return keyword.name();
         }
-        throw new BadShapeException(what + " should be a keyword and is " + text(value));
+        throw new BadShapeException(what + " should be a keyword but is " + text(value));
     }
 
     static List<?> list(@Nullable Object value, String what) {
         if (value instanceof List<?> list) {
             return list;
         }
-        throw new BadShapeException(what + " should be a vector and is " + text(value));
+        throw new BadShapeException(what + " should be a vector but is " + text(value));
     }
 
     static List<?> pair(@Nullable Object value, String what) {
         List<?> list = list(value, what);
         if (list.size() != 2) {
-            throw new BadShapeException(what + " should have two elements and is " + text(value));
+            throw new BadShapeException(what + " should have two elements but is " + text(value));
         }
         return list;
     }
@@ -82,7 +82,7 @@ final class Shape {
         if (value instanceof Map<?, ?> map) {
             return map;
         }
-        throw new BadShapeException(what + " should be a map and is " + text(value));
+        throw new BadShapeException(what + " should be a map but is " + text(value));
     }
 
     static List<Long> numbers(Collection<?> values, String what) {

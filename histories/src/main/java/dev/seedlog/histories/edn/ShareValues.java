@@ -54,7 +54,7 @@ final class ShareValues {
 
     private static Delivery delivery(int key, List<?> record) {
         if (record.size() != 3) {
-            throw new BadShapeException("a record should be [offset value count] and is " + Shape.text(record));
+            throw new BadShapeException("a record should be [offset value count] but is " + Shape.text(record));
         }
         return new Delivery(key, Shape.notNegative(record.get(0), "an offset"), Shape.number(record.get(1), "a value"),
                 Shape.key(record.get(2), "a delivery count"));

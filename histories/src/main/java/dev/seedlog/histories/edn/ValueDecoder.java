@@ -48,7 +48,7 @@ final class ValueDecoder {
             case "share-fetch" -> ShareValues.hasRecords(value) ? ShareValues.deliveries(value) : membership(value);
             case "share-ack" -> ShareValues.acks(value);
             case "share-offsets" -> ShareValues.progress(value);
-            default -> throw new BadShapeException(f.isKnown() ? "only the nemesis may say :" + f
+            default -> throw new BadShapeException(f.isKnown() ? "only the nemesis may use :" + f
                     : "the :f :" + f + " is unknown");
         };
     }
@@ -195,7 +195,7 @@ final class ValueDecoder {
         Map<?, ?> map = Shape.fields(value, "the value", "producer", "acks", "idempotent?", "ordered?");
         long acks = Shape.number(Shape.field(map, "acks"), ":acks");
         if (acks < ProducerProfile.ACKS_ALL || acks > 1) {
-            throw new BadShapeException(":acks is " + acks + " and should be -1, 0 or 1");
+            throw new BadShapeException(":acks is " + acks + " but should be -1, 0 or 1");
         }
         return new ProducerProfile(Shape.key(Shape.field(map, "producer"), ":producer"), (int) acks,
                 Shape.flag(Shape.field(map, "idempotent?"), ":idempotent?"),

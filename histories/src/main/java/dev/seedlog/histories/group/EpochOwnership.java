@@ -196,8 +196,9 @@ final class EpochOwnership {
             boolean isNew = tenure.provenUntil < other.since;
             if (other.member != tenure.member && isNew && other.since < until && tenure.since < other.provenUntil) {
                 violations.add(GroupAnomaly.OVERLAP, (int) tenure.key, "members " + other.member.id + " and "
-                        + tenure.member.id + " of group " + group + " both had the partition, and commits show that "
-                        + "neither was fenced", other.since, tenure.since, other.provenUntil, until, index);
+                        + tenure.member.id + " of group " + group
+                        + " both owned the partition, and their commits show that neither was fenced", other.since,
+                        tenure.since, other.provenUntil, until, index);
             }
         }
         tenure.provenUntil = Math.max(tenure.provenUntil, until);

@@ -168,9 +168,10 @@ public final class GroupChecker implements OpSink {
                 if (op.type() == OpType.OK && began.byEpoch != null) {
                     began.byEpoch.succeeded(done, op.index());
                 } else if (op.type() == OpType.OK && began.overtakenAt >= 0) {
-                    violations.add(GroupAnomaly.STALE_COMMIT, HistoryViolation.NO_KEY, "a commit of generation "
-                            + value.generation() + " of group " + value.group() + " succeeded, which began after a "
-                            + "later one was joined", began.overtakenAt, began.op.index(), op.index());
+                    violations.add(GroupAnomaly.STALE_COMMIT, HistoryViolation.NO_KEY, "a commit for generation "
+                            + value.generation() + " of group " + value.group()
+                            + " succeeded, although it began after a member had joined a later generation",
+                            began.overtakenAt, began.op.index(), op.index());
                 }
             }
         }

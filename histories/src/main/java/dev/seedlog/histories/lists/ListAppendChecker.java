@@ -59,7 +59,8 @@ public final class ListAppendChecker implements OpSink {
     private void checkUnique(Op op) {
         for (Mop step : ((OpValue.Mops) op.value()).steps()) {
             if (step instanceof Mop.Send || step instanceof Mop.Poll) {
-                throw new UncheckableHistoryException(op.index(), "a transaction is about lists and about partitions");
+                throw new UncheckableHistoryException(op.index(),
+                        "a transaction mixes list operations and partition operations");
             }
             if (step instanceof Mop.Append append && asked.computeIfAbsent(append.key(), unseen -> new HashMap<>())
                     .putIfAbsent(append.value(), op.index()) != null) {
@@ -130,7 +131,7 @@ public final class ListAppendChecker implements OpSink {
                     entries.add(possible.get(number).returnedAt());
                 }
                 violations.add(kind.anomaly(), HistoryViolation.NO_KEY, cycle.size()
-                        + " transactions each of which came before the next one, and the last one before the first",
+                        + " transactions form a dependency cycle",
                         entries.toArray(Long[]::new));
                 graph.mark(cycle, done);
             }

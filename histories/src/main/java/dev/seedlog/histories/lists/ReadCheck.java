@@ -76,14 +76,14 @@ final class ReadCheck {
                 report(ListAnomaly.UNWRITTEN, reader, "value " + value + " of list " + key
                         + " was read, but never appended", reader);
             } else if (writer.outcome() == OpType.FAIL) {
-                report(ListAnomaly.G1A, reader, "value " + value + " of list " + key + " was read, and was aborted",
+                report(ListAnomaly.G1A, reader, "value " + value + " of list " + key + " was read, but was aborted",
                         writer);
             }
         }
         ListTxn writer = values.isEmpty() ? null : list.writer(values.get(values.size() - 1));
         if (writer != null && writer != reader && !isLast(writer, key, values.get(values.size() - 1))) {
             report(ListAnomaly.G1B, reader, "list " + key + " was read up to value " + values.get(values.size() - 1)
-                    + ", behind which the same transaction appended more", writer);
+                    + ", but the transaction that appended that value appended more afterwards", writer);
         }
     }
 

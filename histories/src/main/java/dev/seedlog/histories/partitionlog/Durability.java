@@ -90,7 +90,7 @@ final class Durability {
     private void compareWithFinalReads(Fact fact) {
         if (!fact.atLast && fact.keptUntil > lastIndex && fact.learntAt < firstInvokedAt) {
             String why = fact.offset < from ? "the log begins at " + from
-                    : fact.offset >= to ? "the log ends at " + to : "it was not read at last";
+                    : fact.offset >= to ? "the log ends at " + to : "the final read did not return it";
             log.report(Anomaly.LOST_WRITE, fact, fact + " is lost: " + why, fact.sent.invokedAt, fact.learntAt,
                     lastIndex);
         }

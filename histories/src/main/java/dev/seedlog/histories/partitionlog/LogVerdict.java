@@ -36,7 +36,7 @@ record LogVerdict(KeyLog log) {
         }
         boolean hidden = sent.outcome == Outcome.ABORTED && log.profile.readCommitted();
         if (sent.lastReadAt >= 0 && (hidden || sent.outcome == Outcome.REJECTED)) {
-            log.report(Anomaly.G1A, "value " + sent.value + " was read, and was rejected", sent.invokedAt, sent.endedAt,
+            log.report(Anomaly.G1A, "value " + sent.value + " was read, but was rejected", sent.invokedAt, sent.endedAt,
                     sent.lastReadAt);
         }
     }
@@ -67,7 +67,7 @@ record LogVerdict(KeyLog log) {
         if (sentLast != fact && !mayBeRetried(0, fact)) {
             boolean sameOperation = fact.sent.invokedAt == sentLast.sent.invokedAt;
             log.report(sameOperation ? Anomaly.INT_NONMONOTONIC_SEND : Anomaly.NONMONOTONIC_SEND,
-                    fact + " lies behind " + sentLast + ", which the " + (sameOperation ? "operation" : "session")
+                    fact + " is stored after " + sentLast + ", which the " + (sameOperation ? "operation" : "session")
                             + " sent later",
                     fact.sent.invokedAt, fact.sent.endedAt, sentLast.sent.invokedAt,
                     sentLast.sent.endedAt, sentLast.learntAt, fact.learntAt);
@@ -86,11 +86,11 @@ record LogVerdict(KeyLog log) {
         Fact fact = log.facts.subMap(gap.from(), gap.to()).values().stream()
                 .filter(hidden -> hidden.keptUntil > gap.by()).findFirst().orElse(null);
         if (fact != null) {
-            log.report(gap.anomaly(), "a consumer was not shown " + fact + ": it went from " + gap.from() + " to "
+            log.report(gap.anomaly(), "a consumer skipped " + fact + ": it went from " + gap.from() + " to "
                     + gap.to(), gap.before(), gap.by(), fact.sent.endedAt, fact.learntAt);
         } else if (log.profile.dense()) {
-            log.report(gap.anomaly(), "a consumer was shown nothing from offset " + gap.from() + " to " + gap.to()
-                    + ", where records are", gap.before(), gap.by());
+            log.report(gap.anomaly(), "a consumer received nothing from offset " + gap.from() + " to " + gap.to()
+                    + ", although that range has records", gap.before(), gap.by());
         }
     }
 }

@@ -195,7 +195,7 @@ public final class PartitionLogChecker implements OpSink {
             // With several replicas, a former leader that is partitioned from the cluster may return an earlier offset.
             if (log.profile.replicas() <= 1 && bounds.end() < reached.getValue() && !beyondBudget) {
                 log.report(Anomaly.NONMONOTONIC_LATEST, "the returned end offset is " + bounds.end()
-                        + ", and the log had reached offset " + reached.getValue(), reached.getKey(), invokedAt,
+                        + ", but the log had reached offset " + reached.getValue(), reached.getKey(), invokedAt,
                         op.index());
             }
             log.readable(bounds.end(), op.index());

@@ -20,12 +20,12 @@ record ContentCheck(Evidence evidence) {
             report(ShareAnomaly.WRONG_RECORD, offset, delivery, "where the log has value " + expected,
                     logged == null ? first.call().to() : evidence.log().learntAt(offset));
         } else if (origin == null || at < origin.invokedAt()) {
-            report(ShareAnomaly.WRONG_RECORD, offset, delivery, "and had not been sent", -1);
+            report(ShareAnomaly.WRONG_RECORD, offset, delivery, "but had not been sent", -1);
         } else if (origin.isRejected()) {
-            report(ShareAnomaly.WRONG_RECORD, offset, delivery, "and its send was rejected", origin.endedAt());
+            report(ShareAnomaly.WRONG_RECORD, offset, delivery, "but its send was rejected", origin.endedAt());
         } else if (evidence.profile().readCommitted() && (origin.isAborted() || at < origin.commitFrom())) {
             report(ShareAnomaly.UNCOMMITTED, offset, delivery,
-                    "and its transaction was " + (origin.isAborted() ? "aborted" : "open"), origin.endedAt());
+                    "but its transaction was " + (origin.isAborted() ? "aborted" : "open"), origin.endedAt());
         }
     }
 

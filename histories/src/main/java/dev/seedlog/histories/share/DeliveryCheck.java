@@ -52,7 +52,7 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
         int count = delivery.count();
         int limit = evidence.profile().deliveryLimit();
         if (count < 1 || count > limit) {
-            report(ShareAnomaly.DELIVERY_COUNT, "has the delivery count " + count + ", and the limit is " + limit,
+            report(ShareAnomaly.DELIVERY_COUNT, "has the delivery count " + count + ", but the limit is " + limit,
                     fetch,
                     fetch);
             return;
@@ -61,7 +61,8 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
                 .mapToInt(Delivered::count).filter(other -> other >= 1 && other < count).distinct().count();
         if (evidence.partition().lostFetches.stream().filter(lost -> lost.from() < fetch.to()).limit(missing)
                 .count() < missing) {
-            report(ShareAnomaly.DELIVERY_COUNT, "has the delivery count " + count + " after fewer fetches", fetch,
+            report(ShareAnomaly.DELIVERY_COUNT,
+                    "has the delivery count " + count + " without enough fetches to explain it", fetch,
                     fetch);
         }
     }

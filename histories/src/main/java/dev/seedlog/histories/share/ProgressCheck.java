@@ -122,8 +122,8 @@ final class ProgressCheck {
         long learntAt = evidence.log().learntAt(offset);
         if (isPassed) {
             evidence.report(ShareAnomaly.LOST, offset,
-                    "the start offset is " + start.offset() + ", and offset " + offset
-                            + " was neither accepted nor rejected, nor delivered often enough",
+                    "the start offset is " + start.offset() + ", but offset " + offset
+                            + " was not accepted or rejected and has not reached the delivery limit",
                     learntAt, start.call().to());
         } else if (learntAt < start.call().from()) {
             evidence.report(ShareAnomaly.STALLED, offset, "offset " + offset + " is not finished at the end", learntAt,

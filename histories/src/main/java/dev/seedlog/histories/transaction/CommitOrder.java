@@ -87,8 +87,10 @@ final class CommitOrder {
         visit.done = true;
         Txn txn = visit.txn;
         if (visit.earliest > txn.committedBy()) {
-            violations.add(TransactionAnomaly.G1C_REALTIME, HistoryViolation.NO_KEY, "a transaction had committed when "
-                    + "another one began, and read from it, directly or through others", txn.invokedAt(),
+            violations.add(TransactionAnomaly.G1C_REALTIME, HistoryViolation.NO_KEY,
+                    "a transaction read, directly or indirectly, from a transaction that began after"
+                            + " the reader had committed",
+                    txn.invokedAt(),
                     txn.committedBy(), visit.because.invokedAt());
             // Later violations with the same cause are not reported.
             visit.earliest = txn.commitFrom();
@@ -101,7 +103,7 @@ final class CommitOrder {
 
     private void circle(Visit first, Visit last) {
         violations.add(TransactionAnomaly.G1C, HistoryViolation.NO_KEY, last.depth - first.depth + 1
-                + " transactions read from each other in a circle", first.txn.invokedAt(), first.txn.committedBy(),
+                + " transactions read from each other in a cycle", first.txn.invokedAt(), first.txn.committedBy(),
                 last.txn.invokedAt(), last.txn.committedBy());
     }
 }

@@ -165,8 +165,7 @@ public final class TransactionChecker implements OpSink {
         if (txn.committedBy() < askedAt) {
             violations
                     .add(TransactionAnomaly.UNCOMMITTED_READ, HistoryViolation.NO_KEY,
-                            "a record of a transaction was read "
-                                    + "before its commit was asked for",
+                            "a record of a transaction was read before its commit was requested",
                             txn.invokedAt(), txn.committedBy(), op.index());
         } else {
             txn.commitFrom(askedAt);
@@ -203,7 +202,7 @@ public final class TransactionChecker implements OpSink {
                     : partition(record.key()).showsMissing(record.offset(), txn.committedBy());
             if (shownBy >= 0) {
                 violations.add(TransactionAnomaly.TORN, record.key(), record.offset(), "value " + record.value()
-                        + " is missing, and other records of its transaction were read", txn.invokedAt(),
+                        + " is missing, but other records of its transaction were read", txn.invokedAt(),
                         txn.committedBy(), shownBy);
             }
         }

@@ -39,15 +39,15 @@ class UnreadableHistoriesTest {
 
     private static final List<Bad> BAD = List.of(
             new Bad("empty", "", 1, "empty"),
-            new Bad("cut within an operation", WRITE + WRITTEN.substring(0, 30), 2, "cut short"),
-            new Bad("cut within a string", WRITE + "{:process 0, :error \"x", 2, "cut short"),
+            new Bad("cut within an operation", WRITE + WRITTEN.substring(0, 30), 2, "truncated"),
+            new Bad("cut within a string", WRITE + "{:process 0, :error \"x", 2, "truncated"),
             new Bad("cut behind an invocation", WRITE, 2, "process 0 has not completed its operation in line 1"),
             new Bad("cut before the end that it promises", "{:process :nemesis, :type :info, :f :history-begin, "
-                    + ":value 1, :index 0, :time 0}\n", 2, "cut short"),
+                    + ":value 1, :index 0, :time 0}\n", 2, "truncated"),
             new Bad("other number of operations than promised", "{:process :nemesis, :type :info, :f :history-end, "
                     + ":value 3, :index 0, :time 0}\n", 1, "its end declares 3"),
-            new Bad("an operation behind the end", "{:process :nemesis, :type :info, :f :history-end, :value 0, "
-                    + ":index 0, :time 0}\n" + WRITE.replace(":index 0", ":index 1"), 2, "behind the end"),
+            new Bad("an operation after the end", "{:process :nemesis, :type :info, :f :history-end, :value 0, "
+                    + ":index 0, :time 0}\n" + WRITE.replace(":index 0", ":index 1"), 2, "after the end"),
             new Bad("unknown type", WRITE.replace(":invoke", ":began"), 1, "the :type :began is unknown"),
             new Bad("unknown function", WRITE.replace(":write", ":increment"), 1, "the :f :increment is unknown"),
             new Bad("a client speaks for the nemesis", WRITE.replace(":write", ":violation"), 1, "only the nemesis"),
@@ -58,29 +58,30 @@ class UnreadableHistoriesTest {
             new Bad("no time", WRITE + WRITTEN.replace(", :time 20", ""), 2, "no :time"),
             new Bad("no first index", WRITE.replace(", :index 0", "") + WRITTEN, 2, "the first one has none"),
             new Bad("a time that is no number", WRITE.replace(":time 10", ":time \"now\""), 1, ":time should be"),
-            new Bad("a key that is no keyword", WRITE.replace(", :time", ", time 3, :time"), 1, "no keyword"),
+            new Bad("a key that is not a keyword", WRITE.replace(", :time", ", time 3, :time"), 1, "not a keyword"),
             new Bad("a key twice", WRITE.replace(":time", ":index 0, :time"), 1, "twice"),
             new Bad("a key without a value", WRITE.replace(":time 10", ":time"), 1, "without a value"),
             new Bad("completion without invocation", "\n\n" + WRITTEN, 3, "completes an operation"),
             new Bad("two completions", WRITE + WRITTEN + WRITTEN.replace(":index 1", ":index 2"), 3,
                     "completes an operation"),
             new Bad("two invocations", WRITE + WRITE.replace(":index 0", ":index 1"), 2,
-                    "has not completed the one in line 1"),
+                    "before completing the operation in line 1"),
             new Bad("invoking after an unknown outcome", WRITE + WRITTEN.replace(":ok", ":info")
                     + WRITE.replace(":index 0, :time 10", ":index 2, :time 30"), 3, "after its end in line 2"),
             new Bad("completing something else", WRITE + WRITTEN.replace(":write", ":add"), 2,
-                    "completes :add, and invoked :write in line 1"),
-            new Bad("completing with another value", WRITE + WRITTEN.replace(":value 1", ":value 2"), 2, "no response"),
+                    "completes :add, but invoked :write in line 1"),
+            new Bad("completing with another value", WRITE + WRITTEN.replace(":value 1", ":value 2"), 2,
+                    "does not match"),
             new Bad("failing with another value", asked("cas", "[1 2]") + client("fail", "cas", "[1 3]", 1), 2,
-                    "no response"),
+                    "does not match"),
             new Bad("completing another send", asked("send", "[[:send 0 1]]")
-                    + client("ok", "send", "[[:send 1 [0 1]]]", 1), 2, "no response"),
+                    + client("ok", "send", "[[:send 1 [0 1]]]", 1), 2, "does not match"),
             new Bad("completing fewer steps", asked("send", "[[:send 0 1] [:send 0 2]]")
-                    + client("ok", "send", "[[:send 0 [0 1]]]", 1), 2, "no response"),
+                    + client("ok", "send", "[[:send 0 [0 1]]]", 1), 2, "does not match"),
             new Bad("time that goes back", WRITE + WRITTEN.replace(":time 20", ":time 9"), 2, "from 10 to 9"),
-            new Bad("an index twice", WRITE + WRITTEN.replace(":index 1", ":index 0"), 2, "index 0 comes behind"),
-            new Bad("a register's value that is none", asked("write", "[1]"), 1, "should be a whole number"),
-            new Bad("a large number", asked("write", "123456789012345678901234567890"), 1, "should be a whole number"),
+            new Bad("an index twice", WRITE + WRITTEN.replace(":index 1", ":index 0"), 2, "index 0 comes after"),
+            new Bad("a register's value that is none", asked("write", "[1]"), 1, "should be an integer"),
+            new Bad("a large number", asked("write", "123456789012345678901234567890"), 1, "should be an integer"),
             new Bad("half a pair", asked("cas", "[1]"), 1, "two elements"),
             new Bad("unknown micro-operation", asked("txn", "[[:push 0 1]]"), 1, ":push is unknown"),
             new Bad("unknown partition", PROFILE + "{:process 0, :type :invoke, :f :send, :value [[:send 1 1]], "
@@ -99,7 +100,7 @@ class UnreadableHistoriesTest {
             new Bad("brackets that do not match", WRITE.replace("1,", "[1},"), 1, "Expected END_VECTOR"),
             new Bad("an unknown escape", WRITE.replace(":value 1", ":value \"\\q\""), 1, "Unsupported 'q' escape"),
             new Bad("a number that is none", WRITE.replace(":value 1", ":value 1x"), 1, "Not a number: '1x'"),
-            new Bad("bytes of something else", "\u0000\u0001\u0002", 1, "begins no value"),
+            new Bad("bytes of something else", "\u0000\u0001\u0002", 1, "cannot start a value"),
             new Bad("an exponent without digits", WRITE + "{:value 1e+}\n", 2, "1e+"),
             new Bad("nothing but tags", WRITE + "#a ".repeat(1_000_000), 2, "deep"),
             new Bad("nothing but depth", "[".repeat(1_000_000), 1, "deep"));

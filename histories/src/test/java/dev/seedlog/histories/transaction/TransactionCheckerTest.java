@@ -59,7 +59,7 @@ class TransactionCheckerTest {
             "2 invoke txn [[:poll] [:send 2 1]]", "0 ok txn [[:poll {1 [[0 1]]}] [:send 0 [0 1]]]",
             "1 ok txn [[:poll {2 [[0 1]]}] [:send 1 [0 1]]]", "2 ok txn [[:poll {0 [[0 1]]}] [:send 2 [0 1]]]"};
         List<HistoryViolation> found = violations(circle);
-        assertEquals(List.of("3 transactions read from each other in a circle"),
+        assertEquals(List.of("3 transactions read from each other in a cycle"),
                 found.stream().map(HistoryViolation::what).toList());
         valid(with("{2 [[0 1]]}", "{}", circle));
     }

@@ -184,6 +184,6 @@ class DatabaseTest {
     @Test
     void aDatabaseInFilesIsRejected() {
         FailingRuns.assertProcessFails(() -> begin("jdbc:h2:" + System.getProperty("java.io.tmpdir") + "/shop"),
-                "opens the database jdbc:h2:", "use one in memory");
+                "opens the database jdbc:h2:", "use an in-memory database");
     }
 }

@@ -79,7 +79,7 @@ class MisuseTest {
             synchronized (nanos) {
                 nanos.wait(100);
             }
-        }, "needs a monitor inside of the JDK");
+        }, "needs a JDK-internal monitor");
     }
 
     @Test
@@ -205,7 +205,7 @@ class MisuseTest {
             });
             new Thread(load).start();
             load.run();
-        }, "needs a monitor inside of the JDK", HERE);
+        }, "needs a JDK-internal monitor", HERE);
     }
 
     @Test
@@ -225,14 +225,14 @@ class MisuseTest {
             for (List<byte[]> leak = new ArrayList<>(); leak.add(new byte[100_000]);) {
                 Thread.sleep(1);
             }
-        }, "The run keeps more than 50 MB", HERE));
+        }, "The run retains more than 50 MB", HERE));
     }
 
     @Test
     void wrongArgumentsAreNamed() {
         assertFails(SMALL, sim -> sim.broker(7).kill(), "there is no broker 7: the ids are [1]");
         assertFails(SMALL, sim -> sim.process("broker", () -> {}), "the name 'broker' is taken");
-        assertFails(SMALL, sim -> SMALL.run(inner -> {}), "A simulation cannot start inside of another one.");
+        assertFails(SMALL, sim -> SMALL.run(inner -> {}), "Simulations cannot be nested.");
         withProperty("seedlog.seed", "x",
                 () -> assertEquals("-Dseedlog.seed=x is invalid: write for example 17 or 1..1000",
                         assertThrows(IllegalArgumentException.class, () -> SMALL.run(sim -> {})).getMessage()));

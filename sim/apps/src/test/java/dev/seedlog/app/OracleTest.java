@@ -20,7 +20,7 @@ class OracleTest {
 
     @Test
     void aViolationFailsATestThatWouldPass() {
-        assertFails(SMALL, OracleTest::plantViolation, "The fault is Seedlog's", "a planted gap");
+        assertFails(SMALL, OracleTest::plantViolation, "This is a bug in Seedlog", "a planted gap");
     }
 
     @Test
@@ -28,6 +28,6 @@ class OracleTest {
         assertFails(SMALL, sim -> {
             plantViolation(sim);
             throw new AssertionError("an order is lost");
-        }, "The fault is Seedlog's", "The test failed, too: an order is lost");
+        }, "This is a bug in Seedlog", "The test failed, too: an order is lost");
     }
 }

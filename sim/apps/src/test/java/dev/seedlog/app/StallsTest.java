@@ -41,7 +41,7 @@ class StallsTest {
             sim.broker(2).restart();
             awaitOutput(sim);
         }, "group forwarder is behind", "healthy owns in-", "and has no lag", "stuck owns in-", "and lags by",
-                "it last got records of these at", "WARN StallsTest: the queue is full");
+                "it last received records from these partitions at", "WARN StallsTest: the queue is full");
     }
 
     @Test

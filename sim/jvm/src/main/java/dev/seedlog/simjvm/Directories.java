@@ -76,7 +76,7 @@ final class Directories {
             Stream.ofNullable(file.listFiles()).flatMap(Stream::of).forEach(Directories::delete);
         }
         if (!file.delete()) {
-            System.err.println("Seedlog cannot delete " + file + ", so later runs of this JVM will see it.");
+            System.err.println("Seedlog failed to delete " + file + ", so later runs of this JVM will see it.");
         }
     }
 }

@@ -280,7 +280,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     @Override
     public void onPoolUsed(Object pool) {
         if (pools.lastIndexOf(pool) < 0) {
-            throw reject("uses a static thread pool, or that of another process",
+            throw reject("uses a static thread pool, or another process's thread pool",
                     "create the pool in the process, so that a crash ends it" + OR_OWN_STATICS);
         }
     }
@@ -301,7 +301,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         if (ScheduledThread.current() instanceof SimulatedThread user
                 && (hasEnded() || user.process().world != world)) {
             throw user.process().reject("uses a network client of a process that has ended",
-                    "create the client in the process, and keep it in no static field" + OR_OWN_STATICS);
+                    "create the client in the process, and do not keep it in a static field" + OR_OWN_STATICS);
         }
     }
 

@@ -96,7 +96,7 @@ final class ProcessFiles implements HookedFiles {
                 }
             }
         } catch (Exception e) {
-            throw new IllegalStateException("cannot release the files of process " + machine, e);
+            throw new IllegalStateException("failed to release the files of process " + machine, e);
         }
     }
 

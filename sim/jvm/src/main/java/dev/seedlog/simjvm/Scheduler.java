@@ -118,8 +118,8 @@ final class Scheduler {
 
     private boolean abandonIfStuck(SimulatedThread holder, long heldNanos) {
         String problem = isBlockedByPeer(holder)
-                ? "The " + holder + " needs a monitor inside of the JDK, such as that of computeIfAbsent, under which "
-                        + "another thread waits; the simulation cannot switch threads there."
+                ? "The " + holder + " needs a JDK-internal monitor (for example, in computeIfAbsent) that a"
+                        + " waiting thread holds; the simulation cannot switch threads there."
                 : watchdog.stall(holder, heldNanos);
         if (problem == null && !holder.isKilled()) {
             problem = watchdog.exceededLimit();

@@ -62,14 +62,15 @@ public final class SimulatedJvm implements AutoCloseable {
      */
     public static SimulatedJvm open(SimWorld world) {
         if (!Agent.hasOptions() || Agent.problem().isPresent()) {
-            throw new IllegalStateException(Agent.problem().orElse("The JVM lacks the agent or -XX:hashCode=2."));
+            throw new IllegalStateException(
+                    Agent.problem().orElse("The JVM was started without the agent or -XX:hashCode=2."));
         }
         if (ScheduledThread.isHeld() || ScheduledThread.isDriver()) {
-            throw new IllegalStateException("A simulation cannot start inside of another one.");
+            throw new IllegalStateException("Simulations cannot be nested.");
         }
         SimulatedJvm jvm = new SimulatedJvm(world);
         if (ONE_RUN.availablePermits() == 0 && !HAS_WAITED.getAndSet(true)) {
-            System.err.println("The simulations of one JVM take turns; fork more JVMs to run them in parallel.");
+            System.err.println("A JVM runs one simulation at a time; fork more JVMs to run them in parallel.");
         }
         ONE_RUN.acquireUninterruptibly();
         jvm.begin();

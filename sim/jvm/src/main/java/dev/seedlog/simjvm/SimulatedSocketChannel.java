@@ -354,7 +354,7 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
     public SocketChannel shutdownOutput() throws IOException {
         Connection open = requireConnection();
         if (peer == Peer.BROKER && isEstablished) {
-            throw process.reject("closes half of a connection to a broker", "close all of it");
+            throw process.reject("half-closes a connection to a broker", "close the connection completely");
         }
         if (output == StreamState.OPEN && isEstablished) {
             output = StreamState.ENDING;

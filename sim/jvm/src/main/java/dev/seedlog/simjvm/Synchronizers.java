@@ -57,7 +57,7 @@ final class Synchronizers {
                 cancel.invoke(blocker, ownNode(read(TAIL, blocker), PREVIOUS), false, false);
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot leave the queue of " + blocker, e);
+            throw new IllegalStateException("failed to leave the queue of " + blocker, e);
         }
     }
 
@@ -73,7 +73,7 @@ final class Synchronizers {
         try {
             return field.get(target);
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("cannot read " + field, e);
+            throw new IllegalStateException("failed to read " + field, e);
         }
     }
 

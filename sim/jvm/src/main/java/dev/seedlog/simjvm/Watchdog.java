@@ -39,7 +39,8 @@ final class Watchdog {
             heapCheckNanos = nowNanos;
             if (hasGrown()) {
                 System.gc();
-                return hasGrown() ? "The run keeps more than " + maxGrowthMb + " MB (-D" + HEAP_PROPERTY + ")." : null;
+                return hasGrown() ? "The run retains more than " + maxGrowthMb + " MB (-D" + HEAP_PROPERTY + ")."
+                        : null;
             }
         }
         return null;

@@ -307,9 +307,9 @@ public final class ServerNode {
     /** Describes its process and its registration. */
     public String describe() {
         if (!node.running()) {
-            return node.fatalReason() == null ? "it does not run" : "it exited: " + node.fatalReason();
+            return node.fatalReason() == null ? "it is not running" : "it exited: " + node.fatalReason();
         }
-        String process = node.paused() ? "it is paused" : node.bootstrap() == null ? "it is starting" : "it runs";
+        String process = node.paused() ? "it is paused" : node.bootstrap() == null ? "it is starting" : "it is running";
         BrokerImage broker = metadata.newest().cluster().broker(id());
         String registration = broker == null ? ", not registered" : broker.fenced() ? ", fenced" : ", not fenced";
         return isBroker() ? process + registration : process;

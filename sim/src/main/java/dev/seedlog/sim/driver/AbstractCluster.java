@@ -93,7 +93,7 @@ abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
     public N leaderOf(String topic, int partition) {
         AtomicReference<N> leader = new AtomicReference<>();
         awaitUntil(
-                topic + "-" + partition + " has a leader that serves",
+                topic + "-" + partition + " has a leader that is serving requests",
                 () -> {
                     PartitionImage image = partitionImage(topic, partition);
                     if (image == null || !image.hasLeader()) {

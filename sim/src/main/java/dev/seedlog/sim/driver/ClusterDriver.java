@@ -93,7 +93,7 @@ public interface ClusterDriver extends AutoCloseable {
 
     /** Waits until another broker than this one leads a partition and serves, and returns it. */
     default ClusterNode awaitLeaderOtherThan(String topic, int partition, int brokerId) {
-        awaitUntil("another node than " + brokerId + " leads " + topic + "-" + partition,
+        awaitUntil("a node other than " + brokerId + " leads " + topic + "-" + partition,
                 () -> leaderOf(topic, partition).id() != brokerId);
         return leaderOf(topic, partition);
     }

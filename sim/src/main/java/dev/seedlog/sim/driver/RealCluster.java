@@ -106,7 +106,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         try {
             directory = Files.createTempDirectory("seedlog-cluster-");
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot create the directory of a cluster; check java.io.tmpdir", e);
+            throw new UncheckedIOException("failed to create the cluster directory; check java.io.tmpdir", e);
         }
     }
 
@@ -307,7 +307,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete the cluster's directory " + directory, e);
+            throw new UncheckedIOException("failed to delete the cluster's directory " + directory, e);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -150,7 +150,7 @@ public final class RealClusterNode implements ClusterNode {
     public RealClusterNode start() {
         cluster.requireOpen();
         if (isRunning()) {
-            throw new IllegalStateException(this + " is running: stop or kill it before it is started again");
+            throw new IllegalStateException(this + " is running: stop or kill it before starting it again");
         }
         checkExit();
         NodeConfig config = nodeConfig();
@@ -166,7 +166,7 @@ public final class RealClusterNode implements ClusterNode {
         try {
             options.fileAccess().createDirectories(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot create the directory of " + this, e);
+            throw new UncheckedIOException("failed to create the directory of " + this, e);
         }
         // Waits for the last threads of a process that has exited.
         kill();
@@ -305,7 +305,7 @@ public final class RealClusterNode implements ClusterNode {
     /** The state of its process, for a failure message. */
     String describe() {
         if (!isRunning()) {
-            return exitReason() == null ? "it does not run" : "it exited: " + exitReason();
+            return exitReason() == null ? "it is not running" : "it exited: " + exitReason();
         }
         if (!isResponsive()) {
             return "it is paused";
@@ -313,7 +313,7 @@ public final class RealClusterNode implements ClusterNode {
         if (!status.wasReady()) {
             return "it is starting";
         }
-        return isServing() ? "it serves" : "it runs, but is fenced or shutting down";
+        return isServing() ? "it is serving requests" : "it is running, but is fenced or shutting down";
     }
 
     @Override

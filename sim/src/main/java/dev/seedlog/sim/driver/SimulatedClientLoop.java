@@ -38,7 +38,7 @@ final class SimulatedClientLoop implements ClientLoop {
     @Override
     public void awaitUntil(String what, BooleanSupplier condition) {
         if (!world.runUntil(condition, TIMEOUT_NANOS)) {
-            throw new AssertionError("not within a minute of virtual time: " + what);
+            throw new AssertionError("timed out after a minute of virtual time waiting for: " + what);
         }
     }
 

@@ -200,7 +200,7 @@ public final class SimulatedNode implements ClusterNode {
     @Override
     public SimulatedNode start() {
         if (isRunning()) {
-            throw new IllegalStateException(this + " is running: stop or kill it before it is started again");
+            throw new IllegalStateException(this + " is running: stop or kill it before starting it again");
         }
         checkExit();
         applyConfig();

@@ -161,7 +161,7 @@ public final class WireClient implements AutoCloseable {
     private void run(Consumer<ShardEnv> task) {
         AtomicBoolean isDone = new AtomicBoolean();
         loop.execute(task.andThen(env -> isDone.set(true)));
-        loop.awaitUntil("a turn of the client", isDone::get);
+        loop.awaitUntil("an iteration of the client's event loop", isDone::get);
     }
 
     /** The bytes of a request with its size and header, for {@link #sendRaw}. The client id is {@code test}. */

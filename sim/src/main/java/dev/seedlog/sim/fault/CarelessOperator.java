@@ -110,7 +110,7 @@ final class CarelessOperator {
             return FaultOutcome.incomplete("the broker was started again, or its disk failed");
         }
         if (!machines.budget().allowsLostDisk(victim.server)) {
-            return FaultOutcome.incomplete("after the shutdown, the fault budget forbade the mistake");
+            return FaultOutcome.incomplete("after the shutdown, the fault budget forbade the operator error");
         }
         Runnable mistake = victim.mistakes.generate(random);
         if (mistake != null) {

@@ -112,8 +112,8 @@ public final class Episodes {
             case REFUSE -> "no peer tried to connect";
             case SLOW_DISK, STUCK_DISK -> "the node flushed nothing";
             case READ_ERROR, WRITE_ERROR, FLUSH_ERROR, FULL_DISK -> "no disk operation failed";
-            case BIT_ROT, MISDIRECTED_WRITE -> "the node did not read the damaged bytes";
-            case STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, WRONG_STORE -> "it hit no request to the object store";
+            case BIT_ROT, MISDIRECTED_WRITE -> "the node did not read the corrupt bytes";
+            case STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, WRONG_STORE -> "no object store request was affected";
             case RARE_PATHS -> "no node took this path";
             default -> "no process noticed it";
         });

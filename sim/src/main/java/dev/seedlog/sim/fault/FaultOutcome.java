@@ -26,7 +26,7 @@ public interface FaultOutcome {
 
     /** A fault that was injected in vain. */
     static FaultOutcome hitNothing(String reason) {
-        return () -> "hit nothing: " + reason;
+        return () -> "had no effect: " + reason;
     }
 
     /** A fault of which only the first step happened. */

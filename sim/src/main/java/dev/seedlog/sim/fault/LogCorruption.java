@@ -111,7 +111,7 @@ public final class LogCorruption {
 
     private FaultOutcome outcomeOf(Runnable attempt) {
         if (corruption != null) {
-            return FaultOutcome.skipped("the node already has a damaged file");
+            return FaultOutcome.skipped("the node already has a corrupt file");
         }
         attempt.run();
         if (corruption != null) {
@@ -120,7 +120,8 @@ public final class LogCorruption {
         if (!server.node().running()) {
             return FaultOutcome.DOWN;
         }
-        return budget.allowsCorruptLog(server) ? FaultOutcome.skipped("its variant found no bytes that may be damaged")
+        return budget.allowsCorruptLog(server)
+                ? FaultOutcome.skipped("its variant found no bytes that may be corrupted")
                 : FaultOutcome.OVER_BUDGET;
     }
 

@@ -53,7 +53,8 @@ final class MetadataCorruption {
             quarantineBefore = files.quarantine();
             healedAtNanos = Long.MAX_VALUE;
         }
-        return name != null ? FaultOutcome.HIT : FaultOutcome.skipped("its variant found no file that may be damaged");
+        return name != null ? FaultOutcome.HIT
+                : FaultOutcome.skipped("its variant found no file that may be corrupted");
     }
 
     private boolean isVoterCorrupt() {

@@ -225,7 +225,8 @@ public final class Nemesis {
     private FaultOutcome outcome(int index) {
         Fault fault = faults.get(index);
         if (fault instanceof Scheduled) {
-            return outcomes.getOrDefault(index, FaultOutcome.skipped("the faults ended before its time"));
+            return outcomes.getOrDefault(index,
+                    FaultOutcome.skipped("the fault phase ended before this fault was due"));
         }
         long hits = fault instanceof Fault.RarePath path ? site.world().faults().taken().getOrDefault(path.id(), 0L)
                 : site.world().hits().count(requireNonNull(fault.kind().hit()));

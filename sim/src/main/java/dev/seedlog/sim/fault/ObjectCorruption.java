@@ -87,7 +87,7 @@ final class ObjectCorruption {
             case 1 -> store.truncate(url, position);
             default -> store.flipBit(url, position);
         }
-        report(victim, url, List.of("is deleted", "is cut at byte " + position, "has a flipped bit").get(way));
+        report(victim, url, List.of("is deleted", "is truncated at byte " + position, "has a flipped bit").get(way));
     }
 
     private void restore(Victim victim, String url, byte[] content) {

@@ -58,7 +58,7 @@ final class ProcessFaults {
 
     FaultOutcome cutPower(long downNanos, Timing timing) {
         if (!node.powered()) {
-            return FaultOutcome.skipped("the machine is already off");
+            return FaultOutcome.skipped("the host is already off");
         }
         node.resume();
         return happen(downNanos, timing, () -> machines.cutPower(server, FaultKind.POWER_CUT));
@@ -95,7 +95,8 @@ final class ProcessFaults {
 
     /** Kills the node now, during its next event loop iteration that writes to disk, or after a rare path. */
     private FaultOutcome happen(long downNanos, Timing timing, Supplier<FaultOutcome> death) {
-        var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("the faults ended before its moment"));
+        var outcome =
+                new FaultOutcome.Pending(FaultOutcome.skipped("the fault phase ended before this fault was triggered"));
         if (!node.running() || timing == Timing.IMMEDIATE) {
             outcome.set(death.get());
             operator.startLater(downNanos);

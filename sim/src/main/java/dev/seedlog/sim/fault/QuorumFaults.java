@@ -28,7 +28,7 @@ final class QuorumFaults {
     FaultOutcome chain(RandomSource random) {
         long now = site.world().nowNanos();
         if (faults.controllers().size() < 2 || moments.controller() == 0) {
-            return FaultOutcome.skipped("it needs an active controller and a second one");
+            return FaultOutcome.skipped("it needs an active controller and a standby controller");
         }
         if (now < freeAtNanos) {
             return FaultOutcome.skipped("an earlier controller-chain is in progress");

@@ -44,7 +44,8 @@ final class ReserveWatch {
             }
             if (takenBytes > reserveBytes / UNNOTICED_PART) {
                 recorder.broken("disk-reserve-used", Scope.of(Subject.node(server.node().name())), server.node()
-                        + " wrote " + takenBytes + " bytes of records into its reserve, the last to " + path);
+                        + " wrote " + takenBytes + " bytes of records into its reserved disk space, the last to "
+                        + path);
                 takenBytes = 0;
             }
         }

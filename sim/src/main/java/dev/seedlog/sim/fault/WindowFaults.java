@@ -40,7 +40,8 @@ final class WindowFaults implements WindowDetector.Listener {
         private final Window window;
         private final boolean holdsWindow;
         private final FaultOutcome.Pending outcome =
-                new FaultOutcome.Pending(FaultOutcome.skipped("no node did that before the faults ended"));
+                new FaultOutcome.Pending(
+                        FaultOutcome.skipped("no node performed that action before the fault phase ended"));
         private int turnsToSkip;
 
         private Waiting(Scheduled fault, Window window, RandomSource random) {

@@ -40,7 +40,7 @@ final class WrongStores implements StoreObserver {
     FaultOutcome mount(ServerNode broker, long nanos, RandomSource random) {
         var earlier = copies.floorEntry(cluster.metadata().newest().storage().store().written().epoch());
         if (earlier == null) {
-            return FaultOutcome.skipped("the cluster has not stamped its store yet");
+            return FaultOutcome.skipped("the cluster has not written its fencing token to the object store yet");
         }
         boolean isEmpty = random.nextInt(2) == 0;
         boolean hitsAll = random.nextInt(2) == 0;

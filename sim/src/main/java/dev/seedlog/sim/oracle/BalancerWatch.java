@@ -61,7 +61,7 @@ final class BalancerWatch implements MetadataReplay.Observer {
                 TopicPartition name =
                         new TopicPartition(requireNonNull(image.topics().topic(id.topicId())).name(), id.partitionId());
                 recorder.broken("unsafe-reassignment", Scope.of(name),
-                        "the balancer moves " + name + " from " + move.from()
+                        "the balancer reassigns " + name + " from " + move.from()
                                 + " to " + move.to() + " (" + move.reason().label() + "), " + problem);
             }
         });
@@ -75,7 +75,7 @@ final class BalancerWatch implements MetadataReplay.Observer {
         }
         boolean mayLoseRack = move.reason() == ReassignmentReason.REQUESTED || move.to().size() < move.from().size()
                 || move.removed().stream().anyMatch(id -> state.isForced(id) || !image.cluster().isActive(id));
-        return mayLoseRack || racks(move.to(), image) >= racks(move.from(), image) ? null : "which are fewer racks";
+        return mayLoseRack || racks(move.to(), image) >= racks(move.from(), image) ? null : "which spans fewer racks";
     }
 
     private static long racks(List<Integer> brokers, MetadataImage image) {
@@ -91,7 +91,7 @@ final class BalancerWatch implements MetadataReplay.Observer {
         forEachPartition(image, (name, partition) -> {
             if (partition.replicas().containsInt(broker)) {
                 recorder.broken("wrong-unregistration", Scope.of(name),
-                        "broker " + broker + " was unregistered with a replica of " + name);
+                        "broker " + broker + " was unregistered while it still had a replica of " + name);
             }
         });
     }

@@ -243,7 +243,7 @@ public final class ClusterOracle {
     public List<Violation> violations() {
         if (!mayHaveGaps && world.probes().count("replica.gap") > 0) {
             recorder.broken("replica-gap", Scope.CLUSTER,
-                    "a follower appended behind a gap in a log that was never compacted");
+                    "a follower appended after a gap in a log that was never compacted");
         }
         recorder.finish();
         return Violation.findIn(recorder.ops());

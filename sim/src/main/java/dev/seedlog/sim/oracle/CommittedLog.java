@@ -114,7 +114,8 @@ final class CommittedLog {
             if (found != null) {
                 compare(offset, record, found, wrong);
             } else if (!isInside || !rule.isCompacted() || needed.containsKey(offset)) {
-                wrong.add(offset, "lacks offset " + offset + ", " + record.describe() + " from epoch " + record.epoch()
+                wrong.add(offset, "is missing offset " + offset + ", " + record.describe() + " from epoch "
+                        + record.epoch()
                         + (isInside && rule.isCompacted() ? ", although " + needed.get(offset)
                                 : "; its log ends at " + replica.endOffset() + ", and should end at " + endOffset));
             }
@@ -132,8 +133,8 @@ final class CommittedLog {
 
     private static void compare(long offset, Entry known, Entry other, Differences wrong) {
         if (!known.equals(other)) {
-            wrong.add(offset, "has another record at offset " + offset + ", of epoch " + other.epoch()
-                    + ", than the one that was committed in epoch " + known.epoch());
+            wrong.add(offset, "has a record at offset " + offset + ", from epoch " + other.epoch()
+                    + ", that differs from the record committed in epoch " + known.epoch());
         }
     }
 }

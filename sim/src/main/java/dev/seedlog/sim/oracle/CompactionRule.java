@@ -28,7 +28,7 @@ record CompactionRule(boolean isCompacted, long expiredBelow) {
             Map.Entry<Long, Kind> marker =
                     record.kind() == Kind.TRANSACTIONAL ? nextMarkers.get(record.producerId()) : null;
             if (marker != null && present.contains(offset)) {
-                needed.put(marker.getKey(), "it decides offset " + offset);
+                needed.put(marker.getKey(), "it is the transaction marker for offset " + offset);
             }
             if (record.kind().isMarker()) {
                 nextMarkers.put(record.producerId(), Map.entry(offset, record.kind()));
@@ -40,9 +40,9 @@ record CompactionRule(boolean isCompacted, long expiredBelow) {
                 if (newest == null && record.isTombstone()) {
                     addUnlessExpired(needed, offset);
                 } else if (newest == null) {
-                    needed.put(offset, "it is the newest of its key");
+                    needed.put(offset, "it is the latest record for its key");
                 } else if (present.contains(offset)) {
-                    needed.putIfAbsent(newest, "it deletes offset " + offset);
+                    needed.putIfAbsent(newest, "it is the tombstone for offset " + offset);
                 }
             }
         });
@@ -51,7 +51,7 @@ record CompactionRule(boolean isCompacted, long expiredBelow) {
 
     private void addUnlessExpired(Map<Long, String> needed, long offset) {
         if (offset >= expiredBelow) {
-            needed.put(offset, "delete.retention.ms is not over");
+            needed.put(offset, "delete.retention.ms has not elapsed");
         }
     }
 }

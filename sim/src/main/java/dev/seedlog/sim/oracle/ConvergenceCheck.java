@@ -105,13 +105,13 @@ final class ConvergenceCheck {
     private @Nullable String unrecovered(long settleNanos) {
         if (!converges(() -> clients.unfinished() == null)) {
             String unfinished = clients.unfinished();
-            return unfinished == null ? "a node has ended" : unfinished;
+            return unfinished == null ? "a node has exited" : unfinished;
         }
         if (!converges(() -> CorruptFiles.corruptReplicas(cluster).isEmpty())) {
-            return "damage was not repaired: " + CorruptFiles.corruptReplicas(cluster);
+            return "corruption was not repaired: " + CorruptFiles.corruptReplicas(cluster);
         }
         if (!converges(() -> placement.unsettled().isEmpty())) {
-            return "partitions have not come to rest: " + placement.unsettled();
+            return "partitions have not stabilized: " + placement.unsettled();
         }
         // The election after the last fault may take several epochs, which are no repeated elections.
         if (!converges(() -> cluster.nodes().stream().anyMatch(ServerNode::isActiveController))) {

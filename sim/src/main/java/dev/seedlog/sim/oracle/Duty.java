@@ -5,7 +5,7 @@ enum Duty {
 
     FENCING("fenced broker", Evidence.COMMIT, Storage.DURABLE),
     RESIGNATION("resigned as the leader of", Evidence.EVENT, Storage.VOLATILE),
-    ISR_SHRINK("proposed an ISR without the followers that lack a record of", Evidence.EVENT, Storage.VOLATILE),
+    ISR_SHRINK("proposed an ISR without the followers that are missing a record of", Evidence.EVENT, Storage.VOLATILE),
     SESSION("removed the silent member", Evidence.COMMIT, Storage.DURABLE),
     REVOCATION("removed the member that does not revoke,", Evidence.COMMIT, Storage.DURABLE),
     CLASSIC_SESSION("removed the silent classic member", Evidence.RESPONSE, Storage.DURABLE),

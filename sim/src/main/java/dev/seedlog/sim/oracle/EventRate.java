@@ -100,8 +100,8 @@ public final class EventRate {
         if (rate > max) {
             List<String> busiest = world.nodes().stream().sorted(Comparator.comparingLong(this::turnRate).reversed())
                     .limit(MAX_NAMED).map(node -> node + " " + turnRate(node)).toList();
-            throw new Exceeded(rate + " " + what + " a second, and the workload explains " + max
-                    + " at most; turns a second: " + String.join(", ", busiest));
+            throw new Exceeded(rate + " " + what + " per second, but the workload explains at most " + max
+                    + "; event loop iterations per second: " + String.join(", ", busiest));
         }
     }
 

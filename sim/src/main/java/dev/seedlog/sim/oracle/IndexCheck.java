@@ -39,7 +39,7 @@ record IndexCheck(SimDisk disk, String directory, Differences wrong) {
             long offset = baseOffset + index.getInt();
             if (timestamps.getOrDefault(offset, -1L) != timestampMs) {
                 wrong.add(offset, "has a time index with timestamp " + timestampMs + " up to offset " + offset
-                        + ", where another one is the largest");
+                        + ", which is not the largest timestamp in that range");
             }
         }
     }

@@ -112,7 +112,7 @@ final class MarkerCheck {
             if (matched < found.size() && found.get(matched).equals(marker)) {
                 matched++;
             } else if (!unused.remove(Boolean.valueOf(marker.isCommit))) {
-                wrong.accept(marker, "lacks the " + marker.describe(writer) + ", which its coordinator decided"
+                wrong.accept(marker, "is missing the " + marker.describe(writer) + ", which its coordinator decided"
                         + (matched < found.size() ? "; instead it has the " + found.get(matched).describe(writer)
                                 : ""));
                 return;

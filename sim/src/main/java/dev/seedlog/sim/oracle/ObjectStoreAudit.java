@@ -128,7 +128,7 @@ final class ObjectStoreAudit implements StoreObserver {
             SegmentName name = SegmentName.ofKey(object.getKey());
             String url = uploaded.prefix + object.getKey();
             if ((name == null || uploaded.lists(name)) && !Arrays.equals(object.getValue(), store.read(url))) {
-                return "needs " + url + ", which is missing or damaged";
+                return "needs " + url + ", which is missing or corrupt";
             }
         }
         long localStart = cluster.broker(requireNonNull(topic.partitions().get(partition.partition())).leader())

@@ -17,12 +17,12 @@ record Placement(CommittedMetadata metadata, ClusterWork work) {
             TopicPartition partition = new TopicPartition(topic.name(), number);
             ClusterWork.ExpectedReplicas expected = work.expectedReplicas().get(partition);
             if (image.assignment().isChanging()) {
-                unsettled.add(partition + " is being moved: " + image);
+                unsettled.add(partition + " is being reassigned: " + image);
             } else if (!new TreeSet<>(image.isr()).equals(new TreeSet<>(image.replicas()))) {
                 unsettled.add("not all replicas of " + partition + " are in sync: " + image);
             } else if (expected != null && expected.topicId().equals(id)
                     && !expected.replicas().equals(image.replicas())) {
-                unsettled.add(partition + " was to be on " + expected.replicas() + " and is on " + image.replicas());
+                unsettled.add(partition + " should be on " + expected.replicas() + " but is on " + image.replicas());
             }
         }));
         return unsettled;

@@ -40,7 +40,7 @@ final class QuarantineCheck {
             }
             leftBytes -= cursor.batch().sizeBytes();
         }
-        return leftBytes == 0 ? null : "its last " + leftBytes + " bytes are no batch";
+        return leftBytes == 0 ? null : "its last " + leftBytes + " bytes are not a batch";
     }
 
     private static Set<Batch> durableBatches(SimDisk disk, String directory) {

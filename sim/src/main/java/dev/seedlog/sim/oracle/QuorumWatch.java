@@ -42,7 +42,8 @@ public final class QuorumWatch implements QuorumObserver {
     @Override
     public void leads(int nodeId, int epoch) {
         int leader = leaders.computeIfAbsent(epoch, unseen -> nodeId);
-        Invariant.check(leader == nodeId, "quorum-one-leader", "nodes %d and %d lead one epoch", leader, nodeId);
+        Invariant.check(leader == nodeId, "quorum-one-leader", "nodes %d and %d are both leaders in the same epoch",
+                leader, nodeId);
     }
 
     @Override
@@ -52,6 +53,7 @@ public final class QuorumWatch implements QuorumObserver {
         Map.Entry<Long, CommittedBatch> before = committed.lowerEntry(batch.baseOffset());
         boolean follows = before == null || before.getValue().nextOffset() <= batch.baseOffset();
         Invariant.check(follows && known.equals(batch), "quorum-committed-same",
-                "node %d has committed another batch than others at offset %d", nodeId, batch.baseOffset());
+                "node %d has committed a different batch than the other nodes at offset %d", nodeId,
+                batch.baseOffset());
     }
 }

@@ -53,7 +53,7 @@ final class RecoveryCheck {
         for (ServerNode member : members) {
             if (!member.isServing()) {
                 return new Obstacle(Scope.of(Subject.node(member.node().name())),
-                        "node " + member.id() + " does not serve: " + member.describe());
+                        "node " + member.id() + " is not serving requests: " + member.describe());
             }
         }
         List<Partition> partitions = partitions(members);
@@ -61,7 +61,7 @@ final class RecoveryCheck {
         for (Partition partition : partitions) {
             if (!isPlaced(partition, members)) {
                 return new Obstacle(Scope.of(partition.name),
-                        partition.name + " lacks a leader or a replica in sync: " + partition.state);
+                        partition.name + " is missing a leader or an in-sync replica: " + partition.state);
             }
         }
         for (Partition partition : partitions) {
@@ -118,7 +118,7 @@ final class RecoveryCheck {
                 return "broker " + member.id() + " does not have exactly one log";
             }
             if (CorruptFiles.isCorrupt(member, partition.name)) {
-                return "the log of broker " + member.id() + " is damaged";
+                return "the log of broker " + member.id() + " is corrupt";
             }
         }
         if (left.size() > 1) {

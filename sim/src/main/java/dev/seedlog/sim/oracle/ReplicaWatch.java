@@ -295,7 +295,7 @@ public final class ReplicaWatch implements LogObserver {
                 log(topicId, requireNonNull(partition(directory))).maxHighWatermark);
         if (violation != null) {
             recorder.broken("deleted-too-early", Scope.of(requireNonNull(partition(directory))),
-                    node.name() + " takes " + directory + "/" + fileName + " for refetched, but " + violation);
+                    node.name() + " treats " + directory + "/" + fileName + " as refetched, but " + violation);
         }
     }
 

@@ -90,7 +90,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
 
     private String tooEarly(String part, long endOffset, long bytesBehind) {
         return "deletes the " + part + " before offset " + endOffset + ", which is not older than " + retentionMs
-                + " ms, though only " + bytesBehind + " bytes are behind it";
+                + " ms, though only " + bytesBehind + " bytes follow it";
     }
 
     private boolean isExpired(byte[] segment, long nowMs) {

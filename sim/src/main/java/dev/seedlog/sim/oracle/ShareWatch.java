@@ -148,7 +148,7 @@ final class ShareWatch implements ReplicaWatch.Observer {
                 .filter(letter -> !letters.contains(letter) && !resetGroups.contains(letter.groupId)).findFirst()
                 .ifPresent(letter -> recorder.broken("dead-letter-lost", Scope.of(letter.partition).at(letter.offset),
                         "group " + letter.groupId + " has rejected offset " + letter.offset + " of " + letter.partition
-                                + ", which has no dead letter"));
+                                + ", which is not in the dead-letter topic"));
     }
 
     private void addDecisions(ShareValue.Acks sent, OpType type, Map<Letter, ShareValue.AckType> decisions) {

@@ -77,7 +77,7 @@ record SnapshotWatch(MetadataReplay replay, Recorder recorder) implements Quorum
                 .filter(name -> !Objects.equals(expected.get(name), found.get(name))).findFirst()
                 .map(name -> "differs in " + name.stream().map(String::valueOf).collect(Collectors.joining(" "))
                         + ": it has " + found.getOrDefault(name, "nothing")
-                        + ", and the committed log has " + expected.getOrDefault(name, "nothing"));
+                        + ", but the committed log has " + expected.getOrDefault(name, "nothing"));
     }
 
     /** Each object of a state by its kind and key. The encoder of snapshots has no part in this. */

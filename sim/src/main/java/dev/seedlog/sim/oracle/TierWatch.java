@@ -197,7 +197,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
             Differences wrong) {
         long endOffset = next.segments().endOffset();
         if (next.leaderEpoch() < last.leaderEpoch()) {
-            wrong.add(endOffset, "after one of epoch " + last.leaderEpoch());
+            wrong.add(endOffset, "after a manifest from epoch " + last.leaderEpoch());
         } else if (endOffset < last.segments().endOffset() && !isAfterTurnOff
                 && !last.segments().all().isEmpty() && !recorder.isBeyondBudget()) {
             wrong.add(endOffset,
@@ -213,9 +213,9 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         Differences wrong = (offset, what) -> broken("wrong-upload", Scope.of(partition).at(offset),
                 subject + ", whose segment " + segment.name() + " " + what);
         if (batches == null || index == null) {
-            wrong.add(segment.baseOffset(), "lacks an object");
+            wrong.add(segment.baseOffset(), "is missing an object");
         } else if (batches.length != segment.sizeBytes() || index.length != segment.indexBytes()) {
-            wrong.add(segment.baseOffset(), "has an object of another size");
+            wrong.add(segment.baseOffset(), "has an object of the wrong size");
         } else {
             new UploadCheck(replicas.log(topicId, partition), replicas.ruleOf(topicId, partition),
                     recorder.isBeyondBudget(), wrong).check(segment, startOffset, batches, SegmentIndex.decode(index));

@@ -30,7 +30,7 @@ record UploadCheck(CommittedLog log, CompactionRule rule, boolean isBeyondBudget
         }
         if (!rule.isCompacted()) {
             LongStream.range(fromOffset, segment.endOffset()).filter(offset -> !uploaded.containsKey(offset)).limit(1)
-                    .forEach(offset -> wrong.add(offset, "lacks offset " + offset));
+                    .forEach(offset -> wrong.add(offset, "is missing offset " + offset));
         }
         // A marker may be committed and not read yet.
         if (log.endOffset >= log.maxHighWatermark) {

@@ -92,7 +92,7 @@ final class Conversation {
             mark.data(to, isRequest, id + "/" + correlationId, frame.capacity());
         } catch (RuntimeException e) {
             // Hostile clients send anything, and SASL tokens may come without a header.
-            mark.status("fail").addDetail("It cannot be decoded: " + e);
+            mark.status("fail").addDetail("Failed to decode the message: " + e);
         }
     }
 
@@ -115,7 +115,7 @@ final class Conversation {
     private int decodeResponse(Mark mark, WireReader in, ByteBuffer frame) {
         Request request = pending.remove(frame.getInt());
         if (request == null) {
-            throw in.malformed("correlation_id", "no request has it");
+            throw in.malformed("correlation_id", "no matching request");
         }
         ResponseHeader header = ResponseHeader.read(in, request.api.responseHeaderVersion(request.version));
         WireMessage response = request.api.readResponse(in, request.version);

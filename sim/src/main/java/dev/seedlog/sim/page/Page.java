@@ -120,7 +120,7 @@ public final class Page {
         marks.forEach((kind, kept) -> {
             kept.stream().filter(mark -> !evidence.contains(mark)).forEach(all::add);
             if (dropped.containsKey(kind)) {
-                allNotes.add(String.format(Locale.ROOT, "Of %,d %s events, the page has the %,d from %s to %s.",
+                allNotes.add(String.format(Locale.ROOT, "Of %,d %s events, the timeline shows the %,d from %s to %s.",
                         kept.size() + dropped.get(kind), kind.word(), kept.size(),
                         Report.seconds(kept.getFirst().beginNanos()), Report.seconds(kept.getLast().beginNanos())));
             }

@@ -39,8 +39,8 @@ public final class Durations {
     public static long parseNanos(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("\"" + text + "\" is no duration such as \"12s\" or \"300ms\"; the "
-                    + "units are us, ms, s, m and h");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a duration such as \"12s\" or \"300ms\"; the units are us, ms, s, m and h");
         }
         long unitNanos = requireNonNull(UNITS.get(parts.group(2))).toNanos(1);
         BigInteger nanos = new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(unitNanos)).toBigInteger();

@@ -136,7 +136,7 @@ public sealed interface Fault {
     record LinkCondition(FaultKind kind, int permille) implements Fault {
         /** @throws IllegalArgumentException for another kind, or if the probability is out of range */
         public LinkCondition {
-            require(kind == FaultKind.SLOW_PERIODS || kind == FaultKind.CHUNKS, kind, "is no condition of links");
+            require(kind == FaultKind.SLOW_PERIODS || kind == FaultKind.CHUNKS, kind, "is not a link condition");
             requireProbability(kind, permille);
         }
 

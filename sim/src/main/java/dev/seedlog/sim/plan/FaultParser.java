@@ -56,7 +56,7 @@ final class FaultParser {
         }
         Target target = target(parts.group("target"));
         if (target == null || !kind.accepts(target)) {
-            throw new IllegalArgumentException("'" + parts.group("target") + "' is no target of " + kind.id()
+            throw new IllegalArgumentException("'" + parts.group("target") + "' is not a valid target for " + kind.id()
                     + "; write '" + String.join("' or '", examples(kind)) + "'");
         }
         String variant = parts.group("variant");
@@ -93,14 +93,15 @@ final class FaultParser {
     private static Timing timing(@Nullable String text) {
         return Arrays.stream(Timing.values()).filter(timing -> timing.text().equals(text == null ? "" : text))
                 .findFirst().orElseThrow(() -> new IllegalArgumentException("'" + String.valueOf(text).strip()
-                        + "' is no timing; write 'during a write' or 'after a rare path'"));
+                        + "' is not a valid timing; write 'during a write' or 'after a rare path'"));
     }
 
     private static int millis(@Nullable String duration) {
         long nanos = duration == null ? 0 : Durations.parseNanos(duration);
         int millis = (int) Nanos.toMillis(nanos);
         if (Nanos.ofMillis(millis) != nanos) {
-            throw new IllegalArgumentException("a fault needs whole milliseconds, up to 24 days, not " + duration);
+            throw new IllegalArgumentException(
+                    "fault times must be whole milliseconds, up to 24 days, not " + duration);
         }
         return millis;
     }

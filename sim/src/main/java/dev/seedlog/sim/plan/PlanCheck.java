@@ -45,7 +45,7 @@ public final class PlanCheck {
         plan.workload().topics().forEach(topic -> add(problems, topic, problemOf(topic)));
         plan.workload().clients().forEach(client -> add(problems, client, problemOf(client)));
         plan.faults().stream().filter(fault -> !hasTargetOf(fault)).forEach(fault -> add(problems, fault,
-                "the plan lacks the target of the fault '" + fault + "'; it has " + choicesFor(fault)));
+                "the plan does not define the target of the fault '" + fault + "'; it has " + choicesFor(fault)));
         return problems.stream().findFirst();
     }
 
@@ -90,12 +90,12 @@ public final class PlanCheck {
         for (String name : client.topics()) {
             TopicPlan topic = topic(name).orElse(null);
             if (topic == null) {
-                return client.id() + " uses the topic '" + name + "', which the plan lacks; it has "
+                return client.id() + " uses the topic '" + name + "', which the plan does not define; it has "
                         + join(topicNames());
             }
             if (topic.transactional() ? client instanceof ProducerPlan : client instanceof TransactionPlan) {
-                return client.id() + " cannot use '" + name + "': transactions, and only they, write to topics of the "
-                        + "kinds :transactional and :compacted-transactional";
+                return client.id() + " cannot use '" + name + "': topics of the kinds :transactional and"
+                        + " :compacted-transactional require transactions, and transactions require such topics";
             }
         }
         return null;

@@ -75,13 +75,13 @@ final class EdnBinder {
             return constants[choose(node, Stream.of(constants).map(each -> EdnNames.of((Enum<?>) each)).toList())];
         }
         if (plain == String.class) {
-            return node.as(String.class, "a text in quotes");
+            return node.as(String.class, "a quoted string");
         }
         return plain == boolean.class ? node.as(Boolean.class, "true or false") : number(node, plain);
     }
 
     private static Object number(EdnNode node, Class<?> type) {
-        long number = node.as(Long.class, "a whole number");
+        long number = node.as(Long.class, "an integer");
         Number narrowed = number;
         if (type == int.class || type == Integer.class) {
             narrowed = (int) number;
@@ -99,7 +99,7 @@ final class EdnBinder {
         List<String> keywords = names.stream().map(name -> ":" + name).toList();
         int index = keywords.indexOf(node.toString());
         if (index < 0) {
-            throw node.error((node.isMissing() ? "this key needs one of " : node + " is none of ")
+            throw node.error((node.isMissing() ? "this key needs one of " : node + " is not one of ")
                     + String.join(" ", keywords) + Spelling.hint(node.toString(), keywords));
         }
         return index;
@@ -143,7 +143,7 @@ final class EdnBinder {
         } catch (InvocationTargetException e) {
             throw node.error(String.valueOf(e.getTargetException().getMessage()));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot create " + type, e);
+            throw new IllegalStateException("failed to create " + type, e);
         }
     }
 

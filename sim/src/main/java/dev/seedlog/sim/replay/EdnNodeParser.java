@@ -31,7 +31,7 @@ final class EdnNodeParser {
         parser.advance(0);
         EdnNode root = parser.value(parser.input.line, "", 0);
         if (parser.advance(0) != Token.END_OF_INPUT) {
-            throw parser.error("a plan is one map in { }, and this is more than one value");
+            throw parser.error("a plan must be a single map in { }, but there is more than one value");
         }
         return root;
     }
@@ -67,7 +67,7 @@ final class EdnNodeParser {
 
     private Object scalar(String expected) {
         if (token instanceof Token || token instanceof Tag) {
-            throw error(token == Token.END_OF_INPUT ? "it is cut short"
+            throw error(token == Token.END_OF_INPUT ? "the plan is truncated"
                     : "expected " + expected + "; maps are in { }, and lists in [ ]");
         }
         return token;
@@ -76,7 +76,7 @@ final class EdnNodeParser {
     /** Moves to the next token that {@code #_} does not discard. */
     private Object advance(int depth) {
         if (depth > MAX_DEPTH) {
-            throw error("it is nested too deeply for a plan");
+            throw error("the plan is nested too deeply");
         }
         for (token = scan(); token == Token.DISCARD; token = scan()) {
             advance(depth + 1);
@@ -89,8 +89,8 @@ final class EdnNodeParser {
         try {
             return scanner.nextToken(input);
         } catch (EdnException | IllegalArgumentException e) {
-            throw error(input.position > input.text.length() ? "it is cut short, or a quote is missing"
-                    : "this is no EDN (" + e.getMessage() + "); durations and faults stand in quotes, as \"12s\"");
+            throw error(input.position > input.text.length() ? "the plan is truncated, or a quote is missing"
+                    : "invalid EDN (" + e.getMessage() + "); durations and faults must be quoted, as in \"12s\"");
         }
     }
 

@@ -56,7 +56,7 @@ final class EdnWriter {
         try {
             value = component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + component, e);
+            throw new IllegalStateException("failed to read " + component, e);
         }
         if (value != null) {
             items.add(entry(":" + EdnNames.of(component),

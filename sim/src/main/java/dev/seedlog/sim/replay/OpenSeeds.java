@@ -71,7 +71,7 @@ public final class OpenSeeds {
             throw new BadPlanException(file + ": its run had no violation; delete the file");
         }
         if (!SKIPPABLE.contains(violation)) {
-            throw new BadPlanException(file + ": " + violation + " is a violation of safety, which is never skipped");
+            throw new BadPlanException(file + ": " + violation + " is a safety violation, which is never skipped");
         }
         return violation;
     }
@@ -88,7 +88,7 @@ public final class OpenSeeds {
     public String reason(long seed) {
         OpenPlan plan = plans.get(seed);
         if (plan == null) {
-            throw new IllegalArgumentException("seed " + seed + " is not open");
+            throw new IllegalArgumentException("seed " + seed + " is not a known failure");
         }
         return "seed " + seed + " is skipped: its " + plan.violation() + " is a known failure, saved in " + plan.file();
     }

@@ -51,7 +51,7 @@ public record PlanFile(int version, @Nullable String violation, @Nullable String
      */
     public static PlanFile read(Path file) throws IOException {
         if (Files.size(file) > MAX_BYTES) {
-            throw new BadPlanException("it is too large for a plan");
+            throw new BadPlanException("the file is too large for a plan");
         }
         return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
     }

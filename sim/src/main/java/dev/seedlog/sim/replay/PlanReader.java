@@ -51,7 +51,7 @@ final class PlanReader {
     PlanFile read() {
         int version = binder.read(root.get("version"), Integer.class, PlanFile.VERSION);
         if (version != PlanFile.VERSION) {
-            throw root.get("version").error("it has version " + version + ", and this build reads version "
+            throw root.get("version").error("the plan has version " + version + ", but this build reads version "
                     + PlanFile.VERSION + "; replay it with the build that wrote it");
         }
         List<Fault> faults = list(root.get("faults"), (item, index) -> binder.read(item, Fault.class));
@@ -102,7 +102,7 @@ final class PlanReader {
             String name = key.toString();
             if (ConfigDefinition.BROKER.find(name).isEmpty() && ListenerKey.parse(name).isEmpty()) {
                 throw node.error(
-                        "nodes have no such configuration" + Spelling.hint(name, ConfigDefinition.BROKER.names()));
+                        "unknown node setting" + Spelling.hint(name, ConfigDefinition.BROKER.names()));
             }
         });
         try {

@@ -61,7 +61,7 @@ final class EventText {
         try {
             return component.getAccessor().invoke(event);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + component + " of " + event.getClass(), e);
+            throw new IllegalStateException("failed to read " + component + " of " + event.getClass(), e);
         }
     }
 }

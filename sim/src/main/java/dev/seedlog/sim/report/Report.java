@@ -42,7 +42,7 @@ public final class Report {
 
     private static void printTimeline(PrintWriter to, Excerpt timeline) {
         to.println((timeline.subject().isEmpty() ? "the cluster" : timeline.subject())
-                + (timeline.omitted() == 0 ? ":" : ", without " + timeline.omitted() + " less important events:"));
+                + (timeline.omitted() == 0 ? ":" : ", omitting " + timeline.omitted() + " less important events:"));
         int nodeWidth = timeline.events().stream().mapToInt(event -> event.node().length()).max().orElse(0);
         timeline.events().forEach(event -> to.println("  " + cut(event.format(nodeWidth))));
     }
@@ -51,7 +51,7 @@ public final class Report {
     private static void printOperations(PrintWriter to, List<String> operations, boolean hasTimeline) {
         boolean thrown = isStackTrace(operations);
         if (thrown || !hasTimeline && !operations.isEmpty()) {
-            to.println(thrown ? "  thrown:" : "  the first as clients saw it:");
+            to.println(thrown ? "  thrown:" : "  the first occurrence, as clients saw it:");
             operations.stream().limit(MAX_FRAMES).forEach(operation -> to.println("    " + cut(operation)));
         }
     }

@@ -30,9 +30,9 @@ public final class Totals {
         /** Power failures in runs beyond the fault budget. */
         CUTS_BEYOND_BUDGET("power cuts beyond the budget"),
         /** Kills and power failures during an event loop iteration that writes to disk. */
-        CUT_TURNS("turns cut in the middle"),
+        CUT_TURNS("event loop iterations interrupted"),
         /** Kills and power failures right after a rare path. */
-        CUT_AFTER_RARE_PATHS("nodes felled after a rare path"),
+        CUT_AFTER_RARE_PATHS("nodes crashed after a rare path"),
         /** Restarts of nodes. */
         RESTARTS("restarts"),
         /** Epochs of the metadata quorum with a leader. */
@@ -44,13 +44,13 @@ public final class Totals {
         /** Unclean leader elections. */
         UNCLEAN_ELECTIONS("unclean elections"),
         /** Logs with a torn end, which recovery has truncated. */
-        TORN_ENDS("torn batches cut away"),
+        TORN_ENDS("torn batches truncated"),
         /** Unflushed bytes that power failures have removed. */
         UNSYNCED_BYTES("unsynced bytes lost"),
         /** Segments after the first one of each log. */
         ROLLS("segments rolled"),
         /** Retries of batches. */
-        RETRIES("batches sent again"),
+        RETRIES("batches retried"),
         /** Assignments of group members. */
         ASSIGNMENTS("group assignments"),
         /** Offset commits of group members. */
@@ -110,17 +110,17 @@ public final class Totals {
         /** Writes of topic configurations. */
         SETTINGS("settings written"),
         /** ListOffsets responses with a log start offset above 0. */
-        MOVED_STARTS("partitions without their oldest records"),
+        MOVED_STARTS("log start offsets seen above 0"),
         /** Segments that were added to a manifest. */
         UPLOADS("segments uploaded"),
         /** Reads of records from the object store. */
         REMOTE_READS("reads of uploaded records"),
         /** Followers that started their logs after uploaded records. */
-        SKIPPED_UPLOADS("replicas begun after uploaded records"),
+        SKIPPED_UPLOADS("replicas started after uploaded records"),
         /** Objects of segments that sweeps have deleted. */
         SWEPT_OBJECTS("objects swept"),
         /** Topics that brokers have created automatically. */
-        TOPICS_USED("topics created by use"),
+        TOPICS_USED("topics auto-created"),
         /** Completed reassignments. */
         REASSIGNED("reassignments finished"),
         /** Cancelled reassignments. */
@@ -128,7 +128,7 @@ public final class Totals {
         /** Successful ListPartitionReassignments requests. */
         REASSIGNMENTS_LISTED("reassignments listed"),
         /** Elections of preferred leaders that an operator has requested. */
-        PREFERRED_ELECTED("preferred leaders elected by hand"),
+        PREFERRED_ELECTED("preferred leaders elected manually"),
         /** Successful changes of features. */
         FEATURES_CHANGED("features changed"),
         /** Upgrades of the metadata version. */
@@ -140,9 +140,9 @@ public final class Totals {
         /** Reassignments that were started with a throttle. */
         THROTTLED("reassignments throttled"),
         /** Completed balancer reassignments. */
-        BALANCER_MOVES("balancer's moves finished"),
+        BALANCER_MOVES("balancer reassignments finished"),
         /** Those that the balancer or an operator has cancelled or replaced. */
-        BALANCER_MOVES_ABANDONED("balancer's moves given up"),
+        BALANCER_MOVES_ABANDONED("balancer reassignments abandoned"),
         /** Completed reassignments away from a broker that was down and was not being decommissioned. */
         DEAD_REPLICAS_REPLACED("replicas of dead brokers replaced"),
         /** Balances that an operator has requested, and that are complete or cancelled. */
@@ -154,7 +154,7 @@ public final class Totals {
         /** Those that have joined again. */
         BROKERS_ADDED("brokers added"),
         /** Brokers that have entered maintenance. */
-        MAINTENANCES("maintenances begun"),
+        MAINTENANCES("brokers put into maintenance"),
         /** Restarts that can-stop has allowed. */
         STOPS_ALLOWED("stops allowed"),
         /** Restarts that can-stop has delayed. */
@@ -168,29 +168,29 @@ public final class Totals {
         /** Transactional producers that were fenced, by another one or after a timeout. */
         FENCED("transactional producers fenced"),
         /** Produce requests of a user with the ACLs for them. */
-        PRODUCES_ALLOWED("guest's writes allowed"),
+        PRODUCES_ALLOWED("guest writes allowed"),
         /** Produce requests of a user without the ACLs for them. */
-        PRODUCES_DENIED("guest's writes denied"),
+        PRODUCES_DENIED("guest writes denied"),
         /** Fetch requests of a user with the ACLs for them. */
-        FETCHES_ALLOWED("guest's reads allowed"),
+        FETCHES_ALLOWED("guest reads allowed"),
         /** Fetch requests of a user without the ACLs for them. */
-        FETCHES_DENIED("guest's reads denied"),
+        FETCHES_DENIED("guest reads denied"),
         /** Offset commits of a user with the ACLs for them. */
-        COMMITS_ALLOWED("guest's offset commits allowed"),
+        COMMITS_ALLOWED("guest offset commits allowed"),
         /** Offset commits of a user without the ACLs for them. */
-        COMMITS_DENIED("guest's offset commits denied"),
+        COMMITS_DENIED("guest offset commits denied"),
         /** Configuration changes of a user with the ACLs for them. */
-        CONFIGS_ALLOWED("guest's settings allowed"),
+        CONFIGS_ALLOWED("guest settings allowed"),
         /** Configuration changes of a user without the ACLs for them. */
-        CONFIGS_DENIED("guest's settings denied"),
+        CONFIGS_DENIED("guest settings denied"),
         /** Changes of a SCRAM password. */
         PASSWORDS("passwords changed"),
         /** Authentication attempts with the current SCRAM password. */
-        AUTHENTICATIONS("logins accepted"),
+        AUTHENTICATIONS("authentications accepted"),
         /** Authentication attempts with a former SCRAM password, or with one that was never set. */
-        REJECTED_AUTHENTICATIONS("logins rejected"),
+        REJECTED_AUTHENTICATIONS("authentications rejected"),
         /** Voters that lost their metadata and were replaced. */
-        VOTERS_LOST("voters without their metadata");
+        VOTERS_LOST("voters that lost their metadata");
 
         private final String title;
 

@@ -119,10 +119,10 @@ public final class SeedRange {
             return result;
         }
         int same = Arrays.mismatch(result.trace().checkpoints(), again.trace().checkpoints());
-        String where = same < 0 ? "after the last thousand of entries" : "in entries " + same * 1000L + " to "
+        String where = same < 0 ? "after the last full block of 1,000 entries" : "in entries " + same * 1000L + " to "
                 + (same + 1) * 1000L;
         return result.evaluated(Verdict.NONDETERMINISTIC, List.of(new Violation("nondeterminism",
-                "a second run had the hash " + again.trace().hex() + "; they part " + where + " of the trace",
+                "a second run had the hash " + again.trace().hex() + "; the runs diverge " + where + " of the trace",
                 result.virtualNanos(), List.of())));
     }
 

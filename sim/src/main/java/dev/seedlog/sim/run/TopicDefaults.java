@@ -42,7 +42,7 @@ record TopicDefaults(Plan plan, Recorder recorder) {
         if (found != expected) {
             recorder.broken("topic-defaults", Scope.of(Subject.topic(topic.name())),
                     topic.name() + " was created with " + found + " " + what
-                            + " where the settings say " + expected);
+                            + " although the settings specify " + expected);
         }
     }
 }

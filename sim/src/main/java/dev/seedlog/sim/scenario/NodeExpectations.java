@@ -122,7 +122,7 @@ public final class NodeExpectations {
 
     /** Expects that the process ends. */
     public NodeExpectations down() {
-        context.cluster().awaitUntil(node + " is down", () -> !node.isRunning(), () -> "it runs");
+        context.cluster().awaitUntil(node + " is down", () -> !node.isRunning(), () -> "it is running");
         return this;
     }
 

@@ -194,7 +194,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Expects that another node than this one becomes the leader. */
     public SimulatedNode expectLeaderOtherThan(String partition, SimulatedNode node) {
-        return expectLeader(partition, "has another leader than " + node,
+        return expectLeader(partition, "has a leader other than " + node,
                 image -> image.hasLeader() && image.leader() != node.id());
     }
 
@@ -266,7 +266,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Expects that another node than this one becomes the active controller. */
     public SimulatedNode expectControllerOtherThan(SimulatedNode node) {
-        cluster().awaitUntil("another controller than " + node, () -> cluster().lastElection().nodeId() != node.id(),
+        cluster().awaitUntil("a controller other than " + node, () -> cluster().lastElection().nodeId() != node.id(),
                 () -> "node " + cluster().lastElection().nodeId());
         return controller();
     }
@@ -283,7 +283,7 @@ public final class Scenario implements AutoCloseable {
     /** Expects an election of a controller, perhaps the same one, in a new epoch. */
     public SimulatedNode expectElection() {
         int before = cluster().lastElection().epoch();
-        cluster().awaitUntil("a controller is elected in an epoch behind " + before,
+        cluster().awaitUntil("a controller is elected in an epoch after " + before,
                 () -> cluster().lastElection().epoch() > before, () -> "there was no election");
         return controller();
     }

@@ -67,19 +67,19 @@ public final class ScenarioBalancer {
 
     /** Expects a reassignment to be in progress, and returns the first reassignment. */
     public BalancerStatusField.MoveEntry expectMove() {
-        return expect("a move runs", status -> !status.moves().isEmpty()).moves().get(0);
+        return expect("a reassignment is in progress", status -> !status.moves().isEmpty()).moves().get(0);
     }
 
     /** Expects a stall whose subject and reason contain a text. */
     public ScenarioBalancer expectStall(String text) {
-        expect("a stall has '" + text + "'", status -> status.stalls().stream()
+        expect("the balancer reports a stall that mentions '" + text + "'", status -> status.stalls().stream()
                 .anyMatch(stall -> (stall.subject() + " " + stall.reason()).contains(text)));
         return this;
     }
 
     /** Expects the balancer to reach all goals and leave no reassignment or throttle behind. */
     public ScenarioBalancer expectRest() {
-        expect("the balancer is at rest", status -> status.state().equals(BalancerState.IDLE.name())
+        expect("the balancer is idle", status -> status.state().equals(BalancerState.IDLE.name())
                 && BalancerImage.of(context.cluster().metadata()).throttles().isEmpty());
         return this;
     }

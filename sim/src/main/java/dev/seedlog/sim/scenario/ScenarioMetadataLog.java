@@ -39,15 +39,15 @@ public final class ScenarioMetadataLog {
 
     private ScenarioMetadataLog corrupted(@Nullable String name) {
         if (name == null) {
-            throw context.cluster().failure(node + " has a metadata file to damage", "it has none");
+            throw context.cluster().failure(node + " has a metadata file to corrupt", "it has none");
         }
-        context.cluster().note(node + " has damage in its metadata file " + name);
+        context.cluster().note(node + " has corruption in its metadata file " + name);
         return this;
     }
 
     /** Expects the node to detect corruption and quarantine its files. */
     public ScenarioMetadataLog expectQuarantined() {
-        context.cluster().awaitUntil(node + " sets its metadata log aside", () -> files.quarantine() > 0,
+        context.cluster().awaitUntil(node + " quarantines its metadata log", () -> files.quarantine() > 0,
                 () -> "it has not");
         return this;
     }

@@ -33,14 +33,14 @@ public final class ScenarioOperator {
     /** Starts to reassign a partition, such as {@code orders-0}, to these nodes. */
     public ScenarioOperator move(String partition, SimulatedNode... nodes) {
         List<Integer> ids = Stream.of(nodes).map(SimulatedNode::id).toList();
-        admin.have(partition + " is to be on " + ids,
+        admin.have(partition + " is being reassigned to " + ids,
                 PlacementCalls.reassign(ScenarioContext.partition(partition), ids));
         return this;
     }
 
     /** Starts to move the leader's replica of a partition to another log directory. */
     public ScenarioOperator moveToDirectory(String partition, String directory) {
-        admin.have(partition + " moves to " + directory,
+        admin.have(partition + " is reassigned to " + directory,
                 PlacementCalls.moveToDirectory(ScenarioContext.partition(partition), directory));
         return this;
     }

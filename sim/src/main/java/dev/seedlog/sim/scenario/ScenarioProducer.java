@@ -135,7 +135,7 @@ public final class ScenarioProducer {
 
     private String state() {
         return program().acked() + " of " + program().requested() + " acknowledged, " + program().unknown()
-                + " with an unknown result, " + program().rejected() + " rejected, " + pending() + " under way";
+                + " with an unknown result, " + program().rejected() + " rejected, " + pending() + " in flight";
     }
 
     private TopicPartition partition() {

@@ -23,14 +23,15 @@ public final class TopicCreation {
         this.plan = plan;
         this.workload = context.workload(context.cluster().brokerAddresses(), List.of(plan));
         context.client("setup", new SetupProgram(workload, ScenarioContext.calm()));
-        context.cluster().note("topic " + plan.name() + " is asked for");
+        context.cluster().note("topic " + plan.name() + " is requested");
     }
 
     /** Expects that the topic is created with all partitions, replicas and leaders. */
     public void expectCreated() {
         context.cluster().awaitUntil("topic " + plan.name() + " is created", workload::topicsCreated,
                 () -> "no successful response");
-        context.cluster().awaitUntil("topic " + plan.name() + " is as it was asked for", this::complete, this::text);
+        context.cluster().awaitUntil("topic " + plan.name() + " matches the creation request", this::complete,
+                this::text);
         TopicImage topic = requireNonNull(context.image().topics().topic(plan.name()));
         context.recorder().withReplicas(plan.replicas());
         for (int i = 0; i < plan.partitions(); i++) {

@@ -15,7 +15,7 @@ class TimelinePage {
     document.addEventListener('keydown', event => this.onKey(event));
     this.chart.readTheme();
     this.filter();
-    byId('detail').replaceChildren(facts(model.marks.length ? 'Click an event to see all about it.' : ''));
+    byId('detail').replaceChildren(facts(model.marks.length ? 'Click an event to see its details.' : ''));
     if (model.violations.length) this.zoomToViolation(model.violations[0]); else this.moveCursor(model.end);
     if (model.application) byId('zoom-all').click();
   }
@@ -179,5 +179,5 @@ class TimelinePage {
 loadModel(byId('content').textContent).then(model => {
   window.timeline = new TimelinePage(model);
 }).catch(error => {
-  byId('title').textContent = `The page cannot be shown: ${error.message}`;
+  byId('title').textContent = `Failed to load the timeline: ${error.message}`;
 });

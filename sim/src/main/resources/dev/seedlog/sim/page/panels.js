@@ -126,7 +126,7 @@ function showMark(model, mark, select) {
   const other = model.counterpart(mark);
   byId('detail').replaceChildren(element('h3', {}, mark.label), facts([...parts, ...mark.subjects].join(' · ')),
     other ? element('button', {id: 'counterpart', onclick: () => select(other)}, mark.isRequest ? 'Show the response' : 'Show the request')
-      : mark.isRequest ? facts('The page has no response to it.') : '',
+      : mark.isRequest ? facts('The timeline has no response to this request.') : '',
     element('pre', {}, isMessage ? indented(mark.detail) : mark.detail.replaceAll('\n', '\n\n')));
 }
 
@@ -174,7 +174,7 @@ function orderOf(model, {order, evidence, end}, select) {
   const place = time => times.indexOf(time) / Math.max(1, times.length - 1) * 0.98;
   // An operation with an unknown outcome may take effect at any later time.
   const endOf = mark => isRegister && mark.status === 'info' ? 1 : place(mark.end);
-  return [element('h2', {}, 'The operations that show it'),
+  return [element('h2', {}, 'Operations involved in the violation'),
     element('div', {className: 'order'}, ...shown.map(mark => element('button',
       {className: evidence.includes(mark) ? 'evidence' : 'concurrent', onclick: () => select(mark)},
       element('span', {className: 'caption'}, `${mark.lane} ${mark.label}`),

@@ -99,7 +99,7 @@ class SimulatedClusterTest {
             cluster.node(1).kill();
             assertSays(
                     assertThrows(ClusterFailure.class, () -> cluster.leaderOf("orders", 0)),
-                    "expected: orders-0 has a leader that serves, within 60 s",
+                    "expected: orders-0 has a leader that is serving requests, within 60 s",
                     "actual: the partition does not exist",
                     "seed 5",
                     "broker      started",
@@ -206,7 +206,7 @@ class SimulatedClusterTest {
     void aLostRecordFailsTheTestUnlessDataLossIsAllowed() {
         SimulatedCluster cluster = withCommittedOffset();
         loseOffsets(cluster);
-        assertSays(assertThrows(ClusterFailure.class, cluster::close), "replicas-differ", "lacks offset 0");
+        assertSays(assertThrows(ClusterFailure.class, cluster::close), "replicas-differ", "is missing offset 0");
 
         try (var other = withCommittedOffset().allowDataLoss()) {
             loseOffsets(other);
@@ -221,12 +221,12 @@ class SimulatedClusterTest {
     void aRecordThatIsLostUnderARunningLeaderIsFoundInTheEnd() {
         SimulatedCluster cluster = withCommittedOffset();
         cluster.node(1).disk().empty("/data/" + OFFSETS + "-0/00000000000000000000.log");
-        assertSays(assertThrows(ClusterFailure.class, cluster::close), "replicas-differ", "lacks offset 0");
+        assertSays(assertThrows(ClusterFailure.class, cluster::close), "replicas-differ", "is missing offset 0");
     }
 
     @Test
     void aReplicaThatNeverCatchesUpFailsTheTestUnlessItsTopicMayBeUnavailable() {
-        assertSays(assertThrows(ClusterFailure.class, withDeafFollower()::close), "recovers", "orders-0 lacks");
+        assertSays(assertThrows(ClusterFailure.class, withDeafFollower()::close), "recovers", "orders-0 is missing");
         withDeafFollower().allowUnavailable("orders").close();
     }
 

@@ -28,11 +28,11 @@ class MissedFaultsTest {
 
         assertEquals(List.of(
                 "1 skipped: the process is down",
-                "2 hit nothing: the node flushed nothing",
+                "2 had no effect: the node flushed nothing",
                 "3 skipped: its target did not exist at that time",
                 "5 incomplete: the fault budget forbids a power cut, so the process was only killed",
-                "6 skipped: it needs an active controller and a second one",
-                "7 skipped: the faults ended before its time"),
+                "6 skipped: it needs an active controller and a standby controller",
+                "7 skipped: the fault phase ended before this fault was due"),
                 SeedRun.run(plan).missedFaults().stream()
                         .map(missed -> plan.faults().indexOf(missed.fault()) + " " + missed.reason()).toList());
     }

@@ -118,7 +118,7 @@ class CommittedLogTest {
 
         assertEquals(Set.of(1L, 3L), new CompactionRule(true, 0).needed(records, Set.of()).keySet());
         assertEquals(Map.of(), new CompactionRule(true, 4).needed(records, Set.of()));
-        assertEquals(Map.of(1L, "it deletes offset 0", 3L, "it decides offset 2"),
+        assertEquals(Map.of(1L, "it is the tombstone for offset 0", 3L, "it is the transaction marker for offset 2"),
                 new CompactionRule(true, 4).needed(records, Set.of(0L, 2L)));
     }
 

@@ -83,7 +83,7 @@ class PageTest {
 
         writeAndRead(page);
 
-        assertEquals(List.of("Of 100,000 flush events, the page has the 50,000 from 35000.000s to 84999.000s."),
+        assertEquals(List.of("Of 100,000 flush events, the timeline shows the 50,000 from 35000.000s to 84999.000s."),
                 head.list("notes"));
         assertEquals("evidence", marks.get(0).get(4));
     }

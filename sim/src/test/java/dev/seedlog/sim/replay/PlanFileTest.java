@@ -115,39 +115,40 @@ class PlanFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            :version 2  | :version 1     | line 1, at :version: it has version 1, and this build reads version 2
-            :version 2  | :verison 2     | line 1: :verison is none of :version :violation
-            }]}}        | }]             | line 8: it is cut short
+            :version 2  | :version 1     | line 1, at :version: the plan has version 1, but this build reads version 2
+            :version 2  | :verison 2     | line 1: :verison is not one of :version :violation
+            }]}}        | }]             | line 8: the plan is truncated
             }]}}        | }]}} {}        | more than one value
             }]}}        | }}}            | line 8: expected a value
-            node 1      | node 9         | line 2, at :faults: the plan lacks the target of the fault 'kill node 9 at
+            node 1      | node 9         | line 2, at :faults: the plan does not define the target
+            node 1      | node 9         | of the fault 'kill node 9 at
             node 1      | node 9         | ; it has node 1
             node 1      | the leader of x-0 | it has the partitions orders-0 to orders-1
-            node 1      | client nobody  | 'client nobody' is no target of kill; write 'node 2' or
-            node 1      | the moon       | 'the moon' is no target
+            node 1      | client nobody  | 'client nobody' is not a valid target for kill; write 'node 2' or
+            node 1      | the moon       | 'the moon' is not a valid target
             kill node   | kil node       | there is no fault 'kil'; the faults are kill, power-cut
             at 2.5s     | at soon        | this fault has the form 'kill node 2 at 12.4 s for 3 s'
             at 2.5s     | at 9999h       | up to 24 days
-            a write     | a nap          | 'during a nap' is no timing
+            a write     | a nap          | 'during a nap' is not a valid timing
             :replicas 1 | :replicas 3    | line 3, at :topology: a partition cannot have 3 replicas
-            :replicas 1 | :replica 1     | line 4, at :topology: :replica is none of :nodes :replicas
+            :replicas 1 | :replica 1     | line 4, at :topology: :replica is not one of :nodes :replicas
             :replicas 1 | :racks 1       | line 4, at :topology :racks: this key occurs twice
-            :racks 0    | :racks "none"  | line 4, at :topology :racks: expected a whole number, not "none"
+            :racks 0    | :racks "none"  | line 4, at :topology :racks: expected an integer, not "none"
             :racks 0    | :racks 4294967296 | 4294967296 is too large
             :racks 0    | :racks -1      | expected 0 or more
-            :broker     | :brokr         | line 3, at :topology :nodes :members :roles: :brokr is none of
+            :broker     | :brokr         | line 3, at :topology :nodes :members :roles: :brokr is not one of
             :broker :controller | ``     | node 1 has no role
             :controller] | ]             | no node is a controller
             [{:id 1     | [{} {:id 1     | two nodes have the id 1
-            "12s"       | 12s            | durations and faults stand in quotes
-            "12s"       | "12"           | line 5, at :settings :duration: "12" is no duration
+            "12s"       | 12s            | durations and faults must be quoted
+            "12s"       | "12"           | line 5, at :settings :duration: "12" is not a duration
             "1ms"       | "1s"           | :min-flush is larger than :max-flush
             "2"         | "many"         | line 6, at :settings :node "seedlog.shards":
             :kind :producer | ``         | line 8, at :workload :clients :kind: this key needs one of :producer
             ["orders"]  | ["order"]      | line 8, at :workload :clients: producer-0 uses the topic 'order'
             ["orders"]  | []             | producer-0 has no topic
             "orders"}   | "orders" :kind :transactional} | producer-0 cannot use 'orders'
-            .shards     | .shard         | no such configuration; did you mean 'seedlog.shards'?
+            .shards     | .shard         | unknown node setting; did you mean 'seedlog.shards'?
             :producer   | :producer :client {:client-id "broker"} | which is the host of a node
             records 1   | records 0      | expected more than 0
             """)

@@ -95,7 +95,7 @@ public final class Broker {
 
     private void requireRunning(String action) {
         if (!isRunning()) {
-            throw new IllegalStateException(this + " cannot be " + action + " because it does not run: restart it");
+            throw new IllegalStateException(this + " cannot be " + action + " because it is not running: restart it");
         }
     }
 

@@ -41,8 +41,8 @@ final class ClusterGuarantees {
             return ofTest;
         }
         Violation first = violations.get(0);
-        return new Outcome.Failure("The fault is Seedlog's, not your application's; please report it."
-                + "\n  The cluster broke a guarantee at " + Report.seconds(first.nanos()) + " (" + first.kind() + "): "
+        return new Outcome.Failure("This is a bug in Seedlog, not in your application; please report it.\n  The"
+                + " cluster broke a guarantee at " + Report.seconds(first.nanos()) + " (" + first.kind() + "): "
                 + first.what() + (ofTest == null ? "" : "\n  The test failed, too: " + ofTest.text()),
                 null, ofTest == null || ofTest.isShrinkable());
     }

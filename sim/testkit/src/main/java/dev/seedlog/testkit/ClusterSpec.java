@@ -105,7 +105,7 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
 
     private static String hint(String name) {
         if (ConfigDefinition.TOPIC.find(name).isPresent()) {
-            return "; it is a setting of topics, which createTopic accepts";
+            return "; it is a topic setting, which createTopic accepts";
         }
         int keyStart = name.startsWith(ListenerKey.PREFIX) ? name.indexOf('.', ListenerKey.PREFIX.length()) + 1 : 0;
         return Spelling.closest(name.substring(keyStart), ConfigDefinition.BROKER.names())

@@ -52,7 +52,7 @@ final class DatabaseServer implements AutoCloseable {
                 sql.execute(statement);
             }
         } catch (SQLException e) {
-            throw new IllegalArgumentException("cannot set up the database: " + e.getMessage(), e);
+            throw new IllegalArgumentException("failed to set up the database: " + e.getMessage(), e);
         }
         return url;
     }
@@ -67,7 +67,7 @@ final class DatabaseServer implements AutoCloseable {
             created.add(connection);
             connection.createStatement().execute("create user sa password '' admin");
         } catch (SQLException e) {
-            throw new IllegalStateException("cannot create a database, which needs com.h2database:h2: " + e, e);
+            throw new IllegalStateException("failed to create a database, which needs com.h2database:h2: " + e, e);
         }
         return url;
     }
@@ -117,11 +117,11 @@ final class DatabaseServer implements AutoCloseable {
             if (url != null && !IN_MEMORY.matcher(url).find()) {
                 connection.close();
                 throw JdbcSession.callingProcess().reject("opens the database " + url,
-                        "use one in memory, such as that of Simulation.database");
+                        "use an in-memory database, such as Simulation.database");
             }
             return url;
         } catch (SQLException e) {
-            throw new IllegalStateException("cannot read the URL of a JDBC connection", e);
+            throw new IllegalStateException("failed to read the URL of a JDBC connection", e);
         }
     }
 
@@ -131,8 +131,9 @@ final class DatabaseServer implements AutoCloseable {
      */
     List<String> warnings() {
         return clientsOfOtherDatabases.stream().map(name -> "Process " + name + " opens a database that"
-                + " Simulation.database has not created. The kit erases it neither at a crash nor after the run, so"
-                + " the verdict is wrong if it is in memory in production too.").toList();
+                + " Simulation.database has not created. The test kit does not erase that database after a crash"
+                + " or after the run, so the verdict is wrong if the database is in memory in production too.")
+                .toList();
     }
 
     /** Returns whether the process has ever connected, including before a restart. */
@@ -160,7 +161,7 @@ final class DatabaseServer implements AutoCloseable {
                     connection.createStatement().execute("shutdown immediately");
                 }
             } catch (SQLException e) {
-                throw new IllegalStateException("cannot drop the database of the run", e);
+                throw new IllegalStateException("failed to drop the database of the run", e);
             }
         }
     }

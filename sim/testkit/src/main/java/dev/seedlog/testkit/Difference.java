@@ -25,7 +25,7 @@ final class Difference {
         return Stream.<Predicate<Kind>>of(Kind.REQUEST::equals, kind -> kind != Kind.DETAIL)
                 .map(isCompared -> between(first.entries(isCompared), second.entries(isCompared)))
                 .filter(text -> !text.isEmpty()).findFirst()
-                .orElse("\n  Their requests and steps are equal: only the waits of threads or the verdicts differ.");
+                .orElse("\n  Their requests and steps are equal: only thread waits or the verdicts differ.");
     }
 
     private static String between(List<Entry> first, List<Entry> second) {

@@ -25,7 +25,7 @@ record EmbeddedOptions(ClusterSpec spec, Security security, List<Integer> ports)
     static EmbeddedOptions of(EmbeddedSeedlog annotation, UnaryOperator<String> placeholders) {
         int brokers = annotation.count() == 1 ? annotation.brokers() : annotation.count();
         if (annotation.brokers() != 1 && annotation.brokers() != brokers) {
-            throw new IllegalArgumentException("brokers and count are two names of one number: set only one");
+            throw new IllegalArgumentException("brokers and count are aliases: set only one");
         }
         List<String> ofSpring = Stream.of(annotation.brokerProperties()).map(placeholders).toList();
         List<String> config = new ArrayList<>(List.of("controlled.shutdown.enable=" + annotation.controlledShutdown()));
@@ -33,7 +33,7 @@ record EmbeddedOptions(ClusterSpec spec, Security security, List<Integer> ports)
         Stream.of(annotation.config()).map(placeholders).forEach(config::add);
         List<Integer> ports = IntStream.of(annotation.ports()).boxed().toList();
         if (ports.size() > brokers) {
-            throw new IllegalArgumentException("the ports " + ports + " are more than the " + brokers + " brokers");
+            throw new IllegalArgumentException("too many ports: " + ports + " for " + brokers + " brokers");
         } else if (ports.isEmpty() && brokers == 1) {
             ports = ofSpring.stream().map(FIRST_PORT::matcher).filter(Matcher::lookingAt)
                     .map(found -> Integer.valueOf(found.group(1))).limit(1).toList();

@@ -122,7 +122,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
             content.writeTo(file);
             return file.toAbsolutePath().toString();
         } catch (IOException e) {
-            return "cannot write " + file + ": " + e;
+            return "failed to write " + file + ": " + e;
         }
     }
 

@@ -141,7 +141,7 @@ final class JdbcSession {
                 }
             }
         } catch (SQLException e) {
-            client.note(Kind.TURNING_POINT, "the database cannot close its connection: " + e, null);
+            client.note(Kind.TURNING_POINT, "failed to close the database connection: " + e, null);
         }
     }
 }

@@ -24,7 +24,7 @@ record LocalhostCertificate(String key, String chain, String authority) {
             try {
                 instance = generate();
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot generate the brokers' certificate: " + e.getMessage(), e);
+                throw new UncheckedIOException("failed to generate the brokers' certificate: " + e.getMessage(), e);
             }
         }
         return instance;

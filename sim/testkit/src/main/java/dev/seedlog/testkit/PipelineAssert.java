@@ -118,7 +118,7 @@ public final class PipelineAssert {
         });
         if (latest.isEmpty()) {
             throw new AssertionError(
-                    "No input of " + inputTopic + " has both a key and an output, so there is no order.");
+                    "No input of " + inputTopic + " has both a key and an output, so the order cannot be checked.");
         }
         return this;
     }
@@ -150,7 +150,7 @@ public final class PipelineAssert {
             Match other = matches.put(input.id, new Match(input, new ArrayList<>()));
             if (other != null) {
                 throw new AssertionError(
-                        "The inputs " + other.input + " and " + input + " have one id; see matchedBy.");
+                        "The inputs " + other.input + " and " + input + " have the same id; see matchedBy.");
             }
         }
         if (matches.isEmpty()) {
@@ -159,7 +159,7 @@ public final class PipelineAssert {
         for (Identified output : outputs) {
             Match match = matches.get(output.id);
             if (match == null) {
-                throw new AssertionError("The output " + output + " belongs to no input; see matchedBy.");
+                throw new AssertionError("The output " + output + " does not match any input; see matchedBy.");
             }
             match.outputs.add(output.position);
         }

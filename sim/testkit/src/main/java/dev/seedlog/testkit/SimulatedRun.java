@@ -210,10 +210,10 @@ final class SimulatedRun implements DriverAccess {
     Supervisor start(String name, Role role, SimulatedJvm.Main main) {
         if (!name.matches("\\w[\\w.-]*")) {
             throw new IllegalArgumentException(
-                    "'" + name + "' is no name for a process: use letters, digits and hyphens");
+                    "'" + name + "' is not a valid process name: use letters, digits and hyphens");
         }
         if (RESERVED_NAMES.contains(name) || world().nodes().stream().anyMatch(node -> node.name().equals(name))) {
-            throw new IllegalArgumentException("the name '" + name + "' is taken: give the process another one");
+            throw new IllegalArgumentException("the name '" + name + "' is taken: give the process a different name");
         }
         Supervisor process = new Supervisor(this, name, role, main);
         processes.put(name, process);

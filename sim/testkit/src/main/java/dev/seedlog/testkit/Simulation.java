@@ -128,8 +128,8 @@ public final class Simulation extends DrivenCluster {
             SimulatedNode node = run.cluster().node(broker.id());
             if (!allowsDataLoss && !run.cluster().oracle().allowsPowerCut(node.server())) {
                 throw new IllegalStateException("a power cut of " + broker
-                        + " could lose acknowledged records, because "
-                        + "no other replica is sure to have them: call allowDataLoss() first if the test means that");
+                        + " could lose acknowledged records, because no other replica is sure to have them: call"
+                        + " allowDataLoss() first if this is intended");
             }
             node.powerCut();
         });

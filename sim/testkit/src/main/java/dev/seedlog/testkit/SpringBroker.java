@@ -71,7 +71,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
     }
 
     private static IllegalStateException tooLateFor(String attribute) {
-        return new IllegalStateException("the cluster runs already: set " + attribute + " in @EmbeddedSeedlog");
+        return new IllegalStateException("the cluster is already running: set " + attribute + " in @EmbeddedSeedlog");
     }
 
     @Override
@@ -83,7 +83,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
     public void addTopics(NewTopic... topics) {
         addTopicsWithResults(topics).forEach((name, failure) -> {
             if (failure != null) {
-                throw new KafkaException("cannot create topic '" + name + "'", failure);
+                throw new KafkaException("failed to create topic '" + name + "'", failure);
             }
         });
     }
@@ -150,7 +150,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
         int polls = 0;
         do {
             if (polls++ == MAX_POLLS) {
-                throw new IllegalStateException("the consumer has got no partition of " + List.of(topics)
+                throw new IllegalStateException("the consumer was not assigned any partition of " + List.of(topics)
                         + ": give it a group of its own");
             }
             consumer.poll(POLL_TIMEOUT);

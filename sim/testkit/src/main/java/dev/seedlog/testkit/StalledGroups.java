@@ -129,7 +129,7 @@ final class StalledGroups {
         Activity activity = activityOf(process);
         long recordsNanos = lag.stream().mapToLong(range -> activity.recordsNanos.getOrDefault(range.partition(), -1L))
                 .max().orElseThrow();
-        lines.add("    it " + last("got records of these", recordsNanos) + ", and "
+        lines.add("    it " + last("received records from these partitions", recordsNanos) + ", and "
                 + last("returned from a poll", activity.pollNanos));
         Stream.concat(activity.warnings.stream(), activity.lines.stream()).distinct()
                 .sorted(Comparator.comparingLong(Line::nanos)).forEach(line -> lines.add("  " + line.format(0)));

@@ -20,7 +20,7 @@ class ClusterSpecTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             num.partitons=3 | brokers have no setting 'num.partitons'; did you mean 'num.partitions'?
             listener.name.ssl.ssl.clent.auth=none | did you mean 'listener.name.ssl.ssl.client.auth'?
-            cleanup.policy=compact | it is a setting of topics
+            cleanup.policy=compact | it is a topic setting
             num.partitions | has no value: write name=value
             num.partitions=many | 'many' for configuration num.partitions
             listeners=PLAINTEXT://:9092 | the test kit sets 'listeners'

@@ -171,7 +171,7 @@ class SeedlogClusterTest {
                     () -> cluster.partition(cluster.brokers(), other.brokers()));
             assertRejected("a network partition needs different brokers on its two sides, not [broker 1] and []",
                     () -> cluster.partition(cluster.brokers(), List.of()));
-            assertRejected("broker 1 cannot be paused because it does not run: restart it",
+            assertRejected("broker 1 cannot be paused because it is not running: restart it",
                     () -> cluster.broker(1).kill().pause());
         }
     }

@@ -46,18 +46,18 @@ import picocli.CommandLine.Spec;
 
 /** Checks recorded histories. */
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Checks that a cluster kept its promises in recorded histories.", "",
-            "A history is a file of EDN with one operation a line, as written by 'sim --history', Jepsen's Kafka"
-                    + " workload, Elle and Knossos. The operations decide what is checked: sends"
-                    + " and polls of partitions, members and offsets of groups, registers,"
-                    + " transactions on lists, sets, and queues."},
-        footer = {"Standard output has one line for each file: its name, 'valid', 'invalid' or 'unknown', and what"
-                + " was checked. Standard error has the violations: names, counts, the client operations that show the"
-                + " first one, and the faults around it.",
+        description = {"Checks recorded client histories for consistency violations.", "",
+            "A history is an EDN file with one operation per line, as written by 'sim --history', Jepsen's Kafka"
+                    + " workload, Elle and Knossos. The operations in the file determine what is checked:"
+                    + " partition sends and polls, group membership and offsets, registers, list-append"
+                    + " transactions, sets, and queues."},
+        footer = {"Standard output has one line per file: the file name, 'valid', 'invalid' or 'unknown', and what"
+                + " was checked. Standard error lists the violations by name and count, with the client operations"
+                + " and faults around the first occurrence.",
             "",
-            "Exit status: 0 all histories are valid, 1 one is not, 2 usage, or a file is no history (the line is"
-                    + " named), 5 the checker failed, or could not decide ('unknown'). The worst"
-                    + " file counts, in the order 2, 1, 5, 0."})
+            "Exit status: 0 all histories are valid, 1 a history is invalid, 2 usage error or malformed history, 5"
+                    + " the checker failed or could not decide ('unknown'). With several files, the order of"
+                    + " precedence is 2, 1, 5, 0."})
 @Examples("seedlog check history.edn")
 final class CheckCommand implements Callable<Integer> {
 
@@ -66,13 +66,12 @@ final class CheckCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = "--split", paramLabel = "DIR",
-            description = "Writes the history to files in DIR as well, one for each checker of others:"
-                    + " partitions.edn for Jepsen, register-NAME.edn for Knossos, lists.edn for Elle. For one FILE.")
+            description = "Also exports the history to DIR for external checkers: partitions.edn for Jepsen,"
+                    + " register-NAME.edn for Knossos, lists.edn for Elle. Requires a single FILE.")
     private @Nullable Path splitDirectory;
 
     @Option(names = "--json",
-            description = "Prints one JSON object a line for each file, with all violations and the faults that the"
-                    + " history has.")
+            description = "Prints one line of JSON per file, with all violations and faults in the history.")
     private boolean json;
 
     @Mixin
@@ -104,8 +103,9 @@ final class CheckCommand implements Callable<Integer> {
                 HistorySplitter splitter = new HistorySplitter(requireNonNull(splitDirectory))) {
             HistoryReader.read(in, splitter);
         } catch (IOException e) {
-            throw new ParameterException(spec.commandLine(), "--split " + splitDirectory + ": it cannot be written ("
-                    + e + ")");
+            throw new ParameterException(spec.commandLine(),
+                    "--split " + splitDirectory + ": failed to write to the directory ("
+                            + e + ")");
         }
     }
 
@@ -127,7 +127,7 @@ final class CheckCommand implements Callable<Integer> {
         } catch (UnreadableHistoryException | UncheckableHistoryException e) {
             err.println(file + ": " + e.getMessage());
         } catch (IOException e) {
-            err.println(file + ": it cannot be read (" + e.getMessage() + ")");
+            err.println(file + ": failed to read the file (" + e.getMessage() + ")");
         }
         err.flush();
         return ExitStatus.USAGE;

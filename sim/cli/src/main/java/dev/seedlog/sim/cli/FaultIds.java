@@ -12,7 +12,7 @@ interface FaultIds extends Iterable<String> {
     /** The error for a value that is none of these. It names the closest one, or else all. */
     default String describeUnknown(String id) {
         return "--without: there is no fault '" + id + "'"
-                + Spelling.closest(id, this).map(Spelling::hint).orElse("; there are: " + String.join(", ", this));
+                + Spelling.closest(id, this).map(Spelling::hint).orElse("; valid faults: " + String.join(", ", this));
     }
 
     /** The faults of {@code sim}. */

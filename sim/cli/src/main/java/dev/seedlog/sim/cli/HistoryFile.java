@@ -46,7 +46,7 @@ final class HistoryFile {
     }
 
     private ParameterException unwritable(Exception cause) {
-        return new ParameterException(spec.commandLine(), "--history " + file + ": it cannot be written (" + cause
+        return new ParameterException(spec.commandLine(), "--history " + file + ": failed to write the file (" + cause
                 + ")");
     }
 }

@@ -120,7 +120,7 @@ final class LiveClients {
         history.write(live.history());
         PrintWriter out = spec.commandLine().getOut();
         out.println(live.history().size() + " entries; acknowledged " + live.counts().acked() + " records, polled "
-                + live.counts().polled() + ", sent " + live.counts().retries() + " batches again");
+                + live.counts().polled() + ", retried " + live.counts().retries() + " batches");
         List<Violation> violations = new ArrayList<>(Violation.findIn(live.history()));
         boolean stuck = !live.converged() && violations.size() == 1;
         long endNanos = live.history().get(live.history().size() - 1).timeNanos();

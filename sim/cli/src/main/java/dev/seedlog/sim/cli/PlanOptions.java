@@ -30,11 +30,12 @@ final class PlanOptions {
     private CommandSpec spec;
 
     @Option(names = "--plan", paramLabel = "FILE",
-            description = "Writes the plan of the run: nodes, settings, clients and faults. 'replay' runs it.")
+            description = "Writes the run's plan (nodes, settings, clients and faults) to a file that 'replay' can"
+                    + " run.")
     private @Nullable Path planFile;
 
-    @Option(names = "--shrink", description = "Removes all from a failing run that its violation does not need, and "
-            + "prints the rest. The smallest plan so far is always in its file, also after Ctrl-C.")
+    @Option(names = "--shrink", description = "Shrinks a failing run to the parts needed to reproduce the"
+            + " violation, and prints the result. The smallest plan so far is always saved, even after Ctrl-C.")
     private boolean shrink;
 
     @Option(names = "--java", paramLabel = "FILE.java", description = "Writes the plan as a JUnit test.")

@@ -31,12 +31,12 @@ import picocli.CommandLine.Spec;
 
 /** The {@code replay} command, which runs a saved plan in the simulator. */
 @Command(name = "replay", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Runs a plan that 'sim' or you have written.", "",
-            "Each part has a default, so this is a whole plan: {:faults [\"kill node 2 at 12s for 300ms\"]}. A fault"
-                    + " that was skipped or hit nothing is named, with the reason.",
+        description = {"Runs a simulation plan, saved by 'sim' or written by hand.", "",
+            "Every key has a default, so this is a complete plan: {:faults [\"kill node 2 at 12s for 300ms\"]}."
+                    + " Faults that were skipped or had no effect are listed with the reason.",
             "",
-            "With the same code, the run has the same hash. After a change of the code or the plan, the command says "
-                    + "whether the violation is still there."},
+            "The same code and plan produce the same trace hash. If either has changed, the command reports"
+                    + " whether the violation still occurs."},
         footer = "Exit status: as for 'sim'.")
 @Examples("seedlog replay seed-4.shrunk.edn")
 final class ReplayCommand implements Callable<Integer> {
@@ -47,22 +47,24 @@ final class ReplayCommand implements Callable<Integer> {
     @LateInit
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "The plan.")
+    @Parameters(paramLabel = "FILE", description = "The plan file to run.")
     @LateInit
     private Path file;
 
-    @Option(names = "--noise-seeds", paramLabel = "N", defaultValue = "20", description = "The number of timings to "
-            + "try before a violation counts as gone (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--noise-seeds", paramLabel = "N", defaultValue = "20",
+            description = "The number of noise seeds (random timing variations) to try before a violation is"
+                    + " reported as gone (default: ${DEFAULT-VALUE}).")
     private int noiseSeeds;
 
-    @Option(names = "--trace", paramLabel = "FILE", description = "Writes every event of the run.")
+    @Option(names = "--trace", paramLabel = "FILE", description = "Writes every event of the run to this file.")
     private @Nullable Path traceFile;
 
     @Option(names = "--history", paramLabel = "FILE",
-            description = "Writes the clients' operations; 'check' checks them.")
+            description = "Writes the client operation history, which 'check' can verify.")
     private @Nullable Path historyFile;
 
-    @Option(names = "--json", description = "Prints one JSON object as 'sim' does; its seed is that of the noise.")
+    @Option(names = "--json",
+            description = "Prints one JSON object in the same format as 'sim'. The seed field holds the noise seed.")
     private boolean json;
 
     @Mixin
@@ -107,7 +109,7 @@ final class ReplayCommand implements Callable<Integer> {
         try (var trace = traceFile == null ? null : new TraceFile.Writer(traceFile, plan.noiseSeed(), Set.of())) {
             runWithProgress(plan, trace == null ? options : options.tracedBy(trace));
         } catch (IOException e) {
-            throw usage("--trace " + traceFile + ": it cannot be written (" + e + ")");
+            throw usage("--trace " + traceFile + ": failed to write the file (" + e + ")");
         }
     }
 
@@ -138,7 +140,7 @@ final class ReplayCommand implements Callable<Integer> {
         } catch (NoSuchFileException e) {
             throw usage(file + ": there is no such file; 'sim --seed N --plan FILE' writes one");
         } catch (IOException e) {
-            throw usage(file + ": it cannot be read (" + e + ")");
+            throw usage(file + ": failed to read the file (" + e + ")");
         }
     }
 

@@ -97,7 +97,7 @@ final class SavedPlan {
         err.println("shrunk in " + shrinker.runs() + " runs to " + PlanSize.of(shrunk.plan()) + ":");
         RunSummary.print(err, shrunk);
         err.println("  to run it again: " + Launcher.command() + " replay " + file
-                + (hasTime.getAsBoolean() ? "" : " (the time was up; --shrink continues)"));
+                + (hasTime.getAsBoolean() ? "" : " (time limit reached; use --shrink to continue)"));
         err.flush();
         return shrunk;
     }

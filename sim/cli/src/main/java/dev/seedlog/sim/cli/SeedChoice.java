@@ -15,7 +15,7 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
     /** Parses the options {@code --seed}, {@code --seeds} and {@code --for}, which may be null. */
     static SeedChoice of(@Nullable String seed, @Nullable String seeds, @Nullable String duration) {
         if (seed != null && seeds != null || seed == null && seeds == null && duration == null) {
-            throw new IllegalArgumentException("give either --seed N or --seeds A..B, or --for a time");
+            throw new IllegalArgumentException("specify either --seed N, --seeds A..B, or --for with a duration");
         }
         Duration limit = duration == null ? null : duration("--for", duration);
         if (seeds != null) {
@@ -38,11 +38,11 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
         long from = number("--seeds", seeds.substring(0, dots));
         long to = number("--seeds", seeds.substring(dots + 2));
         if (from > to) {
-            throw new IllegalArgumentException("--seeds " + seeds + " holds no seed: " + from + " is larger than "
+            throw new IllegalArgumentException("--seeds " + seeds + " is an empty range: " + from + " is larger than "
                     + to);
         }
         if (to == Long.MAX_VALUE) {
-            throw new IllegalArgumentException("--seeds " + seeds + ": the last seed there is is "
+            throw new IllegalArgumentException("--seeds " + seeds + ": the largest allowed seed is "
                     + (Long.MAX_VALUE - 1));
         }
         return new SeedChoice(from, to, limit);
@@ -71,7 +71,7 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
         } catch (NumberFormatException | ArithmeticException | StringIndexOutOfBoundsException e) {
             // The error is reported below.
         }
-        throw new IllegalArgumentException(option + " '" + text + "' is not a time such as 30s, 5m or 2h");
+        throw new IllegalArgumentException(option + " '" + text + "' is not a duration such as 30s, 5m or 2h");
     }
 
     /** The finished part of the seeds or of the time, whichever is larger. */

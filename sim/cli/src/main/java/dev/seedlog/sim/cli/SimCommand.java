@@ -52,20 +52,20 @@ import picocli.CommandLine.Spec;
 
 /** Runs seeds in the simulator. */
 @Command(name = "sim", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Runs a cluster and its clients in a simulated world with faults.", "",
-            "The seed decides the nodes, their settings, the clients' work and the faults: kills, power cuts, network"
-                    + " partitions, failing disks. Then the command checks that no acknowledged"
-                    + " record is lost and that the cluster serves again.",
+        description = {"Runs a deterministic simulation of a cluster with fault injection.", "",
+            "The seed determines the nodes, their settings, the client workload and the faults: process kills,"
+                    + " power cuts, network partitions and disk failures. The command then checks that no"
+                    + " acknowledged record was lost and that the cluster recovers.",
             "",
-            "Each seed prints one line: seed, verdict, virtual time, events, and the hash of everything that"
-                    + " happened. The same seed gives the same hash. A range ends with its verdict, the bad seeds of"
-                    + " each cause, and the next command."},
-        footer = {"A violation is printed as a line with names and counts. Below it stands the timeline of that"
-                + " partition, group or metadata quorum: leaders, ISR, restarts, truncations and faults, in virtual"
-                + " time. For the nodes' logs of one seed, set SEEDLOG_LOG_LEVEL to info or debug.",
+            "Each seed prints one line: seed, verdict, virtual time, event count, and a hash of all events. The"
+                    + " same seed always produces the same hash. A seed range ends with the overall verdict, the"
+                    + " failing seeds grouped by cause, and a suggested next command."},
+        footer = {"Each violation is printed as a summary line, followed by a timeline of the affected partition,"
+                + " group or metadata quorum: leader and ISR changes, restarts, truncations and faults, in virtual"
+                + " time. To see the node logs for a single seed, set SEEDLOG_LOG_LEVEL to info or debug.",
             "",
-            "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover after all faults"
-                    + " had ended, 4 the second run of a seed differed, 5 the simulator itself failed."})
+            "Exit status: 0 no violation, 1 a violation, 2 usage error, 3 the cluster did not recover after all"
+                    + " faults had ended, 4 the second run of a seed differed, 5 the simulator itself failed."})
 @Examples({"seedlog sim --seeds 1..20", "seedlog sim --seed 2 --timeline run.html"})
 final class SimCommand implements Callable<Integer> {
 
@@ -81,56 +81,57 @@ final class SimCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "The seed to run.")
     private @Nullable String seed;
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "The seeds to run, both ends included.")
+    @Option(names = "--seeds", paramLabel = "A..B", description = "The range of seeds to run, inclusive.")
     private @Nullable String seeds;
 
     @Option(names = "--for", paramLabel = "TIME",
-            description = "Runs seeds for this long, such as 30s, 5m or 2h, from --seed on or from a random one."
-                    + " Prints only bad seeds, and saves and shrinks the first one of each cause.")
+            description = "Runs seeds for this long, such as 30s, 5m or 2h, starting at --seed or at a random"
+                    + " seed. Prints only failing seeds, and saves and shrinks the first failure for each cause.")
     private @Nullable String duration;
 
     @Option(names = "--search", paramLabel = "FOLDER",
             description = "With --for, runs a resumable search at low priority on a private build of the current"
-                    + " commit. Saves every failure and the totals per commit in this folder.")
+                    + " commit. Saves every failure and the totals per commit in this directory.")
     private @Nullable Path searchFolder;
 
     @Option(names = "--shrink-for", paramLabel = "TIME",
-            description = "The limit for shrinking each cause, with --for (default: 2m).")
+            description = "With --for, the time limit for shrinking each failure (default: 2m).")
     private String shrinkFor = "2m";
 
     @Option(names = "--save-in", paramLabel = "FOLDER",
-            description = "The folder for the plans of --for (default: the current one). No file is overwritten.")
+            description = "The directory where --for saves failing plans (default: the current directory). No file"
+                    + " is overwritten.")
     private Path saveFolder = Path.of("");
 
-    @Option(names = "--counters", description = "Also prints the speed, and the counts of operations, faults and rare"
-            + " paths. With --seed, it names each fault that was skipped or hit nothing.")
+    @Option(names = "--counters", description = "Also prints the simulation speed and the counts of operations,"
+            + " faults and rare code paths. With --seed, lists each fault that was skipped or had no effect.")
     private boolean counters;
 
     @Option(names = {"-j", "--jobs"}, paramLabel = "J", defaultValue = "1",
-            description = "The number of seeds that run at a time (default: ${DEFAULT-VALUE}).")
+            description = "The number of seeds to run in parallel (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
-    @Option(names = "--trace", paramLabel = "FILE", description = "Writes every event of the run, with --seed.")
+    @Option(names = "--trace", paramLabel = "FILE",
+            description = "Writes every event of the run to this file. Requires --seed.")
     private @Nullable Path traceFile;
 
     @Option(names = "--history", paramLabel = "FILE",
-            description = "Writes the clients' operations, with --seed; 'check' checks them.")
+            description = "Writes the client operation history, which 'check' can verify. Requires --seed.")
     private @Nullable Path historyFile;
 
     @Option(names = "--compare-trace", paramLabel = "FILE",
-            description = "Compares every event of the run with a file written by --trace, with --seed.")
+            description = "Compares every event of the run with a file written by --trace. Requires --seed.")
     private @Nullable Path comparedFile;
 
-    @Option(names = "--stop-at-first", description = "Ends the range at the first seed with a violation.")
+    @Option(names = "--stop-at-first", description = "Stops at the first seed with a violation.")
     private boolean stopAtFirst;
 
     @Option(names = "--json",
-            description = "Prints one JSON object a line for each seed, with its violations and the timeline that"
-                    + " explains them, and nothing else.")
+            description = "Prints only JSON: one line per seed, with the violations and their timelines.")
     private boolean json;
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",", completionCandidates = FaultIds.OfSim.class,
-            description = "Injects no faults of this kind; repeatable.")
+            description = "Disables this kind of fault; repeatable.")
     private List<String> withoutIds = List.of();
 
     @Option(names = "--twice",
@@ -140,12 +141,12 @@ final class SimCommand implements Callable<Integer> {
     @Option(names = "--verify-determinism", description = "Runs one seed in 50 twice and compares the hashes.")
     private boolean verifyDeterminism;
 
-    @Option(names = "--require-coverage", description = "Fails with status 1 if a kind of fault or an expected rare"
-            + " path never occurred. This needs some hundred seeds.")
+    @Option(names = "--require-coverage", description = "Exits with status 1 if a kind of fault or an expected"
+            + " rare code path never occurred. Full coverage takes several hundred seeds.")
     private boolean requireCoverage;
 
-    @Option(names = "--skip-open", paramLabel = "FOLDER", description = "Skips a seed whose only violation is that of"
-            + " its plan seed-N.edn in this folder. A violation of safety is never skipped.")
+    @Option(names = "--skip-open", paramLabel = "FOLDER", description = "Skips known failures: seeds whose only"
+            + " violation matches the plan seed-N.edn in this directory. Safety violations are never skipped.")
     private @Nullable Path openFolder;
 
     private @Nullable SeedSearch search;
@@ -224,7 +225,7 @@ final class SimCommand implements Callable<Integer> {
         } catch (BadPlanException e) {
             throw usage("--skip-open: " + e.getMessage());
         } catch (IOException e) {
-            throw usage("--skip-open " + folder + ": it cannot be read (" + e + ")");
+            throw usage("--skip-open " + folder + ": failed to read the directory (" + e + ")");
         }
     }
 
@@ -250,7 +251,7 @@ final class SimCommand implements Callable<Integer> {
                 new TraceFile.Writer(requireNonNull(traceFile), choice.first(), options.without())) {
             return run(choice, recordingFirst(options.tracedBy(writer)));
         } catch (IOException e) {
-            throw usage("--trace " + traceFile + ": it cannot be written (" + e + ")");
+            throw usage("--trace " + traceFile + ": failed to write the file (" + e + ")");
         }
     }
 
@@ -267,7 +268,7 @@ final class SimCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw usage("--compare-trace: " + e.getMessage());
         } catch (IOException | UncheckedIOException e) {
-            throw usage("--compare-trace " + comparedFile + ": it cannot be read (" + e + ")");
+            throw usage("--compare-trace " + comparedFile + ": failed to read the file (" + e + ")");
         }
     }
 
@@ -301,7 +302,7 @@ final class SimCommand implements Callable<Integer> {
         failures.shrink(simulator, shrinkLimit);
         List<String> untried = requireCoverage ? untried(all.totals()) : List.of();
         if (!untried.isEmpty()) {
-            err.println("never tried in all of these seeds: " + String.join(", ", untried));
+            err.println("not covered by any of these seeds: " + String.join(", ", untried));
             status = Math.max(status, ExitStatus.VIOLATION);
         }
         if (!json) {
@@ -328,7 +329,7 @@ final class SimCommand implements Callable<Integer> {
             if (counters) {
                 table.printMissedFaults(run);
             } else {
-                out.println(RunTable.countMissedFaults(run) + "; --counters names them");
+                out.println(RunTable.countMissedFaults(run) + "; --counters lists them");
             }
         }
         out.flush();
@@ -366,7 +367,7 @@ final class SimCommand implements Callable<Integer> {
         AtomicInteger done = new AtomicInteger();
         AtomicInteger bad = new AtomicInteger();
         try (ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(), () -> new ProgressLine.Status(
-                choice.partDone(done.get(), System.nanoTime() - beganNanos), "seeds: " + done + ", bad: " + bad))) {
+                choice.partDone(done.get(), System.nanoTime() - beganNanos), "seeds: " + done + ", failed: " + bad))) {
             range.run(run, result -> {
                 done.set(range.seeds());
                 bad.set(range.bad().size());
@@ -399,7 +400,7 @@ final class SimCommand implements Callable<Integer> {
             return;
         }
         long bad = failures.seeds();
-        out.printf(Locale.ROOT, "%n%s: %d seeds (%d..%d), %d of them bad, in %.1f s%n",
+        out.printf(Locale.ROOT, "%n%s: %d seeds (%d..%d), %d failed, in %.1f s%n",
                 bad > 0 ? "FAILED" : isCovered ? "OK" : "FAILED for lack of coverage", all.seeds(), choice.first(),
                 choice.first() + all.seeds() - 1, bad, wallSeconds);
         failures.print(out);
@@ -411,9 +412,9 @@ final class SimCommand implements Callable<Integer> {
     private static void printCounters(PrintWriter out, SeedRange all) {
         out.println("medians: " + Report.seconds(all.medianVirtualNanos()) + " of virtual time, "
                 + all.medianOperations() + " client operations, " + all.medianFaults()
-                + " faults that hit something, " + all.medianEvents() + " events");
+                + " faults that had an effect, " + all.medianEvents() + " events");
         out.println("speed: " + String.format(Locale.ROOT, "%,.0f events and %,.0f virtual seconds",
-                all.speed().eventsPerSecond(), all.speed().virtualSecondsPerSecond()) + " a second of one core");
+                all.speed().eventsPerSecond(), all.speed().virtualSecondsPerSecond()) + " per second per core");
         for (Totals.Count count : Totals.Count.values()) {
             out.println("  " + count.title() + ": " + all.totals().get(count));
         }
@@ -458,11 +459,12 @@ final class SimCommand implements Callable<Integer> {
         if (duration != null && !json && searchFolder == null
                 && !(Files.isDirectory(saveFolder) && Files.isWritable(saveFolder))) {
             throw usage(
-                    "failing plans cannot be saved in " + saveFolder.toAbsolutePath() + "; give --save-in a folder");
+                    "failing plans cannot be saved in " + saveFolder.toAbsolutePath()
+                            + "; set --save-in to a writable directory");
         }
         plans.validate();
         if (traceFile != null && comparedFile != null) {
-            throw usage("--trace and --compare-trace exclude each other");
+            throw usage("--trace and --compare-trace are mutually exclusive");
         }
         return choice;
     }

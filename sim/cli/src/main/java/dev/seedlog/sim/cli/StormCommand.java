@@ -38,17 +38,18 @@ import picocli.CommandLine.Spec;
 /** Injects faults into a real cluster of local processes, and checks the clients' history. */
 @Command(name = "storm", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Injects faults into a cluster of local processes, and checks it.", "",
-            "The simulator's clients work on the cluster while processes are killed, stopped and paused; connections"
-                    + " are delayed, cut, reset and partitioned; a disk is full. Then the faults end, the cluster must"
-                    + " serve every partition again in bounded time, and the clients' history is checked.",
+            "Runs the simulator's client workload while killing, stopping and pausing processes; delaying,"
+                    + " cutting, resetting and partitioning connections; and filling a disk. After the faults end,"
+                    + " every partition must become available within a time limit, and the client history is"
+                    + " checked.",
             "",
-            "The seed decides the faults, their times and the clients' work. The processes are real, so the same seed"
-                    + " gives another run each time."},
-        footer = {"A violation is printed as a line with names and counts, and a timeline of that partition from the"
-                + " nodes' logs.",
+            "The seed determines the faults, their timing and the workload. The processes are real, so runs with"
+                    + " the same seed still differ."},
+        footer = {"Each violation is printed as a summary line, followed by a timeline of the affected partition"
+                + " built from the node logs.",
             "",
-            "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover in time, 5 the storm"
-                    + " itself failed."})
+            "Exit status: 0 no violation, 1 a violation, 2 usage error, 3 the cluster did not recover in time, 5"
+                    + " the storm itself failed."})
 @Examples("seedlog storm --for 2m")
 final class StormCommand implements Callable<Integer> {
 
@@ -65,31 +66,32 @@ final class StormCommand implements Callable<Integer> {
     private int nodes;
 
     @Option(names = "--for", paramLabel = "TIME", defaultValue = "2m",
-            description = "The time that clients work, such as 30s or 1h (default: ${DEFAULT-VALUE}).")
+            description = "How long to run the workload, such as 30s or 1h (default: ${DEFAULT-VALUE}).")
     private @Nullable String duration;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides the faults and the clients' work (default: "
-            + "a new one each time).")
+    @Option(names = "--seed", paramLabel = "N",
+            description = "The seed for the faults and the workload (default: a new seed for each run).")
     private @Nullable String seed;
 
-    @Option(names = "--history", paramLabel = "FILE", description = "Writes the clients' operations and the faults.")
+    @Option(names = "--history", paramLabel = "FILE",
+            description = "Writes the history of client operations and faults to this file.")
     private @Nullable Path historyFile;
 
     @Option(names = "--json", description = "Prints the verdict as one JSON object on the last line.")
     private boolean json;
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR",
-            description = "The directory for the nodes' configurations, data and logs; new or empty (default: a"
-                    + " temporary one, deleted if there is no violation).")
+            description = "A new or empty directory for node configuration, data and logs (default: a temporary"
+                    + " directory, deleted if there is no violation).")
     private @Nullable Path folder;
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",", completionCandidates = FaultIds.OfStorm.class,
-            description = "Injects no faults of this kind; repeatable.")
+            description = "Disables this kind of fault; repeatable.")
     private List<String> withoutIds = List.of();
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
             completionCandidates = SettingNames.class,
-            description = "Sets a configuration of all nodes; repeatable.")
+            description = "Overrides a setting on all nodes; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
     @Mixin
@@ -114,7 +116,7 @@ final class StormCommand implements Callable<Integer> {
         if (temporary) {
             folder = Files.createTempDirectory("seedlog-storm-");
         } else if (Files.isDirectory(requireNonNull(folder)) && !isEmpty(requireNonNull(folder))) {
-            throw new ParameterException(spec.commandLine(), "--dir " + folder + ": it is not empty");
+            throw new ParameterException(spec.commandLine(), "--dir " + folder + ": the directory is not empty");
         }
         Files.createDirectories(folder);
         HistoryFile history = new HistoryFile(spec, historyFile);
@@ -180,7 +182,7 @@ final class StormCommand implements Callable<Integer> {
                         requireNonNull(choice.limit()).toSeconds() * DISK_BYTES_PER_SECOND));
             } catch (IOException e) {
                 kinds.remove(StormFault.FULL_DISK);
-                spec.commandLine().getOut().println("full-disk is left out: no tmpfs can be mounted here ("
+                spec.commandLine().getOut().println("full-disk is disabled: failed to mount a tmpfs ("
                         + e.getMessage() + ")");
                 return StormPlan.generate(choice.first(), nodes, choice.limit().toNanos(), kinds, nodes);
             }
@@ -191,7 +193,7 @@ final class StormCommand implements Callable<Integer> {
     private void printFaults(Storm storm, Set<StormFault> kinds) {
         List<String> parts = new ArrayList<>();
         for (StormFault kind : StormFault.values()) {
-            parts.add(kind.id() + (kinds.contains(kind) ? " " + storm.hits().getOrDefault(kind, 0) : " left out"));
+            parts.add(kind.id() + (kinds.contains(kind) ? " " + storm.hits().getOrDefault(kind, 0) : " disabled"));
         }
         spec.commandLine().getOut().println("faults: " + String.join(", ", parts));
     }

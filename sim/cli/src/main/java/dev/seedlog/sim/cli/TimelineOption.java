@@ -25,7 +25,8 @@ final class TimelineOption {
     private CommandSpec spec;
 
     @Option(names = "--timeline", paramLabel = "FILE.html",
-            description = "Writes a page with a lane for each node and client. It needs no network.")
+            description = "Writes an interactive HTML timeline with a lane for each node and client. The file"
+                    + " works offline.")
     private @Nullable Path file;
 
     boolean isGiven() {
@@ -35,7 +36,7 @@ final class TimelineOption {
     /** Rejects a wrong file before the run, so that a long one is not in vain. */
     void validate() {
         if (file != null && (Files.isDirectory(file) || !Files.isWritable(file.toAbsolutePath().resolveSibling("")))) {
-            throw new ParameterException(spec.commandLine(), "--timeline " + file + ": it cannot be written");
+            throw new ParameterException(spec.commandLine(), "--timeline " + file + ": the file is not writable");
         }
     }
 
@@ -45,8 +46,9 @@ final class TimelineOption {
             try {
                 source.page().write(file);
             } catch (IOException e) {
-                throw new ParameterException(spec.commandLine(), "--timeline " + file + ": it cannot be written (" + e
-                        + ")");
+                throw new ParameterException(spec.commandLine(),
+                        "--timeline " + file + ": failed to write the file (" + e
+                                + ")");
             }
         }
     }

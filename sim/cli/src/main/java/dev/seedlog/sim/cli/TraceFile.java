@@ -58,7 +58,7 @@ final class TraceFile {
             lines.println(END + entries);
             lines.close();
             if (lines.checkError()) {
-                throw new IOException("not all of it could be written");
+                throw new IOException("the trace was only partly written");
             }
         }
     }
@@ -90,7 +90,8 @@ final class TraceFile {
         private void check(@Nullable String found, String expected) {
             String[] words = found == null ? new String[0] : found.split(" ", -1);
             if (words.length < 2 || !words[0].equals(NAME)) {
-                throw new IllegalArgumentException(file + " is no trace: it does not begin with '" + NAME + "'");
+                throw new IllegalArgumentException(
+                        file + " is not a trace file: it does not begin with '" + NAME + "'");
             }
             if (!words[1].equals(String.valueOf(VERSION))) {
                 throw new IllegalArgumentException(file + " is a trace of version " + words[1]
@@ -119,9 +120,10 @@ final class TraceFile {
             if (difference == null) {
                 String last = next();
                 if (last == null) {
-                    difference = file + " is cut short: it ends behind entry " + entries;
+                    difference = file + " is truncated: it ends after entry " + entries;
                 } else if (!last.equals(END + entries)) {
-                    difference = file + " continues after entry " + entries + ", the last one now, with '" + last + "'";
+                    difference =
+                            file + " continues after entry " + entries + ", where this run ended, with '" + last + "'";
                 }
             }
             return difference;
@@ -131,7 +133,7 @@ final class TraceFile {
             try {
                 return lines.readLine();
             } catch (MalformedInputException e) {
-                throw new IllegalArgumentException(file + " is no trace: it is not text", e);
+                throw new IllegalArgumentException(file + " is not a trace file: it is not text", e);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

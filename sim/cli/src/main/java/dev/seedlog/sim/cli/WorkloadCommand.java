@@ -26,13 +26,12 @@ import picocli.CommandLine.Spec;
 
 /** Runs the simulator's clients on a running cluster, and checks their history. */
 @Command(name = "workload", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Runs the simulator's clients on a running cluster, and checks it.", "",
-            "The clients create their own topics, produce, consume alone and in groups, and administrate. You may"
-                    + " kill and restart brokers meanwhile. At the end every partition must be"
-                    + " readable to its end, and the"
-                    + " clients' history is checked."},
-        footer = {"Exit status: 0 no violation, 1 a violation, 2 usage, 3 not every partition could be read in time,"
-                + " 5 the clients themselves failed."})
+        description = {"Runs the simulator's workload against a live cluster, and checks it.", "",
+            "The clients create their own topics, produce, consume with and without groups, and send admin"
+                    + " requests. You may kill and restart brokers during the run. Afterwards, every partition"
+                    + " must be fully readable, and the client history is checked."},
+        footer = {"Exit status: 0 no violation, 1 a violation, 2 usage error, 3 not every partition could be read"
+                + " in time, 5 the clients themselves failed."})
 @Examples("seedlog workload --bootstrap localhost:9092 --for 30s")
 final class WorkloadCommand implements Callable<Integer> {
 
@@ -45,33 +44,33 @@ final class WorkloadCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = "--bootstrap", paramLabel = "HOST:PORT", required = true,
-            description = "Brokers to connect to first, separated by commas.")
+            description = "A comma-separated list of bootstrap brokers.")
     @LateInit
     private String bootstrap;
 
-    @Option(names = "--command-config", paramLabel = "FILE", description = "Kafka's client properties, for TLS and"
-            + " SASL. The names of all topics, groups and transactional ids begin with workload-.")
+    @Option(names = "--command-config", paramLabel = "FILE", description = "A Kafka client properties file for TLS"
+            + " and SASL. The names of all topics, groups and transactional ids begin with workload-.")
     private @Nullable Path clientProperties;
 
-    @Option(names = "--kafka", description = "Some brokers are Apache Kafka. Accepts records above the high"
-            + " watermark that a response states, and uses no setting that Kafka 3.9 lacks.")
+    @Option(names = "--kafka", description = "Use when some brokers run Apache Kafka. Tolerates records above the"
+            + " high watermark reported in a response, and uses only settings that Kafka 3.9 supports.")
     private boolean hasKafkaBrokers;
 
-    @Option(names = "--history", paramLabel = "FILE", description = "Writes the clients' operations.")
+    @Option(names = "--history", paramLabel = "FILE", description = "Writes the client operation history to this file.")
     private @Nullable Path historyFile;
 
     @Option(names = "--json", description = "Prints the verdict as one JSON object on the last line.")
     private boolean json;
 
     @Option(names = "--for", paramLabel = "TIME", defaultValue = "30s",
-            description = "The time that clients work, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
+            description = "How long to run the workload, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
     private @Nullable String duration;
 
-    @Option(names = "--stop-file", paramLabel = "FILE", description = "Ends the work earlier, once this file exists.")
+    @Option(names = "--stop-file", paramLabel = "FILE", description = "Stops the workload early once this file exists.")
     private @Nullable Path stopFile;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides the clients' work (default: a new one each "
-            + "time).")
+    @Option(names = "--seed", paramLabel = "N",
+            description = "The seed for the workload (default: a new seed for each run).")
     private @Nullable String seed;
 
     @Override

@@ -108,7 +108,7 @@ public final class Storm implements FaultInjector {
         update(node);
         if (!expected) {
             recorder.broken("node-failed", Scope.of(Subject.node("node-" + node.id())),
-                    "node " + node.id() + " ended with status " + status + ": "
+                    "node " + node.id() + " exited with status " + status + ": "
                             + cluster.lastWords(node.id(), LAST_LINES));
             actions.in(RESTART_NANOS, () -> startAgain(node));
         }

@@ -112,7 +112,7 @@ public final class StormCluster implements Closeable {
         proxy.start();
         processes.start();
         if (!firstReady.await(READY_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException("the nodes do not serve within " + READY_SECONDS + " s; see node.log of each");
+            throw new IOException("the nodes were not ready within " + READY_SECONDS + " s; see each node's node.log");
         }
         events.clear();
     }
@@ -218,7 +218,7 @@ public final class StormCluster implements Closeable {
             List<String> all = Files.readAllLines(log(node));
             return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
         } catch (IOException e) {
-            return "its log cannot be read: " + e;
+            return "failed to read the node's log: " + e;
         }
     }
 

@@ -95,10 +95,10 @@ class CheckCommandTest {
         assertEquals(2, check(directory.toString()));
         assertEquals("", out.toString());
         List<String> told = err.toString().lines().toList();
-        assertTrue(told.get(0).contains("cut.edn: line 4: the history is cut short"), told.get(0));
+        assertTrue(told.get(0).contains("cut.edn: line 4: the history is truncated"), told.get(0));
         assertTrue(told.get(1).contains("unknown.edn: line 4: the :f :reed is unknown"), told.get(1));
         assertTrue(told.get(2).contains("there is no such file"), told.get(2));
-        assertTrue(told.get(3).contains("it cannot be read"), told.get(3));
+        assertTrue(told.get(3).contains("failed to read"), told.get(3));
     }
 
     @Test
@@ -151,7 +151,7 @@ class CheckCommandTest {
         assertEquals(2, check("--split", right, right));
         List<String> told = err.toString().lines().toList();
         assertTrue(told.get(0).contains("--split takes one FILE"), told.get(0));
-        assertTrue(told.get(1).contains("it cannot be written"), told.get(1));
+        assertTrue(told.get(1).contains("failed to write"), told.get(1));
     }
 
     @Test

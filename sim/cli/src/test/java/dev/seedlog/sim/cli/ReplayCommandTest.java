@@ -85,7 +85,7 @@ class ReplayCommandTest {
 
         assertEquals(2, execute(new ReplayCommand(PASSES), plan));
         assertPrinted("plan.edn: line ");
-        assertPrinted(": it is cut short");
+        assertPrinted(": the plan is truncated");
     }
 
     @Test
@@ -97,7 +97,7 @@ class ReplayCommandTest {
         assertEquals(2, execute(new ReplayCommand(PASSES), plan, "--java", dir.resolve("my-test.java")));
         assertPrinted("name the file after its class");
         assertEquals(2, execute(new ReplayCommand(PASSES), plan, "--timeline", dir.resolve("none/run.html")));
-        assertPrinted("run.html: it cannot be written");
+        assertPrinted("run.html: the file is not writable");
         assertEquals(2, execute(new SimCommand(), "--seeds", "1..2", "--shrink"));
         assertPrinted("--plan, --shrink, --java and --timeline need --seed");
     }

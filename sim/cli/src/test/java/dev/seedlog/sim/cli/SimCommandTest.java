@@ -73,8 +73,8 @@ class SimCommandTest {
         assertUsage("'1-9' is not A..B", "--seeds", "1-9");
         assertUsage("9 is larger than 1", "--seeds", "9..1");
         assertUsage("'' is not a number", "--seeds", "..4");
-        assertUsage("either --seed N or --seeds A..B");
-        assertUsage("either --seed N or --seeds A..B", "--seed", "1", "--seeds", "1..2");
+        assertUsage("either --seed N, --seeds A..B");
+        assertUsage("either --seed N, --seeds A..B", "--seed", "1", "--seeds", "1..2");
         assertUsage("is not a positive number", "--seed", "1", "--jobs", "0");
         assertUsage("--trace needs --seed", "--seeds", "1..2", "--trace", "/tmp/nothing");
     }
@@ -134,7 +134,7 @@ class SimCommandTest {
         for (int i = 0; i < 5; i++) {
             assertTrue(seeds.get(i).startsWith("seed " + (i + 1) + " "), seeds.get(i));
         }
-        assertTrue(out.toString().contains("FAILED: 5 seeds (1..5), 2 of them bad"), out.toString());
+        assertTrue(out.toString().contains("FAILED: 5 seeds (1..5), 2 failed"), out.toString());
         assertTrue(out.toString().endsWith("lost-write: seeds 3, 4\n  next: seedlog sim --seed 3 --shrink\n"),
                 out.toString());
         assertEquals(10, out.toString().lines().count(), out.toString());
@@ -154,7 +154,7 @@ class SimCommandTest {
         assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1..100", "--require-coverage"));
         assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099"));
         assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099", "--require-coverage"));
-        assertTrue(err.toString().contains("never tried in all of these seeds: power-cut"), err.toString());
+        assertTrue(err.toString().contains("not covered by any of these seeds: power-cut"), err.toString());
     }
 
     @Test
@@ -185,7 +185,7 @@ class SimCommandTest {
     @Test
     void aViolationOfSafetyIsNeverSkipped(@TempDir Path open) throws IOException {
         save(open.resolve("seed-2.edn"), "lost-write");
-        assertUsage("seed-2.edn: lost-write is a violation of safety", "--seed", "2", "--skip-open", open.toString());
+        assertUsage("seed-2.edn: lost-write is a safety violation", "--seed", "2", "--skip-open", open.toString());
     }
 
     private SeedResult violating(long seed, String... kinds) {
@@ -233,13 +233,13 @@ class SimCommandTest {
     @Test
     void badTimesAndFaultsAreOneClearLineToo() {
         for (String time : List.of("5", "m", "", "-3s", "0s", "5d", "99999999999999999h", "1.5m")) {
-            assertUsage("is not a time such as 30s, 5m or 2h", "--for", time);
+            assertUsage("is not a duration such as 30s, 5m or 2h", "--for", time);
         }
         assertUsage("there is no fault 'earthquake'", "--seed", "1", "--without", "kill,earthquake");
         assertUsage("'99999999999999999999' is not a number", "--seed", "99999999999999999999");
         assertUsage("--trace needs --seed", "--for", "5s", "--trace", "/tmp/nothing");
-        assertUsage("it cannot be read", "--seed", "1", "--compare-trace", "/does/not/exist");
-        assertUsage("it cannot be written", "--seed", "1", "--history", "/does/not/exist");
+        assertUsage("failed to read", "--seed", "1", "--compare-trace", "/does/not/exist");
+        assertUsage("failed to write", "--seed", "1", "--history", "/does/not/exist");
     }
 
     @Test
@@ -276,13 +276,13 @@ class SimCommandTest {
         assertUsage("is a trace of version 3; this build compares version 2", "--seed", "3", "--compare-trace",
                 file.toString());
         Files.write(file, changed(lines, 0, "something else"));
-        assertUsage("is no trace", "--seed", "3", "--compare-trace", file.toString());
+        assertUsage("is not a trace file", "--seed", "3", "--compare-trace", file.toString());
         Files.write(file, changed(lines, 500, lines.get(500) + "0"));
         assertEquals(4, execute(null, "--seed", "3", "--compare-trace", file.toString()));
         assertTrue(err.toString().contains("entry 500 differs"), err.toString());
         Files.write(file, lines.subList(0, 700));
         assertEquals(4, execute(null, "--seed", "3", "--compare-trace", file.toString()));
-        assertTrue(err.toString().contains("entry 700 differs") || err.toString().contains("cut short"),
+        assertTrue(err.toString().contains("entry 700 differs") || err.toString().contains("truncated"),
                 err.toString());
     }
 

@@ -53,7 +53,7 @@ class StormCommandTest {
     void anUnwritableHistoryIsReportedBeforeTheStorm() {
         assertEquals(ExitStatus.USAGE, storm("--history", directory.resolve("missing/history.edn").toString(), "--dir",
                 directory.resolve("cluster").toString(), "--nodes", "1", "--for", "1s", "--without", "full-disk"));
-        assertTrue(err.toString().contains("history.edn: it cannot be written"), err.toString());
+        assertTrue(err.toString().contains("history.edn: failed to write"), err.toString());
         assertEquals("", out.toString());
     }
 

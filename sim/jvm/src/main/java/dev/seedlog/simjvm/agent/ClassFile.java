@@ -60,7 +60,7 @@ final class ClassFile {
                 return Optional.of(new ClassFile(in.readAllBytes(), originOf(connection, path)));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + url, e);
+            throw new UncheckedIOException("failed to read " + url, e);
         }
     }
 

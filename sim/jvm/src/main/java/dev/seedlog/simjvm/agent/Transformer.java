@@ -81,7 +81,8 @@ final class Transformer implements ClassFileTransformer {
                     : file.rewrittenBy(() -> rewrite(loader, name, domain, bytes));
         } catch (RuntimeException | LinkageError e) {
             // The JVM would drop the exception silently.
-            System.err.println("Seedlog cannot rewrite " + name + ", so its clocks and locks are not simulated: " + e);
+            System.err
+                    .println("Seedlog failed to rewrite " + name + ", so its clocks and locks are not simulated: " + e);
             return null;
         }
     }

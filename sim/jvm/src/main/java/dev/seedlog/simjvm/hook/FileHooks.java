@@ -156,8 +156,9 @@ public final class FileHooks {
 
     private static void requireOwn(String verb, Object file) {
         if (ScheduledThread.isScheduled() && !files().contains(pathOf(file))) {
-            throw ScheduledThread.require().process().reject(verb + file, "begin the name with the property " + PROPERTY
-                    + ", and let the process make the File or Path of it");
+            throw ScheduledThread.require().process().reject(verb + file,
+                    "start the path with the value of the property " + PROPERTY
+                            + ", and create the File or Path inside the process");
         }
     }
 
@@ -200,7 +201,7 @@ public final class FileHooks {
     public static void onRocksDbUsed(Object database) {
         if (ScheduledThread.isScheduled() && files().isReleased(database)) {
             throw ScheduledThread.require().process().reject("uses the RocksDB of a process that has ended",
-                    "use the one that the process opens after its restart");
+                    "use the instance that the process opens after its restart");
         }
     }
 }

@@ -63,7 +63,7 @@ public final class ProcessHooks {
                 constructor.setAccessible(true);
                 return constructor.newInstance();
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot create a " + type.getName() + " for this process", e);
+                throw new IllegalStateException("failed to create a " + type.getName() + " for this process", e);
             }
         });
     }

@@ -59,8 +59,8 @@ final class GroupActions {
             for (TopicPartition partition : member.assignment()) {
                 if (group.state().equals("Stable") && !taken.add(partition)) {
                     workload.recorder().broken("group-overlap", Scope.of(Subject.group(group.groupId())),
-                            "group " + group.groupId() + " is stable, and "
-                                    + partition + " is " + member.memberId() + "'s and another one's");
+                            "group " + group.groupId() + " is stable, but "
+                                    + partition + " is assigned to both " + member.memberId() + " and another member");
                 }
             }
         }

@@ -42,7 +42,7 @@ final class RecordActions {
         TopicPartition partition = new TopicPartition(topic.name(), random.nextInt(partitions));
         int part = random.nextInt(PERMILLE + 1);
         admin.call(RecordCalls.offset(partition, RecordCalls.LATEST), new Expected<>(workload.recorder(),
-                "asking for the end of " + partition, Set.of(),
+                "listing the end offset of " + partition, Set.of(),
                 end -> delete(partition, workload.recorder().key(partition, id), end * part / PERMILLE),
                 (error, certain) -> {}));
     }
@@ -69,7 +69,7 @@ final class RecordActions {
         TopicPartition partition = new TopicPartition(topic.name(), random.nextInt(partitions));
         BoundsOp op = new BoundsOp(workload.recorder(), topic, workload.recorder().key(partition, id));
         admin.call(RecordCalls.offset(partition, RecordCalls.LATEST), new Expected<>(workload.recorder(),
-                "asking for the end of " + partition, Set.of(), end -> op.found(-1, end),
+                "listing the end offset of " + partition, Set.of(), end -> op.found(-1, end),
                 (error, certain) -> op.failed(error)));
     }
 }

@@ -75,7 +75,7 @@ final class TopicActions {
         if (topic.kind() == TopicPlan.Kind.KEPT) {
             RegisterOp read = RegisterOp.read(workload.recorder(), topic.name());
             admin.call(ConfigCalls.describeTopic(topic.name(), List.of(RegisterOp.CONFIG)),
-                    new Expected<>(workload.recorder(), "asking for a setting of " + topic.name(), Set.of(),
+                    new Expected<>(workload.recorder(), "describing a setting of " + topic.name(), Set.of(),
                             values -> read.found(Long.parseLong(values.get(RegisterOp.CONFIG))), read::failed));
         }
     }

@@ -321,7 +321,7 @@ public final class Recorder {
         } else if (!mayBeFenced) {
             broken("fenced-wrongly", Scope.of(Subject.transaction(transactionalId)),
                     "the producer with transactional id " + transactionalId + " was fenced with " + why
-                            + ", but no other one had this id, and no transaction had timed out");
+                            + ", but no other producer had this id, and no transaction had timed out");
         } else {
             counts.fenced();
         }

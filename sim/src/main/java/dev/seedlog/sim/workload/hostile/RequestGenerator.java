@@ -59,7 +59,7 @@ public final class RequestGenerator {
             return new RequestGenerator(api, version, values).struct(
                     Class.forName(RequestHeader.class.getPackageName() + "." + api.apiName() + "Request"));
         } catch (ReflectiveOperationException | IllegalArgumentException e) {
-            throw new IllegalStateException("cannot generate " + api + " in version " + version, e);
+            throw new IllegalStateException("failed to generate " + api + " in version " + version, e);
         }
     }
 

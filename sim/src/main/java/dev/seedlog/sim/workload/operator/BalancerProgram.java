@@ -137,7 +137,7 @@ public final class BalancerProgram implements NodeProgram {
             BalancerImage atRest = BalancerImage.of(MetadataImage.EMPTY)
                     .withBalancedBrokers(goals.endsAutomatic() ? shape.brokers() : List.of());
             return goals.hasRaisedLimits() && state.equals(atRest) ? null
-                    : "the balancer has not come to rest: " + state.entries();
+                    : "the balancer has not stabilized: " + state.entries();
         }
     }
 }

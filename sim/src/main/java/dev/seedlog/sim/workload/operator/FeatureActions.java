@@ -67,7 +67,7 @@ final class FeatureActions {
         upgrading = true;
         asked = next;
         admin.call(FeatureCalls.update(MetadataVersion.FEATURE, next.level(), FeatureCalls.Change.UPGRADE),
-                new Expected<>(workload.recorder(), "going on to metadata version " + next, Set.of(), done -> {
+                new Expected<>(workload.recorder(), "upgrading to metadata version " + next, Set.of(), done -> {
                     upgrading = false;
                     reached = next;
                     workload.clusterWork().did(ClusterAction.UPGRADE);
@@ -101,11 +101,12 @@ final class FeatureActions {
         }
         short level = (short) (newRecords - 1 - random.nextInt(MAX_LEVELS_BACK));
         admin.call(FeatureCalls.update(MetadataVersion.FEATURE, level, FeatureCalls.Change.SAFE_DOWNGRADE),
-                new Expected<>(workload.recorder(), "going back to metadata version " + level,
+                new Expected<>(workload.recorder(), "downgrading to metadata version " + level,
                         EnumSet.of(ErrorCode.INVALID_UPDATE_VERSION), done -> workload.recorder().broken(
                                 "unsafe-downgrade", Scope.of(Subject.METADATA_LOG),
-                                "metadata version " + level + " has not all records that there may be, and"
-                                        + " was taken"),
+                                "the downgrade to metadata version " + level
+                                        + " was accepted, although that version cannot"
+                                        + " represent all possible records"),
                         (error, certain) -> {}));
     }
 }

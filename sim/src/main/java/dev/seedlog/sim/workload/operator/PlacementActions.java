@@ -57,8 +57,9 @@ final class PlacementActions {
     void reassign(TopicPartition partition, Runnable then) {
         List<Integer> replicas = shape.someBrokers(someCount(), random);
         // A broker that never started is not registered.
-        admin.call(PlacementCalls.reassign(partition, replicas), expected("moving " + partition + " to " + replicas,
-                gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT), done -> then.run()));
+        admin.call(PlacementCalls.reassign(partition, replicas),
+                expected("reassigning " + partition + " to " + replicas,
+                        gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT), done -> then.run()));
     }
 
     /** Starts a reassignment and cancels it immediately, because most reassignments finish quickly. */
@@ -67,13 +68,14 @@ final class PlacementActions {
     }
 
     private void cancelNow(TopicPartition partition) {
-        admin.call(PlacementCalls.cancelReassignment(partition), expected("leaving " + partition + " where it was",
-                gone(partition, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, ErrorCode.INVALID_REPLICA_ASSIGNMENT),
-                done -> workload.clusterWork().did(ClusterAction.CANCEL_REASSIGNMENT)));
+        admin.call(PlacementCalls.cancelReassignment(partition),
+                expected("cancelling the reassignment of " + partition + " in progress",
+                        gone(partition, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, ErrorCode.INVALID_REPLICA_ASSIGNMENT),
+                        done -> workload.clusterWork().did(ClusterAction.CANCEL_REASSIGNMENT)));
     }
 
     void list() {
-        admin.call(PlacementCalls.reassignments(), expected("asking for reassignments", Set.of(), moving -> {
+        admin.call(PlacementCalls.reassignments(), expected("listing reassignments", Set.of(), moving -> {
             moving.forEach(this::look);
             workload.clusterWork().did(ClusterAction.LIST_REASSIGNMENTS);
         }));
@@ -121,10 +123,11 @@ final class PlacementActions {
         for (int i = 0; i < view.partitionCount(topic); i++) {
             TopicPartition partition = new TopicPartition(topic, i);
             List<Integer> replicas = shape.someBrokers(shape.replicas(), random);
-            admin.call(PlacementCalls.reassign(partition, replicas), expected("moving " + partition + " to " + replicas
-                    + " at last", gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT),
-                    done -> workload.clusterWork().expectReplicas(partition,
-                            new ClusterWork.ExpectedReplicas(topicId, replicas))));
+            admin.call(PlacementCalls.reassign(partition, replicas),
+                    expected("reassigning " + partition + " to " + replicas
+                            + " at the end of the run", gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT),
+                            done -> workload.clusterWork().expectReplicas(partition,
+                                    new ClusterWork.ExpectedReplicas(topicId, replicas))));
         }
     }
 

@@ -100,7 +100,7 @@ final class QuorumActions {
 
     /** Removes a voter. The quorum may have changed since it was described. */
     private void remove(Replica voter) {
-        change("taking the vote of " + voter.id(), QuorumCalls.removeVoter(voter.id(), voter.directoryId()),
+        change("removing voter " + voter.id(), QuorumCalls.removeVoter(voter.id(), voter.directoryId()),
                 ErrorCode.VOTER_NOT_FOUND, ClusterAction.REMOVE_VOTER,
                 () -> voters.removed(voter.id()));
     }
@@ -133,7 +133,7 @@ final class QuorumActions {
      */
     private void quorum(Consumer<Quorum> then) {
         int lossesBefore = voters.losses();
-        admin.call(QuorumCalls.describe(), new Expected<>(workload.recorder(), "asking for the quorum",
+        admin.call(QuorumCalls.describe(), new Expected<>(workload.recorder(), "describing the quorum",
                 EnumSet.copyOf(NOT_NOW), found -> {
                     workload.clusterWork().sawVoters(found.voters().size());
                     if (voters.losses() == lossesBefore) {

@@ -54,7 +54,7 @@ final class ConsumedRecords {
             Long read = run.values.get(each.getKey());
             if (!each.getValue().equals(read) && !(read == null && compacted)) {
                 return "has read " + (read == null ? "nothing" : Values.text(read)) + " at offset " + each.getKey()
-                        + " of " + partition + ", where " + Values.text(each.getValue()) + " is";
+                        + " of " + partition + ", where " + Values.text(each.getValue()) + " was expected";
             }
         }
         return null;

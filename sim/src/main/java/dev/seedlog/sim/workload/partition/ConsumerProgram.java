@@ -231,7 +231,7 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
             if (nextPosition > highWatermark && shown.size() > 0 && !workload().hasKafkaBrokers()) {
                 recorder().broken("above-high-watermark", Scope.of(partition),
                         partition + " shows records up to " + nextPosition
-                                + ", and its high watermark is " + highWatermark);
+                                + ", but its high watermark is " + highWatermark);
             }
         }
 

@@ -110,7 +110,8 @@ final class AuthenticationAttempt {
         if (accepted != isRight) {
             recorder.broken(accepted ? "wrong-password" : "authentication-rejected", Scope.of(Subject.CREDENTIALS),
                     "a broker with password " + before
-                            + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");
+                            + (accepted ? " accepted " : " rejected ") + password
+                            + "; 0 stands for a password that was never set");
         }
     }
 }

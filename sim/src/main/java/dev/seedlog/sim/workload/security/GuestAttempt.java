@@ -92,8 +92,8 @@ final class GuestAttempt {
     /** Reports a decision against the ACLs. */
     void evaluate(Recorder recorder) {
         if (found > highest()) {
-            recorder.broken("acl-ignored", scope(), "a denied " + operation + " had an effect: it has left " + found
-                    + ", but those that were not denied only " + highest());
+            recorder.broken("acl-ignored", scope(), "a denied " + operation + " had an effect: the value is " + found
+                    + ", but the operations that were not denied account for at most " + highest());
         }
         if (result == null || after == null || !after.equals(before)) {
             return;

@@ -74,7 +74,8 @@ public final class PasswordProgram implements NodeProgram {
         @Override
         protected void prepare() {
             workload().await(
-                    () -> isAuthenticated ? null : "a user cannot log in to every broker with its newest password");
+                    () -> isAuthenticated ? null
+                            : "a user cannot authenticate with every broker with its newest password");
         }
 
         @Override

@@ -58,7 +58,7 @@ public final class PipelineProgram implements KillableProgram {
 
     /** Describes the pending work, or returns null. */
     public @Nullable String unfinished() {
-        return shard == null || shard.pipeline == null ? plan.client().clientId() + " does not run"
+        return shard == null || shard.pipeline == null ? plan.client().clientId() + " is not running"
                 : shard.unfinished();
     }
 
