@@ -27,6 +27,9 @@ bin/seedlog replay specs/tour/failover.edn --timeline $work/pages/public/failove
 "${JAVA_HOME:+$JAVA_HOME/bin/}javadoc" -quiet -Xdoclint:reference -encoding UTF-8 -notimestamp \
     -windowtitle 'Seedlog test kit' -classpath "$(<sim/testkit/target/site.classpath)" \
     -sourcepath sim/testkit/src/main/java -d $work/pages/public/javadoc dev.seedlog.testkit
+# Javadoc 17's stylesheet imports a font file that it does not generate.
+mkdir -p $work/pages/public/javadoc/resources/fonts
+touch $work/pages/public/javadoc/resources/fonts/dejavu.css
 
 node $work/stage.mjs $work/pages
 $work/node_modules/.bin/vitepress build $work/pages

@@ -53,7 +53,7 @@ public final class PlanGenerator {
         if (random.nextInt(2) == 0) {
             node.put("socket.request.max.bytes", "400000");
             node.put("queued.max.request.bytes", String.valueOf(shards * (500_000 + random.nextInt(500_000))));
-            for (String deadline : List.of("login", "request.receive", "response.send")) {
+            for (String deadline : List.of("authentication", "request.receive", "response.send")) {
                 node.put("seedlog." + deadline + ".timeout.ms", String.valueOf(3_000 + random.nextInt(10_000)));
             }
         }
