@@ -234,7 +234,8 @@ final class ManifestOwner {
                 steps.retryQuietly(new StoreError(StoreError.Kind.NOT_FOUND,
                         tier.objects.url() + "/" + BucketLayout.RESTORED,
                         "the topic is waiting for this object; run seedlog tier restore again if the restore was"
-                                + " interrupted"), this::read);
+                                + " interrupted"),
+                        this::read);
             } else {
                 confirmRead(isPassed -> {
                     serve(new ManifestRebuild(tier, stored, agreed, found).toManifest(isPassed));

@@ -108,7 +108,8 @@ public final class ConfigCalls {
                 return new AdminCall.Response<>(error, error != ErrorCode.TOPIC_AUTHORIZATION_FAILED
                         ? result.errorMessage()
                         : "the user is not authorized to describe the configuration of topic '" + result.resourceName()
-                                + "'", null);
+                                + "'",
+                        null);
             }
             for (DescribeConfigsResourceResult config : result.configs()) {
                 try {
