@@ -222,7 +222,7 @@
         <version>${edn.version}</version>
       </dependency>
       <dependency>
-        <!-- Kafka's jars bring further modules of Jackson into our tests, and all must have one version. -->
+        <!-- Kafka's jars bring additional modules of Jackson into our tests, and all must have one version. -->
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>

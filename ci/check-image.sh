@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the image that ci/oci-image has built: without variables, with those of apache/kafka and of Bitnami's image, and
 # with tiering, bad volumes, users, limits and ports. Arguments select checks by name. It needs the ports 9092 and 9093
-# of this machine.
+# of this host.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh

@@ -15,7 +15,8 @@
 #
 # With the suffix -on-N-shards, the node has N shards. With -on-3-nodes, there is a cluster, and the active controller
 # is stopped or killed instead of the only node (ci/failover.sh runs those). With -apart, the controllers are separate
-# processes, which are killed, too. With -secure, the client logs in over TLS (SASL_SSL) as a user with a few ACLs.
+# processes, which are killed, too. With -secure, the client authenticates over TLS (SASL_SSL) as a user with a few
+# ACLs.
 #
 # The script installs missing packages from Debian, Maven Central and npm. Debian's kcat and confluent-kafka have a
 # librdkafka of 2023; librdkafka-2 is confluent-kafka with a new one, which is built without TLS. If a client fails, the

@@ -1,7 +1,7 @@
 # Functions for the scripts of ci/. Source it from the root of the checkout.
 # shellcheck shell=bash
 
-# The heap of each bin/seedlog that a script starts. By default, it would be a share of the machine.
+# The heap of each bin/seedlog that a script starts. By default, it would be a fraction of the host's memory.
 export KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS:--Xms64m -Xmx1g}
 
 fail() {

@@ -44,7 +44,7 @@ prepare_other() {
     fi
 }
 
-# One self-signed certificate identifies all nodes. Clients and brokers log in with SCRAM.
+# One self-signed certificate identifies all nodes. Clients and brokers authenticate with SCRAM.
 configure() {
     local id user voters='' servers='' store=$work/node.p12
     local -a listeners=() trust=("ssl.truststore.location=$store" ssl.truststore.{type=PKCS12,password=changeit})

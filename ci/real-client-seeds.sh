@@ -4,7 +4,7 @@
 #   ci/real-client-seeds.sh 4.4.0 1..24      a version of kafka-clients, and seeds: 7, 1..24 or 1,11
 #   ci/real-client-seeds.sh 3.9.1 FILE       the same for a saved plan
 #
-# Further arguments go to Maven:
+# Additional arguments go to Maven:
 #   -Dseedlog.shrink=200          shrinks each failure, with at most so many runs
 #   -Dseedlog.client=consumer-0   prints the debug log of the clients that match this pattern
 set -euo pipefail

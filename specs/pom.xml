@@ -89,7 +89,7 @@
       </exclusions>
     </dependency>
 
-    <!-- A whole Kafka, as a process of its own: it opens our directories, and we open its. -->
+    <!-- Kafka runs as a separate process, so that each broker can open the other's directories. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>

@@ -3,8 +3,8 @@
 
 IMAGE=localhost/seedlog:latest
 
-# use_podman FOLDER: installs podman, and configures it for a machine that is itself a sandbox: crun rejects hybrid
-# cgroups, and podman's default limits are above those of such a machine.
+# use_podman FOLDER: installs podman, and configures it for a host that is itself a sandbox: crun rejects hybrid
+# cgroups, and podman's default limits are above those of such a host.
 use_podman() {
     need runc runc
     need iptables iptables

@@ -1,4 +1,4 @@
-"""Runs paced and hostile clients against the node that ci/soak.sh has started, and judges the node.
+"""Runs paced and hostile clients against the node that ci/soak.sh has started, and checks the node.
 
 Arguments: seconds, the node's process id, its ports without TLS, with TLS and for metrics, its certificate.
 """

@@ -99,7 +99,7 @@ public final class Benchmark {
         }
         for (int pair = 1; pair <= options.pairs; pair++) {
             for (int turn = 0; turn < clusters.size(); turn++) {
-                // The order alternates, so that a drift of the machine favors no target.
+                // The order alternates, so that performance drift on the host favors no target.
                 Cluster cluster = clusters.get(pair % 2 == 1 ? turn : clusters.size() - 1 - turn);
                 cluster.processes.signal("CONT");
                 measure(cluster, pair);

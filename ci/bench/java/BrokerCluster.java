@@ -173,7 +173,7 @@ final class BrokerCluster extends Cluster {
         return new KafkaProducer<>(withConnection(settings), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** A producer that sends at once, and retries every 10 ms for five minutes. */
+    /** A producer that sends immediately, and retries every 10 ms for five minutes. */
     KafkaProducer<byte[], byte[]> eagerProducer() throws Exception {
         return producer(Map.of("linger.ms", 0, "reconnect.backoff.ms", 10, "reconnect.backoff.max.ms", 10,
                 "retry.backoff.ms", 10, "retry.backoff.max.ms", 10, "max.block.ms", 300_000, "delivery.timeout.ms",

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The nodes of a target, each a process on this machine. Every partition has a replica on every node. */
+/** The nodes of a target, each a process on this host. Every partition has a replica on every node. */
 abstract class Cluster {
 
     /** Outgoing connections take their ports from a higher range. */

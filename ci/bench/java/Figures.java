@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The figures of a run. Each is appended to a file at once, so a run that is killed keeps what it has. A line has
+ * The figures of a run. Each is appended to a file immediately, so a run that is killed keeps what it has. A line has
  * nodes, load, measure, target, pair and value, separated by tabs. The conditions are comments.
  */
 final class Figures {

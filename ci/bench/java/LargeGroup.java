@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.RequestUtils;
 /**
  * Prints a broker's CPU time for a consumer group of 10,000 members on 4,000 partitions: until it is stable, and for 30
  * s of heartbeats after that. The members share 20 connections, join within one heartbeat interval, and acknowledge
- * each assignment at once. An earlier group warms the broker up. Arguments: port, process id of the broker.
+ * each assignment immediately. An earlier group warms the broker up. Arguments: port, process id of the broker.
  */
 public final class LargeGroup {
 

@@ -8,7 +8,7 @@ bootstrap=$1 folder=$2
 # shellcheck source=ci/clients/kafka-connect/worker.sh
 source ci/clients/kafka-connect/worker.sh
 readonly TOPIC=shop.public.orders SNAPSHOT_ROWS=100 ROWS_PER_TRANSACTION=10
-# On a busy machine, a worker has needed 150 s until its task ran.
+# On a busy host, a worker has needed 150 s until its task ran.
 readonly PATIENCE=300
 programs=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 database=$scratch/postgres rows=$SNAPSHOT_ROWS

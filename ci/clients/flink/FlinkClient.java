@@ -37,7 +37,7 @@ public final class FlinkClient {
     private static final String IN = "flink-in";
     private static final String OUT = "flink-out";
     private static final int PARTITIONS = 3;
-    /** On a busy machine, two restarts of brokers have taken more than two minutes. */
+    /** On a busy host, two restarts of brokers have taken more than two minutes. */
     private static final Duration PATIENCE = Duration.ofSeconds(300);
     private static final Duration QUIET = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(20);

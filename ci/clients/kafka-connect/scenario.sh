@@ -10,7 +10,7 @@ source ci/clients/kafka-connect/worker.sh
 readonly MANY=400 PATIENCE=90
 trap 'kill -KILL $worker 2>/dev/null || true; rm -rf "$scratch"' EXIT
 
-# The lines are written in small portions, because all lines that the connector reads at once are one transaction.
+# The lines are written in small portions, because all lines that the connector reads together form one transaction.
 written=0
 write_lines() {
     local end=$((written + MANY))

@@ -136,7 +136,7 @@ measure() {
     done_with "kafka-producer-perf-test: $result"
 }
 
-# Runs further tools that describe the cluster or delete records.
+# Runs additional tools that describe the cluster or delete records.
 ask_around() {
     local output
     output=$(tool $tools.BrokerApiVersionsCommand "${connection[@]}")

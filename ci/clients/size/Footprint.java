@@ -19,7 +19,7 @@ import javax.management.remote.JMXServiceURL;
  */
 record Footprint(long heapMb, long directMb, long logFiles, long otherDescriptors) {
 
-    /** The heap's shares for further segments and for codecs. The state of producers and groups fits in, too. */
+    /** Heap for additional segments and for codecs. It also covers producer and group state. */
     private static final int HEAP_GROWTH_MB = 16 + 8;
     /** The pools of free buffers stay filled: on each shard 4 MB to receive and 4 MB to send. */
     private static final int DIRECT_GROWTH_MB = 40;

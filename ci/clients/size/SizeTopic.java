@@ -13,7 +13,7 @@ enum SizeTopic {
     COMPACTED(300, Map.of("cleanup.policy", "compact", "segment.ms", "20000")),
     TIERED(300, Map.of("remote.storage.enable", "true", "local.retention.ms", "10000", "segment.ms", "60000"));
 
-    /** Room for the largest record and its batch. */
+    /** Enough bytes for the largest record and its batch. */
     static final String MAX_BATCH_BYTES = String.valueOf(5 << 20);
 
     private final int partitionCount;

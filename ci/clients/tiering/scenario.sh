@@ -20,7 +20,7 @@ read -r -a java <<<"$TOOLS_JAVA"
 readonly PATIENCE=90
 clients=()
 
-# Ends a process of this script with its descendants.
+# Stops a process that this script started, and its descendants.
 end_tree() {
     local child children
     children=$(cat "/proc/$1/task/"*/children 2>/dev/null) || true

@@ -67,7 +67,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- It is not ours to mend. -->
+          <!-- This is third-party code that we cannot fix. -->
           <showWarnings>false</showWarnings>
           <compilerArgs combine.self="override">
             <arg>-XDstringConcat=inline</arg>

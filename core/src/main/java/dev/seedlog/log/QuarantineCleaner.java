@@ -53,7 +53,7 @@ public final class QuarantineCleaner {
         this.logs = logs;
         this.maxBytes = maxBytes;
         this.directories = new QuarantinedDirectories(env, logDirectories, isTopicDeleted);
-        this.timer = env.timers().create("set-aside cleaner", this::advance);
+        this.timer = env.timers().create("quarantine cleaner", this::advance);
     }
 
     /** Starts the first round. */

@@ -45,7 +45,7 @@ final class QuarantinedDirectories {
         this.probes = env.probes();
         this.disk = env.disk();
         this.logDirectories = logDirectories;
-        this.timer = env.timers().create("set-aside directories", this::advance);
+        this.timer = env.timers().create("quarantined directories", this::advance);
     }
 
     void start() {

@@ -46,7 +46,7 @@ final class TruncatedRecords {
     TruncatedRecords(LogState log) {
         this.log = log;
         this.loadedEndOffset = log.offsets.end();
-        this.sliceTimer = log.context.timers().create("log set aside", () -> requireNonNull(flush).advance());
+        this.sliceTimer = log.context.timers().create("log quarantine", () -> requireNonNull(flush).advance());
     }
 
     /**

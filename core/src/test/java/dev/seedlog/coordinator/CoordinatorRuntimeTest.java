@@ -214,7 +214,7 @@ class CoordinatorRuntimeTest {
 
     /** As in Kafka, which never writes such a record. */
     @Test
-    void aTombstoneInATransactionTakesEffectAtOnce() {
+    void aTombstoneInATransactionTakesEffectImmediately() {
         partition.lead().turns();
         partition.commit("orders", 42);
         partition.endTurn();

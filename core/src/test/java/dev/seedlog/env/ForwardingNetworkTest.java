@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ForwardingNetworkTest {
 
-    /** Otherwise a new method with a default would fail for nodes that connect with TLS or a login. */
+    /** Otherwise a new method with a default would fail for nodes that connect with TLS or SASL. */
     @Test
     void everythingButConnectIsForwarded() {
         for (Method method : Network.class.getMethods()) {

@@ -156,7 +156,7 @@ class CommitTest {
     }
 
     @Test
-    void heartbeatsOfAStableGenerationGetAResponseAtOnce() {
+    void heartbeatsOfAStableGenerationGetAResponseImmediately() {
         stable();
         scenario.holdCommits();
         ada.committing("orders", 3, "");

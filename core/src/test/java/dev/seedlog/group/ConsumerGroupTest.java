@@ -196,7 +196,7 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void aRevokingMemberLosesADroppedTopicAtOnceAndOwnsItUntilItHasRevoked() {
+    void aRevokingMemberLosesADroppedTopicImmediatelyAndOwnsItUntilItHasRevoked() {
         scenario.metadata.topic("other", 1);
         a.subscribe("orders", "other").heartbeat();
         b.heartbeat();

@@ -64,7 +64,7 @@ class GroupBudgetTest {
         return member;
     }
 
-    /** Commits offsets of further partitions until the budget rejects one. Returns their number. */
+    /** Commits offsets of additional partitions until the budget rejects one. Returns their number. */
     private int fill(String group) {
         for (int partition = 0; partition < BUDGET_BYTES; partition++) {
             OffsetCommitRequest request = OffsetCommitRequest.builder().groupId(group).generationIdOrMemberEpoch(-1)

@@ -48,7 +48,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.ExpandableArrayBuffer;
 
-/** A coordinator with its clock and its log in memory. Appends are committed at once, unless a test delays them. */
+/** A coordinator with its clock and its log in memory. Appends are committed immediately, unless a test delays them. */
 final class GroupScenario {
 
     static final String GROUP = "payments";
@@ -118,7 +118,7 @@ final class GroupScenario {
         return budget.usedBytes();
     }
 
-    /** Submits a command to the group machine. */
+    /** Submits a command to the group state machine. */
     <A> RecordingReply<A> submit(Function<GroupStateMachine, Command<GroupRecord, A>> command) {
         RecordingReply<A> reply = new RecordingReply<>();
         host.submit(command.apply(machine), clock.nanoTime() + COMMIT_TIMEOUT_MS * 1_000_000L, reply);
@@ -134,7 +134,7 @@ final class GroupScenario {
         commitsHeld = true;
     }
 
-    /** Commits all appends, and the following ones at once. */
+    /** Commits all appends, and the following ones immediately. */
     void commit() {
         commitsHeld = false;
         settle();
@@ -155,7 +155,7 @@ final class GroupScenario {
             timers.expire();
             settle();
         }
-        // Each turn decides for one timer of the machine, and others may be due.
+        // Each event loop iteration handles one timer of the state machine, and others may be due.
         do {
             clock.advanceMillis(1);
             settle();

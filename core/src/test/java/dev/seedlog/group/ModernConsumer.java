@@ -116,13 +116,13 @@ final class ModernConsumer {
         return this;
     }
 
-    /** Gives up the partitions that the last response did not have. */
+    /** Revokes the partitions that were not in the last response. */
     ModernConsumer revoke() {
         owned = assigned;
         return this;
     }
 
-    /** Gives up all partitions, so that the next heartbeat joins. */
+    /** Revokes all partitions, so that the next heartbeat joins. */
     ModernConsumer reset() {
         assigned = Assignment.empty();
         return revoke().epoch(0);

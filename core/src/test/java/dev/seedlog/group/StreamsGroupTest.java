@@ -221,7 +221,7 @@ class StreamsGroupTest {
     }
 
     @Test
-    void aMemberIsToldWhichTagsItLacks() {
+    void aMemberIsToldWhichTagsItIsMissing() {
         scenario.metadata.set("group.streams.rack.aware.assignment.tags", "zone,row");
         a.with(next -> next.clientTags(
                 List.of(StreamsGroupHeartbeatRequest.KeyValue.builder().key("zone").value("west").build())));

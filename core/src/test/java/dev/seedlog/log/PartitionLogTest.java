@@ -260,7 +260,7 @@ class PartitionLogTest {
         assertEquals(0, log.sizeBytes());
     }
 
-    /** The truncated range is intact, but rebuilding the producer state reads the damaged batch before it. */
+    /** The truncated range is intact, but rebuilding the producer state reads the corrupt batch before it. */
     @Test
     void truncationWaitsForCorruptRecordsToBeRestored() {
         world.config = LogConfig.DEFAULT.withIndexIntervalBytes(100);

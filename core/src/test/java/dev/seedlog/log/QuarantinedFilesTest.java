@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** With a limit of 0, a set-aside copy of a log's batches is deleted, and no other file. The log has six batches. */
+/** With a limit of 0, only a quarantined copy of a log's batches is deleted. The log has six batches. */
 class QuarantinedFilesTest {
 
     private static final int BATCHES = 6;

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A truncation sets aside the records that may have been committed. The log has the offsets 0 to 5, two a segment. */
+/** Truncation quarantines records that may have been committed. The log has offsets 0 to 5, two per segment. */
 class TruncatedRecordsTest {
 
     private MemoryDisk disk;

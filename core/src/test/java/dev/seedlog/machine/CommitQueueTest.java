@@ -34,7 +34,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void completesCommittedCommandsAtOnce() {
+    void completesCommittedCommandsImmediately() {
         queue.committed(5);
         hold("a", 5, 100);
 

@@ -3,7 +3,7 @@ package dev.seedlog.machine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine's log in memory. The test controls its commits and errors. */
+/** An in-memory log for a state machine. The test controls its commits and errors. */
 public final class MemoryLog<T> implements StateMachineLog<T> {
 
     private final List<T> records = new ArrayList<>();

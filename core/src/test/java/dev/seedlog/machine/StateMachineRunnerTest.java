@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The machine of these tests is a list of words; each word is a record. */
+/** The state machine of these tests is a list of words; each word is a record. */
 class StateMachineRunnerTest {
 
     private static final long LONG = 60_000_000_000L;
@@ -29,7 +29,7 @@ class StateMachineRunnerTest {
                     Faults.NONE, UnexpectedFailures.passedTo(failures::add), 4);
 
     @Test
-    void aCommandIsAppliedAtOnceAndAcknowledgedWhenItIsCommitted() {
+    void aCommandIsAppliedImmediatelyAndAcknowledgedWhenItIsCommitted() {
         lead();
         RecordingReply<Integer> first = say("a");
         assertEquals(List.of("a"), words.said);
@@ -143,7 +143,7 @@ class StateMachineRunnerTest {
     }
 
     @Test
-    void anAppendWithoutLeadershipEndsTheMachine() {
+    void anAppendWithoutLeadershipStopsTheStateMachine() {
         lead();
         RecordingReply<Integer> waiting = say("a");
         log.lose();

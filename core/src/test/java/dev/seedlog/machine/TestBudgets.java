@@ -3,7 +3,7 @@ package dev.seedlog.machine;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 
-/** Budgets for tests of machines. */
+/** Budgets for tests of state machines. */
 public final class TestBudgets {
     private TestBudgets() {
     }

@@ -109,7 +109,7 @@ class RecordApplierTest {
     }
 
     @Test
-    void aMetadataVersionAboveOursIsRejectedAtOnce() {
+    void aMetadataVersionAboveOursIsRejectedImmediately() {
         UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
                 () -> applier.apply(image, ImageSnapshot.feature(MetadataVersion.FEATURE, (short) 34), 4));
 

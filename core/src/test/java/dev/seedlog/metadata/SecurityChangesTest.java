@@ -53,7 +53,7 @@ class SecurityChangesTest {
     }
 
     @Test
-    void manyChangesAtOnceAreCounted() {
+    void manyConcurrentChangesAreCounted() {
         List<MetadataRecord> acls = new ArrayList<>();
         for (int i = 1; i <= 1_000; i++) {
             acls.add(acl(i, AclOperation.WRITE));

@@ -75,7 +75,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void aPausedLeaderSeesTheFetchesThatWereQueuedBeforeItGivesUp() {
+    void aPausedLeaderSeesTheFetchesThatWereQueuedBeforeItResigns() {
         TestCluster cluster = cluster(3);
         TestNode leader = leaderOfThree(cluster);
         cluster.now += 60_000 * TestCluster.MS;
@@ -88,7 +88,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void respondsToAFetchWithAnOutdatedHighWatermarkAtOnce() {
+    void respondsToAFetchWithAnOutdatedHighWatermarkImmediately() {
         TestNode leader = soleLeader();
         leader.kernel.step(new RaftInput.RequestReceived(1, fetch(5, 1, 1, 1, 500)), 0);
         RaftOutput behind = leader.kernel.step(new RaftInput.RequestReceived(2, fetch(6, 1, 1, 0, 500)), 0);

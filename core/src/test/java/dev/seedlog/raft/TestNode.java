@@ -82,7 +82,7 @@ final class TestNode {
         step(new RaftInput.Start(), now);
     }
 
-    /** Ends the process. With a random source, unflushed data may survive; without one it is lost. */
+    /** Crashes the process. With a random source, unflushed data may survive; without one it is lost. */
     void powerCut(RandomSource random) {
         kernel = null;
         deadline = RaftOutput.NO_DEADLINE;

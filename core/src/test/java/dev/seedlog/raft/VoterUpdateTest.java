@@ -44,7 +44,7 @@ class VoterUpdateTest {
         step(new RaftInput.Start());
     }
 
-    /** Processes an input. All resulting writes are flushed at once. */
+    /** Processes an input. All resulting writes are flushed immediately. */
     private void step(RaftInput first) {
         Queue<RaftInput> inputs = new ArrayDeque<>(List.of(first));
         while (!inputs.isEmpty()) {

@@ -54,7 +54,7 @@ class BatchCursorTest {
     }
 
     @Test
-    void aLengthThatCannotBeIsCorrupt() {
+    void anImpossibleLengthIsCorrupt() {
         for (int length : new int[] {48, 13, 0, -1, Integer.MIN_VALUE}) {
             byte[] both = concat(first, second);
             new UnsafeBuffer(both).putInt(first.length + 8, length, ByteOrder.BIG_ENDIAN);

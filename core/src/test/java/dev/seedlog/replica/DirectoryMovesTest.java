@@ -99,7 +99,7 @@ class DirectoryMovesTest {
         }
     }
 
-    /** Without an id, the next start would set the log aside. */
+    /** Without an id, the next start would quarantine the log. */
     @Test
     void aCopyThatWasJustCreatedAtACrashGetsItsTopicId() {
         PartitionLog nameless = directories.at(OTHER).create(new TopicPartition("orders", 7), Uuid.ZERO,
@@ -147,7 +147,7 @@ class DirectoryMovesTest {
                 + "name=FailedPartitionsCount,clientId=ReplicaAlterLogDirs"));
     }
 
-    /** The checksum does not cover the base offset. The damage raises an even one and lowers an odd one. */
+    /** The checksum does not cover the base offset. Corruption raises an even offset and lowers an odd offset. */
     @Test
     void aCorruptOffsetInACompactedLogIsNoGap() {
         for (int corrupted = 0; corrupted < 8; corrupted++) {

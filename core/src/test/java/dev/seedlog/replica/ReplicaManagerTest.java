@@ -273,7 +273,7 @@ class ReplicaManagerTest {
     }
 
     @Test
-    void aNewConfigurationAppliesAtOnce() {
+    void aNewConfigurationAppliesImmediately() {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         assertTrue(fixture.append(Acks.ALL, 1).accepted());

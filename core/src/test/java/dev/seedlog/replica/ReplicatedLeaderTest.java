@@ -94,7 +94,7 @@ class ReplicatedLeaderTest {
     }
 
     @Test
-    void aProposedIsrMemberCountsAtOnce() {
+    void aProposedIsrMemberCountsImmediately() {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fetched(2, 0);

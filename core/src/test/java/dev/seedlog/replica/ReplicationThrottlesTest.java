@@ -91,7 +91,7 @@ class ReplicationThrottlesTest {
     }
 
     @Test
-    void removedThrottlesEndAtOnce() {
+    void removedThrottlesEndImmediately() {
         assertTrue(shards.get(0).sending().isLimited());
         assertFalse(shards.get(0).fetching().isLimited());
         know(ConfigRecord.builder().resourceType(ConfigResource.TOPIC).resourceName(TOPIC)

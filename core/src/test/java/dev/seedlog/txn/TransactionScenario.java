@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * One coordinator, its clock and its log in memory. Appended records are committed at once, unless a test delays the
- * commit; markers wait until a test writes them.
+ * One coordinator, its clock and its log in memory. Appended records are committed immediately, unless a test delays
+ * the commit; markers wait until a test writes them.
  */
 final class TransactionScenario {
 

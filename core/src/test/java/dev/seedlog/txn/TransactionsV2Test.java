@@ -64,7 +64,7 @@ class TransactionsV2Test {
     }
 
     @Test
-    void anAbortWithoutPartitionsRaisesTheEpochAtOnce() {
+    void anAbortWithoutPartitionsRaisesTheEpochImmediately() {
         ProducerIdAndEpoch second = scenario.end(first, false).response();
         assertEquals("CompleteAbort", scenario.state());
         assertEquals(first.next(), second);

@@ -92,7 +92,7 @@ class MonitorServerTest {
     }
 
     @Test
-    void manyScrapesAtOnceAreAllServedAndDelayNoProbe() throws Exception {
+    void manyConcurrentScrapesAreAllServedAndDelayNoProbe() throws Exception {
         node.reportable = new CountDownLatch(1);
         HttpClient client = HttpClient.newHttpClient();
         List<CompletableFuture<HttpResponse<String>>> scrapes = new ArrayList<>();

@@ -72,7 +72,7 @@ class KernelSocketsTest extends WorldTest {
     }
 
     @Test
-    void anAddressOfAnotherMachineIsNamedWithTheReason() {
+    void anAddressOfAnotherHostIsNamedWithTheReason() {
         NetworkException failure = assertThrows(NetworkException.class,
                 () -> run(server, env -> env.network().listen(new HostPort("192.0.2.1", 0), serverEnd::accepted)));
         assertTrue(failure.getMessage().contains("not an address of this host"), failure.getMessage());
@@ -113,7 +113,7 @@ class KernelSocketsTest extends WorldTest {
     }
 
     @Test
-    void aFileIsTransferredWholeToASlowReader() throws IOException {
+    void aFileIsTransferredIntactToASlowReader() throws IOException {
         int size = 24 * 1024 * 1024;
         byte[] content = pattern(size, 3);
         DiskFile file = on(server, env -> env.disk().open(node.scratchDirectory() + "/segment", OpenMode.CREATE_NEW));

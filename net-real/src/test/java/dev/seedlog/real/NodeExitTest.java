@@ -79,7 +79,7 @@ class NodeExitTest {
     }
 
     @Test
-    void anExceptionOnOneShardEndsTheNodeWithoutTheOutputOfThatTurn() throws IOException {
+    void anExceptionOnOneShardCrashesTheNodeWithoutTheOutputOfThatTurn() throws IOException {
         try (Socket socket = sendByte(3, (control, connection) -> {
             throw new IllegalArgumentException("out of its mind");
         })) {
@@ -95,7 +95,7 @@ class NodeExitTest {
     }
 
     @Test
-    void aBrokenInvariantEndsTheNode() throws IOException {
+    void aBrokenInvariantCrashesTheNode() throws IOException {
         sendByte(1, (control, connection) -> Invariant.check(false, "test-id", "water runs uphill")).close();
         world.runUntil("it ended", () -> !node.running());
         assertEquals(5, node.exitStatus());
@@ -132,7 +132,7 @@ class NodeExitTest {
     }
 
     @Test
-    void aProgramThatCannotBeCreatedEndsTheNode() {
+    void aProgramThatCannotBeCreatedCrashesTheNode() {
         node.start(2, (env, control) -> {
             if (env.shards().self() == 1) {
                 throw new IllegalStateException("no such configuration");

@@ -3,7 +3,7 @@ package dev.seedlog.real;
 import dev.seedlog.env.contract.FileSendingContract;
 import dev.seedlog.env.contract.TestWorld;
 
-/** The contract on this machine. */
+/** Runs the contract tests against the real operating system. */
 class RealFileSendingTest extends FileSendingContract {
 
     @Override

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** A world on this machine. The nodes run in this process, and each has a temporary directory as its disk. */
+/** A world on this host. The nodes run in this process, and each has a temporary directory as its disk. */
 public class RealTestWorld implements TestWorld {
 
     private static final int PATIENCE_SECONDS = Integer.getInteger("seedlog.test.patience.s", 30);

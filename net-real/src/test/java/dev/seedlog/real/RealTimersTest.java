@@ -3,7 +3,7 @@ package dev.seedlog.real;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.TimersContract;
 
-/** The contract on this machine. */
+/** Runs the contract tests against the real operating system. */
 class RealTimersTest extends TimersContract {
 
     @Override

@@ -58,7 +58,7 @@ public final class TestCertificates {
         return authority;
     }
 
-    /** The certificate of a node on this machine. */
+    /** The certificate of a node on this host. */
     public CertificateAuthority.Issued node() {
         return node;
     }
@@ -67,12 +67,12 @@ public final class TestCertificates {
         return client;
     }
 
-    /** The certificate of nodes on other machines: the host elsewhere, and the pods of the service brokers. */
+    /** The certificate of nodes on other hosts: the host elsewhere, and the pods of the service brokers. */
     public CertificateAuthority.Issued elsewhere() {
         return elsewhere;
     }
 
-    /** The expired certificate of a node on this machine. */
+    /** The expired certificate of a node on this host. */
     public CertificateAuthority.Issued expired() {
         return expired;
     }
@@ -82,7 +82,7 @@ public final class TestCertificates {
         return selfSigned;
     }
 
-    /** Settings with a key in PEM; null without one. Further settings follow as names and values. */
+    /** Settings with a key in PEM; null without one. Additional settings follow as names and values. */
     public Map<String, String> settings(CertificateAuthority.Issued own, String... more) throws IOException {
         Map<String, String> settings = new TreeMap<>();
         if (own != null) {

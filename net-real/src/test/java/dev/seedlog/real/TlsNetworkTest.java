@@ -3,7 +3,7 @@ package dev.seedlog.real;
 import dev.seedlog.env.contract.NetworkContract;
 import dev.seedlog.env.contract.TestWorld;
 
-/** The contract on this machine over TLS 1.3. */
+/** Runs the contract tests against the real operating system over TLS 1.3. */
 class TlsNetworkTest extends NetworkContract {
 
     @Override

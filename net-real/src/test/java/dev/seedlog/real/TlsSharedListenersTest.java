@@ -4,7 +4,7 @@ import dev.seedlog.env.contract.SharedListenersContract;
 import dev.seedlog.env.contract.TestWorld;
 import org.junit.jupiter.api.Tag;
 
-/** The contract on this machine over TLS 1.3. */
+/** Runs the contract tests against the real operating system over TLS 1.3. */
 @Tag("slow")
 class TlsSharedListenersTest extends SharedListenersContract {
 

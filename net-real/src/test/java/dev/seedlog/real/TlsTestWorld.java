@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A world on this machine. All connections of its nodes use TLS with certificates on both sides. */
+/** A world on this host. All connections of its nodes use TLS with certificates on both sides. */
 final class TlsTestWorld extends RealTestWorld {
 
     private final TlsConfig config;

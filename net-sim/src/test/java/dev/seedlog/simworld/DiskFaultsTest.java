@@ -140,7 +140,7 @@ class DiskFaultsTest {
         assertArrayEquals(sound, node.disk().content("/data/g"));
     }
 
-    /** An append rewrites the durable part of its last sector, which was damaged just before. */
+    /** An append rewrites the durable part of its last sector, which was corrupted just before. */
     @Test
     void repairsSurviveAPowerCut() {
         byte[] sound = Stages.filled(100, 1);

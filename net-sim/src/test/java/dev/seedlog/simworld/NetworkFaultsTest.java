@@ -102,7 +102,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void aMachineMayRefuseConnections() {
+    void aHostMayRefuseConnections() {
         world.network().refuseConnects(server, true);
         Peer refused = new Peer();
         stage.connect(client, server, refused);

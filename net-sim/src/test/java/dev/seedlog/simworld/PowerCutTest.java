@@ -250,7 +250,7 @@ class PowerCutTest {
     }
 
     @Test
-    void anotherBootAndAnotherMachineHaveAnotherBootId() {
+    void anotherBootAndAnotherHostHaveAnotherBootId() {
         Stages.Stage stage = new Stages.Stage(1);
         SimNode node = stage.node("a");
         SimNode other = stage.node("b");

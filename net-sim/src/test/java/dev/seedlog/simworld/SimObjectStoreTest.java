@@ -77,7 +77,7 @@ class SimObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aFaultCanBeLimitedToAMachineAndToUrls() {
+    void aFaultCanBeLimitedToAHostAndToUrls() {
         StoreClient other = new StoreClient(world(), startScript(world().node()), LOCATION);
         store.faults(world.nodes().get(0).host()).set(StoreFault.OUTAGE, ALWAYS).where(URL::equals);
         assertFails(StoreError.Kind.UNAVAILABLE, client().put("a", ONE));

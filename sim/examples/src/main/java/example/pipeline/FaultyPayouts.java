@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Turns each approved claim into a payout. An exception ends the process, which then restarts. */
+/** Turns each approved claim into a payout. An exception crashes the process, which then restarts. */
 class FaultyPayouts {
 
     static void run(String servers, String instance) throws Exception {

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Turns each approved claim into a payout. An exception ends the process, which then restarts. */
+/** Turns each approved claim into a payout. An exception crashes the process, which then restarts. */
 class Payouts {
 
     static void run(String servers, String instance) throws Exception {

@@ -16,7 +16,8 @@ class FaultyLabelWorker {
                         printer.print(label.value());
                         consumer.acknowledge(label, AcknowledgeType.ACCEPT);
                     } catch (IOException e) {
-                        // The bug: the record returns at once, so a short outage uses up all of its five deliveries.
+                        // The bug: the record returns immediately, so a short outage uses up all of its five
+                        // deliveries.
                         consumer.acknowledge(label, AcknowledgeType.RELEASE);
                     }
                 }

@@ -27,7 +27,7 @@ class ClientLibrariesTest {
     @ParameterizedTest
     @ValueSource(strings = {"net/jpountz/lz4/LZ4Factory.class",
         "META-INF/services/org.slf4j.spi.SLF4JServiceProvider"})
-    void theKitBringsNoSecondCopy(String resource) {
+    void theTestKitBringsNoSecondCopy(String resource) {
         assertThat(getClass().getClassLoader().resources(resource)).hasSize(1);
     }
 

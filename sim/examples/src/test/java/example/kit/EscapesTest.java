@@ -23,7 +23,7 @@ class EscapesTest {
     }
 
     @Test
-    void aStateDirectoryOfTheRealMachineIsRejected() {
+    void aStateDirectoryOfTheRealHostIsRejected() {
         String sentence = firstLineOfFailure(sim -> sim
                 .process("app", () -> ViewCounter.start(Map.of("bootstrap.servers", sim.bootstrapServers(),
                         "state.dir", "/var/lib/counter")))

@@ -9,7 +9,7 @@ public final class PlantedRaftBugs {
     private PlantedRaftBugs() {
     }
 
-    /** A leader that restarts leads again at once, in the same epoch. */
+    /** A leader that restarts leads again immediately, in the same epoch. */
     public static final class OldEpochResumed {
         private OldEpochResumed() {
         }

@@ -21,7 +21,7 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
     public static PartitionManifest decode(byte[] bytes) {
         return ObjectFormat.MANIFEST.decode(bytes, in -> new PartitionManifest(TopicDescription.read(in),
                 in.readInt32("partition"), in.readInt32("leader epoch"), in.readInt64("sequence"),
-                in.readBool("disabled"), in.readInt64("set aside below"), RemoteSegments.read(in)));
+                in.readBool("disabled"), in.readInt64("quarantined below"), RemoteSegments.read(in)));
     }
 
     public byte[] encode() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientFetchSessionTest {
 
-    /** The broker would respond to each request at once with an error for the deleted topic. */
+    /** The broker would respond to each request immediately with an error for the deleted topic. */
     @Test
     void aSessionThatIsAbandonedDuringARequestDoesNotContinueWithItsResponse() {
         FetchSessionHandler session = new FetchSessionHandler(true);

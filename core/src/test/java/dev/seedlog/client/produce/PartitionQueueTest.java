@@ -152,7 +152,7 @@ class PartitionQueueTest {
         batch.sent(Uuid.ZERO, leader);
     }
 
-    /** A delay that is over at once. */
+    /** A delay that expires immediately. */
     private final class PassedDelay implements Timer {
         @Override
         public void startIn(long delayNanos) {

@@ -45,7 +45,7 @@ class BrokerHeartbeatHandlerTest {
     }
 
     @Test
-    void aHeartbeatThatChangesNothingGetsAResponseAtOnceAndWritesNothing() {
+    void aHeartbeatThatChangesNothingGetsAResponseImmediatelyAndWritesNothing() {
         cluster.start(0);
         long before = cluster.log.endOffset();
         RecordingReply<BrokerHeartbeatResponse> reply =
@@ -141,7 +141,7 @@ class BrokerHeartbeatHandlerTest {
     }
 
     @Test
-    void aBrokerThatLeadsNothingStopsAtOnce() {
+    void aBrokerThatLeadsNothingStopsImmediately() {
         cluster.brokers(2);
 
         assertTrue(beat(cluster.beat(1).wantShutDown(true)).shouldShutDown());

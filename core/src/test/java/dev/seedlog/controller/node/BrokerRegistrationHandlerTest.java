@@ -235,7 +235,7 @@ class BrokerRegistrationHandlerTest {
     }
 
     @Test
-    void aProcessThatLocksAllLogDirectoriesReplacesTheRegisteredOneAtOnce() {
+    void aProcessThatLocksAllLogDirectoriesReplacesTheRegisteredOneImmediately() {
         long dead = cluster.start(5);
         long epoch = cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 99).build()).brokerEpoch();
 
@@ -299,7 +299,7 @@ class BrokerRegistrationHandlerTest {
     }
 
     @Test
-    void aBrokerThatLacksAFinalizedFeatureIsRejected() {
+    void aBrokerThatDoesNotSupportAFinalizedFeatureIsRejected() {
         BrokerRegistrationRequest.Feature old = BrokerRegistrationRequest.Feature.builder().name("metadata.version")
                 .minSupportedVersion((short) 7).maxSupportedVersion((short) 29).build();
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, rejected(cluster.registration(5, 1).features(List.of(old))));

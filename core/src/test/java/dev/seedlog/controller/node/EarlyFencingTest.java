@@ -87,7 +87,7 @@ class EarlyFencingTest {
     }
 
     @Test
-    void noLeaderIsElectedThatMayLackRecords() {
+    void noLeaderIsElectedThatMayBeMissingRecords() {
         cluster.createOne(assigned("orders", on(0, 1)).configs(List.of(CreatableTopicConfig.builder()
                 .name("unclean.leader.election.enable").value("true").build())));
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0, 2, 3);

@@ -59,7 +59,7 @@ class AlterPartitionReassignmentsHandlerTest {
     }
 
     @Test
-    void anotherOrderOfTheSameReplicasIsDoneAtOnce() {
+    void anotherOrderOfTheSameReplicasIsDoneImmediately() {
         move(2, 1, 0);
 
         assertEquals(IntList.of(2, 1, 0), partition().replicas());

@@ -206,7 +206,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void theResponseWaitsForTheCommitAndTheNextRequestSeesTheTopicAtOnce() {
+    void theResponseWaitsForTheCommitAndTheNextRequestSeesTheTopicImmediately() {
         CreateTopicsRequest request = CreateTopicsRequest.builder().topics(List.of(topic("a", 1, 1).build())).build();
         RecordingReply<CreateTopicsResponse> first = cluster.submit(CreateTopicsHandler.CALL, request);
         RecordingReply<CreateTopicsResponse> second = cluster.submit(CreateTopicsHandler.CALL, request);

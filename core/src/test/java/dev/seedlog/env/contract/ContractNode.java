@@ -3,22 +3,22 @@ package dev.seedlog.env.contract;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.NodeProgram;
 
-/** A process of a world under test, and the machine that it runs on. */
+/** A process of a world under test, and the host that it runs on. */
 public interface ContractNode {
 
     /** The host of its listeners, also for other nodes. */
     String host();
 
-    /** A directory on the machine's disk. It is empty at first and exists until the world ends. */
+    /** A directory on the host's disk. It is empty at first and exists until the world ends. */
     String scratchDirectory();
 
-    /** Another process on the same machine: same host, same disk, same scratch directory. */
+    /** Another process on the same host: same host, same disk, same scratch directory. */
     ContractNode sibling();
 
     /** Starts the process. It can be started again after it has ended. */
     void start(int shards, NodeProgram program);
 
-    /** Requests a clean stop of each shard. Returns at once. */
+    /** Requests a clean stop of each shard. Returns immediately. */
     void stop();
 
     /**

@@ -78,7 +78,7 @@ public abstract class DiskFileContract extends WorldTest {
     }
 
     @Test
-    void largeWritesAreWhole() {
+    void largeWritesAreIntact() {
         byte[] large = bytes(5_000_000, 1);
         run(shard, env -> {
             file.write(0, new BufferSlice[] {BufferSlice.of(large), BufferSlice.EMPTY, BufferSlice.of(large)}, 3);

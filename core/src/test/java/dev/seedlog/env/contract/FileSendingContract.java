@@ -125,7 +125,7 @@ public abstract class FileSendingContract extends WorldTest {
     @Test
     void aRejectedMessageKeepsItsRanges() {
         run(receiver, env -> receivingEnd.connection().pauseReads());
-        // In one turn, because the queue gets room between turns.
+        // Runs in one event loop iteration, because queue capacity is freed between iterations.
         Outbound rejected = on(sender, env -> {
             for (long taken = 0; taken < 1L << 30; taken += FILE_BYTES) {
                 Outbound message = new Outbound().add(file.region(0, FILE_BYTES));

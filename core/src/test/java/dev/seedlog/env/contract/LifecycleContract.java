@@ -116,7 +116,7 @@ public abstract class LifecycleContract extends WorldTest {
     }
 
     @Test
-    void aFatalErrorEndsTheNodeWithItsReason() {
+    void aFatalErrorCrashesTheNodeWithItsReason() {
         ContractNode node = world().node();
         Script shard = startScript(node);
         shard.submit(env -> shard.control().fatal(2, "the port is taken"));
@@ -156,7 +156,7 @@ public abstract class LifecycleContract extends WorldTest {
     }
 
     @Test
-    void shardsGenerateFromDifferentStreams() {
+    void shardsUseDifferentRandomStreams() {
         List<Script> shards = startScripts(world().node(), 2);
         long first = number(shards.get(0), env -> env.random().nextLong());
         assertNotEquals(first, number(shards.get(1), env -> env.random().nextLong()));

@@ -64,7 +64,7 @@ public abstract class NetworkContract extends WorldTest {
     }
 
     @Test
-    void bothDirectionsWorkAtOnce() {
+    void bothDirectionsWorkConcurrently() {
         Connection connection = connected();
         serverEnd.afterBytesDo(peer -> assertTrue(peer.connection().trySend(message(new byte[] {7}))));
         send(client, connection, new byte[] {1});
@@ -73,7 +73,7 @@ public abstract class NetworkContract extends WorldTest {
     }
 
     @Test
-    void aLargeMessageArrivesWhole() {
+    void aLargeMessageArrivesIntact() {
         Connection connection = connected();
         byte[] bytes = pattern(LARGE, 3);
         send(client, connection, bytes);
@@ -95,7 +95,7 @@ public abstract class NetworkContract extends WorldTest {
     }
 
     @Test
-    void theSenderMayReuseItsBufferAtOnce() {
+    void theSenderMayReuseItsBufferImmediately() {
         Connection connection = connected();
         byte[] bytes = pattern(70_000, 1);
         byte[] expected = bytes.clone();
@@ -277,7 +277,7 @@ public abstract class NetworkContract extends WorldTest {
     }
 
     @Test
-    void aConnectionThatIsNotAcceptedIsClosedAtOnce() {
+    void aConnectionThatIsNotAcceptedIsClosedImmediately() {
         Listener listener = on(server, env -> env.network().listen(new HostPort(serverNode.host(), 0), c -> null));
         run(client, env -> env.network().connect(listener.boundTo(), clientEnd));
         world().runUntil("it was closed", clientEnd::closed);

@@ -117,7 +117,7 @@ public final class StoreClient {
         return send(done -> store.get(key, position, maxBytes, done));
     }
 
-    /** Copies the bytes that the store lends. */
+    /** Copies the bytes, because the object store client still owns the buffer. */
     public Request<byte[]> read(String key, long position, int maxBytes) {
         return send(done -> store.read(key, position, maxBytes,
                 StoreDone.of(bytes -> done.onSuccess(bytes.toByteArray()), done::onFailure)));

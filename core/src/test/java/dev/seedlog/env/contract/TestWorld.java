@@ -2,10 +2,10 @@ package dev.seedlog.env.contract;
 
 import java.util.function.BooleanSupplier;
 
-/** A world under test: its machines and its time. The test runs outside of all shards. */
+/** A world under test: its hosts and its time. The test runs outside of all shards. */
 public interface TestWorld extends AutoCloseable {
 
-    /** Creates a machine with a disk of its own. Nothing runs on it yet. */
+    /** Creates a host with a disk of its own. Nothing runs on it yet. */
     ContractNode node();
 
     /**

@@ -477,7 +477,7 @@ class LogCleanerTest {
         assertEquals(compacted.log.logStartOffset(), LogInternals.segments(compacted.log).first().baseOffset());
     }
 
-    /** Each pass maps a few keys only, so the next one is due at once. */
+    /** Each pass maps a few keys only, so the next one is due immediately. */
     @Test
     void segmentsBelowTheLogStartAreDeletedBeforeTheNextCompaction() {
         compacted.settings = new CleanerConfig(true, CompactedLog.BACKOFF_MS, 20 * OffsetMap.SLOT_BYTES, 0.9,

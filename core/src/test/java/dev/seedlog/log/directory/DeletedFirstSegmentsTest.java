@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * If the checkpoints are lost, only the inventory tells deleted first segments from vanished ones. Seed 3016 on commit
- * 810c7c13: recovery missed a segment that the recovery before had deleted, and set the rest of the log aside.
+ * 810c7c13: recovery missed a segment that the previous recovery had deleted, and quarantined the rest of the log.
  */
 class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
 

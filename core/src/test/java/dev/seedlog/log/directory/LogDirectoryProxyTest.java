@@ -161,7 +161,7 @@ class LogDirectoryProxyTest {
         assertTrue(closed[0]);
     }
 
-    /** The owner on the same shard. Messages arrive at once. */
+    /** The owner on the same shard. Messages arrive immediately. */
     private final class AtOnce implements DirectoryOwner {
         @Override
         public void report(List<LogReport> reports) {

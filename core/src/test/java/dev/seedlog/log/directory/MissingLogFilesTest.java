@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recovery distinguishes lost records from deleted ones when segments or checkpoints are missing or damaged. */
+/** Recovery distinguishes lost records from deleted ones when segments or checkpoints are missing or corrupt. */
 class MissingLogFilesTest extends RestartedDirectoryTest {
 
     private PartitionLog writtenAndFlushed() {
@@ -109,7 +109,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         assertLacksFirstRecord(world.load());
     }
 
-    /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were the damaged ones. */
+    /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were corrupt. */
     @Test
     void aCorruptSegmentExpiresWithTheNextOne() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(200).withSegmentMs(Long.MAX_VALUE);
@@ -228,7 +228,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         return world.load();
     }
 
-    /** Seed 709958601804: the second start took the log for a new one, and set aside all records after its gap. */
+    /** Seed 709958601804: the second start treated the log as new, and quarantined all records after its gap. */
     @Test
     void aCompactedLogOfKafkaWithoutARecoveryPointSurvivesAKillAfterItIsLoaded() {
         for (int turns = 0; turns < 6; turns++) {

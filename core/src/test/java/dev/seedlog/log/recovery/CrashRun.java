@@ -88,7 +88,7 @@ final class CrashRun {
     /** The log before a truncation that may not be durable yet, or null. */
     private List<Written> beforeTruncation;
     private long durableEnd;
-    /** The only checkpoint that this run damages. If all were lost, their content could not be recovered. */
+    /** The only checkpoint that this run corrupts. If all were lost, their content could not be recovered. */
     private final String checkpoint;
     private int epoch;
     private PartitionLog log;

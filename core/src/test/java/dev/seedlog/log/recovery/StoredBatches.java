@@ -10,7 +10,7 @@ import dev.seedlog.log.segment.BatchScan;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The valid batches in the directory of a log, including segments that were set aside. */
+/** The valid batches in the directory of a log, including segments that were quarantined. */
 final class StoredBatches {
 
     /** Identifies a batch. */
@@ -43,7 +43,7 @@ final class StoredBatches {
     }
 
     /**
-     * Searches at each byte, because a damaged batch does not show where the next one begins. The checksum does not
+     * Searches at each byte, because a corrupt batch does not show where the next one begins. The checksum does not
      * cover the base offset, which may be torn alone.
      */
     private void read(String path, long firstOffset, Set<Stored> found) {

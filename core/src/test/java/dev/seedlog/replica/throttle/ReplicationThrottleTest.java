@@ -69,7 +69,7 @@ class ReplicationThrottleTest {
     }
 
     @Test
-    void aChangedRateAppliesAtOnceAndKeepsTheDebt() {
+    void aChangedRateAppliesImmediatelyAndKeepsTheDebt() {
         limit(1_000);
         throttle.took(MOVED, 101_000, false);
         throttle.limit(100_000);

@@ -41,7 +41,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void borrowedMemoryIsReturnedWhenTheLimitFalls() {
+    void reservedMemoryIsReleasedWhenTheLimitFalls() {
         new Holder("alice", 1_000);
         new Holder("mallory", 5_000);
         budget.limitTo(4_000);

@@ -90,7 +90,7 @@ class HostileAuthenticationTest {
     }
 
     @Test
-    void randomAuthenticationSequencesNeverAuthenticate() {
+    void randomAuthenticationSequencesNeverSucceed() {
         List<byte[]> frames = List.of(choose(0, "PLAIN"), choose(1, "PLAIN"), choose(1, "SCRAM-SHA-256"),
                 choose(0, "SCRAM-SHA-256"), choose(1, "GSSAPI"), say("n,,n=alice,r=x"), say("c=biws,r=x,p=AAAA"),
                 say("\u0000alice\u0000secreT"), say(""), say("n,,n=" + "a".repeat(50_000) + ",r=x"),

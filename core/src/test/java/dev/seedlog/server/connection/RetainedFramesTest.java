@@ -34,7 +34,7 @@ class RetainedFramesTest {
     }
 
     @Test
-    void lendsALargeFrameWithoutACopy() {
+    void passesOnALargeFrameWithoutACopy() {
         BufferSlice bytes = new BufferSlice(ownFrame(), 10, 20);
         RetainedFrames.RetainedSlice retained = retainedFrames.retain(client, bytes);
         assertSame(bytes, retained.bytes());
@@ -69,7 +69,7 @@ class RetainedFramesTest {
     }
 
     @Test
-    void lentBytesAreChargedToTheirClient() {
+    void reservedBytesAreChargedToTheirClient() {
         long before = fixture.budget.usedBytes();
         RetainedBuffer retainedBuffer = retainedFrames
                 .retain(client, new BufferSlice(new UnsafeBuffer(new byte[SIZE]), 0, SIZE)).retainedBuffer();

@@ -15,14 +15,14 @@ class AuthenticationStageTest {
     private final FakeClient client = new FakeClient();
 
     @Test
-    void beforeItsAuthenticationAClientMayOnlyAuthenticate() {
+    void anUnauthenticatedClientMayOnlyAuthenticate() {
         RequestOrigin connection = client.origin(null);
         assertEquals(List.of(Api.SASL_HANDSHAKE, Api.API_VERSIONS, Api.SASL_AUTHENTICATE),
                 Arrays.stream(Api.values()).filter(api -> AuthenticationStage.allows(connection, api)).toList());
     }
 
     @Test
-    void allowsAllApisAfterTheAuthentication() {
+    void allowsAllApisAfterAuthentication() {
         RequestOrigin connection = client.origin(Principal.ANONYMOUS);
         assertTrue(Arrays.stream(Api.values()).allMatch(api -> AuthenticationStage.allows(connection, api)));
     }

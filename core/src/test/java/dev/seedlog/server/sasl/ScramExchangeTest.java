@@ -175,7 +175,7 @@ class ScramExchangeTest {
                     exchange.respondTo(mutated(firsts.get(i % 2)));
                     exchange.respondTo(mutated(lasts.get(i / 2 % 2)));
                 } catch (SaslException e) {
-                    // The login is rejected.
+                    // Authentication fails.
                 }
                 assertNull(exchange.user());
             }

@@ -51,7 +51,7 @@ class CrossShardRequestsTest {
                 (from, message) -> shards[shard].onMail(from, (RequestMessage) message));
     }
 
-    /** Each request takes 3 ms here, and 4 ms on a further shard. */
+    /** Each request takes 3 ms here, and 4 ms on another shard. */
     private CrossShardRequests requests(int shard) {
         ApiTable apis = new ApiTable();
         apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).needsNoPermission().handledBy((context, request) -> {

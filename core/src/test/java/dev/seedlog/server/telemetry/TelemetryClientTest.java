@@ -30,7 +30,7 @@ class TelemetryClientTest {
     }
 
     @Test
-    void aClientPushesOnceAnIntervalAndAtOnceAfterItsSubscription() {
+    void aClientPushesOnceAnIntervalAndImmediatelyAfterItsSubscription() {
         assertEquals(ErrorCode.NONE, client.ask(START_MS));
         assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, client.ask(START_MS + 999));
         assertEquals(ErrorCode.NONE, push(500));
@@ -41,7 +41,7 @@ class TelemetryClientTest {
     }
 
     @Test
-    void aRejectedClientSubscribesAndPushesAgainAtOnce() {
+    void aRejectedClientSubscribesAndPushesAgainImmediately() {
         assertEquals(ErrorCode.UNKNOWN_SUBSCRIPTION_ID, push(0, ID + 1, 0, false));
         assertEquals(ErrorCode.NONE, client.ask(START_MS));
         assertEquals(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, push(0, ID, 5, false));

@@ -32,7 +32,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The token with which a node logs in to others. */
+/** The token that a node uses to authenticate to other nodes. */
 class NodeTokenTest {
 
     private static final String JAAS =
@@ -131,7 +131,7 @@ class NodeTokenTest {
     }
 
     @Test
-    void anAuthenticationWaitsForTheFirstToken() throws SaslException {
+    void authenticationWaitsForTheFirstToken() throws SaslException {
         SaslClient authentication = new SaslCredentials(env, endpoint("sasl.oauthbearer.token.endpoint.url",
                 "file:/token")).start();
         assertFalse(authentication.compute());

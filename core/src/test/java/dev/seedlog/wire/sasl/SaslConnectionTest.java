@@ -33,7 +33,7 @@ class SaslConnectionTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void messagesThatWaitedForTheAuthenticationAreSentAsOne() {
+    void messagesThatWaitedForAuthenticationAreSentAsOne() {
         FakeClock clock = new FakeClock();
         FakePeer peer = new FakePeer();
         ShardEnv env = new ShardEnv(clock, new TimerQueue(clock), new SeededRandom(1), peer, null, null, Faults.NONE,

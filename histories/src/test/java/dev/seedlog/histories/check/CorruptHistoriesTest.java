@@ -16,7 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Damaged histories give a result or a reason why there is none, never an unexpected exception. */
+/** Checking a corrupt history returns a result or explains why it cannot. It never throws unexpectedly. */
 class CorruptHistoriesTest {
 
     private static final String[] FILES = {"register.edn", "queue.edn", "set.edn", "list-append.edn", "kafka.edn",

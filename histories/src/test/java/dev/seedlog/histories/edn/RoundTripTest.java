@@ -42,7 +42,7 @@ class RoundTripTest {
         assertEquals(ops.size(), text.lines().count());
     }
 
-    /** Draws a history. */
+    /** Generates a history. */
     private static final class Recording {
         private final Random random;
         private final List<Op> ops = new ArrayList<>();

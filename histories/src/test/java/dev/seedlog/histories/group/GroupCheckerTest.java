@@ -185,7 +185,7 @@ class GroupCheckerTest {
     }
 
     @Test
-    void twoUnfencedMembersNeverOwnAPartitionAtOnce() {
+    void twoUnfencedMembersNeverOwnAPartitionConcurrently() {
         String[] lines = {JOIN_A, JOIN_B, A_1, B_2, commit(0, "ok", "a", 1, 5), commit(1, "ok", "b", 2, 5)};
         shows("group-overlap", lines);
         lines[1] = joined(2, "c");

@@ -7,7 +7,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Draws transactions of a few clients, each of which takes effect at one moment. At the end, every list is read alone.
+ * Generates transactions of a few clients, each of which takes effect at one moment. At the end, every list is read
+ * alone.
  */
 final class ListModel {
 

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Draws what clients of a correct log may observe: batches that are written late, never or twice; late or missing
+ * Generates what clients of a correct log may observe: batches that are written late, never or twice; late or missing
  * responses; lagging consumers; deletions; and losses beyond the fault budget.
  */
 final class ModelCluster {

@@ -19,8 +19,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Draws what clients of a correct transaction coordinator may observe: transactions that send and poll in any order,
- * producers that crash before or after they request the commit, and markers that arrive late in some partitions.
+ * Generates what clients of a correct transaction coordinator may observe: transactions that send and poll in any
+ * order, producers that crash before or after they request the commit, and markers that arrive late in some partitions.
  */
 final class ModelTransactions {
 

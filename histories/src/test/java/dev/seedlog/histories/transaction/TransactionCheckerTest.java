@@ -80,7 +80,7 @@ class TransactionCheckerTest {
     void acknowledgedTransactionsWereCommitted() {
         String[] late = {"0 txn [[:poll] [:send 0 1]] -> [[:poll {1 [[0 1]]}] [:send 0 [0 1]]]",
             "1 txn [[:send 1 1] [:send 2 1]] -> [[:send 1 [0 1]] [:send 2 [0 1]]]"};
-        // The record was not sent yet when it was read; that is judged for each record alone.
+        // The record was not sent yet when it was read; that is checked separately for each record.
         valid(late);
         shows("G1c-realtime", "0 invoke txn [[:poll] [:send 0 1]]", "1 invoke txn [[:poll] [:send 1 1]]",
                 "0 ok txn [[:poll {1 [[0 1]]}] [:send 0 [0 1]]]", "2 txn [[:send 2 1]] -> [[:send 2 [0 1]]]",

@@ -72,7 +72,7 @@ class BitnamiVariablesTest extends ImageFixture {
     }
 
     @Test
-    void aJaasFileIsOnlyReadForPasswordsThatTheVariablesLack() {
+    void aJaasFileIsOnlyReadForPasswordsMissingFromTheVariables() {
         JaasFile missing = section -> {
             throw new ConfigException("there is no such file");
         };

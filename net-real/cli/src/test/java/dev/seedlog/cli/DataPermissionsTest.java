@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Other users and other machines cannot get around the ACLs of a node with the default configuration. */
+/** Other users and other hosts cannot get around the ACLs of a node with the default configuration. */
 class DataPermissionsTest {
 
     @TempDir
@@ -66,7 +66,7 @@ class DataPermissionsTest {
     }
 
     @Test
-    void theControllerOfTheReleaseOnlyListensOnItsOwnMachine() throws IOException {
+    void theControllerOfTheReleaseOnlyListensOnItsOwnHost() throws IOException {
         Path file = Path.of("src/main/dist/conf/server.properties");
         assertEquals(List.of("PLAINTEXT://:9092,CONTROLLER://localhost:9093"),
                 PropertiesParser.parse(Files.readString(file), file.toString()).stream()

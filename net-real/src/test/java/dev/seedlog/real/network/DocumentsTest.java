@@ -70,7 +70,7 @@ class DocumentsTest {
     }
 
     @Test
-    void anIdentityProviderThatDoesNotRespondIsGivenUp() throws Exception {
+    void anIdentityProviderThatDoesNotRespondTimesOut() throws Exception {
         try (ServerSocket provider = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             String reason = failure(keys(provider, "sasl.login.read.timeout.ms"));
             assertTrue(reason.contains("SocketTimeoutException: Read timed out"), reason);
@@ -78,7 +78,7 @@ class DocumentsTest {
     }
 
     @Test
-    void anIdentityProviderThatAcceptsNoConnectionIsGivenUp() throws Exception {
+    void anIdentityProviderThatAcceptsNoConnectionTimesOut() throws Exception {
         List<Socket> waiting = new ArrayList<>();
         try (ServerSocket provider = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             fillBacklog(provider, waiting);

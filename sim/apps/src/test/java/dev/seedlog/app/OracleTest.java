@@ -9,7 +9,7 @@ import dev.seedlog.testkit.Simulation;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Seedlog's oracle judges the cluster of each run. */
+/** Seedlog's oracle checks the cluster of each run. */
 class OracleTest {
 
     private static void plantViolation(Simulation sim) throws Exception {

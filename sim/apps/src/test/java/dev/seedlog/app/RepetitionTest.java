@@ -20,7 +20,7 @@ class RepetitionTest {
 
     private int runs;
 
-    /** A library that draws a name at its first use. */
+    /** A library that generates a name on first use. */
     private static final class Generator {
 
         private int name;

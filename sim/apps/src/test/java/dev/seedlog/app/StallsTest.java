@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** A report names the consumer that has stopped, although only the healthy ones are in the end of its story. */
+/** A report names the consumer that has stopped, although only healthy consumers appear at the end of the timeline. */
 class StallsTest {
     private static final Simulator SIMULATOR = Simulator.named("stall").topics("in", "out").seeds(1);
 

@@ -32,7 +32,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
-/** A process with a main class forgets its static fields at a crash. For a lambda, the kit warns that it does not. */
+/**
+ * A process with a main class forgets its static fields at a crash. For a lambda, the test kit warns that it does not.
+ */
 class StaticsTest {
 
     /** The processes' only way to the test. */

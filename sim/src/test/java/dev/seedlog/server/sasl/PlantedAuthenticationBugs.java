@@ -5,7 +5,7 @@ import dev.seedlog.wire.sasl.ScramHash;
 import java.util.Map;
 import net.bytebuddy.asm.Advice;
 
-/** The planted bugs of logins. They are in this package because credentials are package-private. */
+/** Planted authentication bugs. They are in this package because credentials are package-private. */
 public final class PlantedAuthenticationBugs {
 
     private PlantedAuthenticationBugs() {

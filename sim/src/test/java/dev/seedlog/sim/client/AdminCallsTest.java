@@ -38,7 +38,7 @@ class AdminCallsTest {
     private static final TopicPartition MISSING = new TopicPartition("orders", 7);
 
     @Test
-    void offsetsOfManyPartitionsAreCommittedAndListedAtOnce() {
+    void offsetsOfManyPartitionsAreCommittedAndListedTogether() {
         try (var cluster = TestClients.singleBroker().topic("orders", 2, 1).start()) {
             Map<TopicPartition, Long> offsets = Map.of(FIRST, 3L, SECOND, 0L);
             assertTrue(cluster.call(GroupCalls.commitOffsets("billing", offsets)).isOk());
@@ -97,7 +97,7 @@ class AdminCallsTest {
     }
 
     @Test
-    void aStoppedNodeFailsItsCallsAtOnceAndIsDescribedAsFencedAndSilent() {
+    void aStoppedNodeFailsItsCallsImmediatelyAndIsDescribedAsFencedAndSilent() {
         try (SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(3).start()) {
             HostPort address = cluster.node(3).address();
             cluster.node(3).kill();

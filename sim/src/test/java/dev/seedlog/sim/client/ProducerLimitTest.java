@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Transactions in replicated partitions that have room for one producer id. The oracle checks their markers. */
+/** Transactions in replicated partitions that have capacity for one producer id. The oracle checks their markers. */
 class ProducerLimitTest {
 
     @ParameterizedTest

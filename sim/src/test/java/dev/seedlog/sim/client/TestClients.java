@@ -29,7 +29,7 @@ public final class TestClients {
                 .config("group.initial.rebalance.delay.ms", "100");
     }
 
-    /** Starts a client on a machine of its own. */
+    /** Starts a client on a host of its own. */
     public static SimNode start(SimulatedCluster cluster, String name, BiConsumer<ShardEnv, ClusterClient> onStart) {
         return start(cluster, name, Map.of(), onStart);
     }

@@ -123,7 +123,7 @@ class TransactionsTest {
         assertTrue(t.cluster.nowNanos() - lostNanos < Nanos.ofSeconds(7));
     }
 
-    /** Seed 20261225306609. A restarted broker has no producer ids, and gets both requests at once. */
+    /** Seed 20261225306609. A restarted broker has no producer ids, and gets both requests concurrently. */
     @Test
     void anInitThatWaitedForProducerIdsDoesNotFenceAnotherOne() {
         t.writer("writer", 60_000);

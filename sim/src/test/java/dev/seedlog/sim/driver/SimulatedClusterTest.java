@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The verbs of a simulated cluster, and the oracle that judges it when it is closed. */
+/** Tests the operations of a simulated cluster, and the oracle that checks the cluster when it is closed. */
 class SimulatedClusterTest {
 
     private static final String OFFSETS = "__consumer_offsets";

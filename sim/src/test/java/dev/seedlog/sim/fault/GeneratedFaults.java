@@ -8,7 +8,7 @@ import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.plan.Window;
 
 /**
- * Selects the seeds that can show the purpose of a compound fault: they have drawn it, and have enough nodes for it.
+ * Selects the seeds that can exercise a compound fault: they generate the fault and have enough nodes for it.
  */
 public final class GeneratedFaults {
 

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** After the repair of a damaged log, only a node is restarted that may have rejected the log. */
+/** After a corrupt log is repaired, a node is restarted only if it may have rejected the log. */
 class LogCorruptionTest {
 
     private static final long SECOND = 1_000_000_000;

@@ -65,7 +65,7 @@ public final class SingleFault {
         return kind == FaultKind.LOST_DISK || kind == FaultKind.CARELESS_OPERATOR;
     }
 
-    /** Removes the changes of voters: they were drawn for another cluster, which may have had dynamic voters. */
+    /** Removes the voter changes: they were generated for another cluster, which may have had dynamic voters. */
     private static WorkloadPlan withStaticVoters(WorkloadPlan work) {
         List<ClusterPlan> operators = new ArrayList<>();
         for (ClusterPlan generated : work.clients(ClusterPlan.class)) {

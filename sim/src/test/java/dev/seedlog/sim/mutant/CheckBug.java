@@ -20,7 +20,7 @@ enum CheckBug {
     /** A vote is sent before it is durable. */
     VOTE_NOT_DURABLE("vote-forgotten", VerdictOfSeed.ALL,
             ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
-    /** A snapshot lacks the quotas. */
+    /** A snapshot is missing the quotas. */
     SNAPSHOT_WITHOUT_QUOTAS("wrong-snapshot", "rare-paths",
             Bug.in("metadata.ImageSnapshot", "quotas/3", PlantedBugs.Nothing.class)),
     /** Consumers read beyond the high watermark. */
@@ -112,7 +112,7 @@ enum CheckBug {
     /** A client stops when it receives a corrupt batch. */
     CORRUPTION_IS_FATAL("client-failed", "bit-rot",
             Bug.in("client.fetch.FetchDecoder", "corrupted/0", PlantedClientBugs.CorruptionIsFatal.class)),
-    /** Random ids depend on the machine's real clock. */
+    /** Random ids depend on the host's real clock. */
     HOST_CLOCK_USED("nondeterminism", VerdictOfSeed.TWICE,
             Bug.in("controller.call.RandomUuids", "generate/1", PlantedBugs.MomentOfTheMachine.class)),
     /** A partition without a reassignment is listed as being reassigned. */
@@ -138,7 +138,7 @@ enum CheckBug {
     /** OffsetForLeaderEpoch returns an end offset that is one too high. */
     EPOCH_END_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
             Bug.in("server.partition.OffsetForLeaderEpochHandler", "find/3", PlantedBugs.EpochEndTooLate.class)),
-    /** A fetch gets a response at once without records, and sent again at once. */
+    /** A fetch immediately gets an empty response, and is immediately sent again. */
     NEVER_WAITS("hot-loop", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.PendingFetch", "isEnough/1", PlantedBugs.Always.class)),
     /** A consumer does not send its last fetched epoch, so it misses truncations. */
@@ -192,7 +192,7 @@ enum CheckBug {
     /** A broker keeps the first password of a user that it has seen. */
     FORMER_PASSWORD_KEPT("wrong-password", VerdictOfSeed.ALL,
             Bug.in("server.sasl.ScramCredentials", "ofUser/2", PlantedAuthenticationBugs.FormerPasswordKept.class)),
-    /** About half of all logins with the correct password are rejected. */
+    /** About half of all authentication attempts with the correct password are rejected. */
     HALF_OF_PROOFS_REJECTED("authentication-rejected", VerdictOfSeed.NONE,
             Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedAuthenticationBugs.HalfOfProofsRejected.class)),
     /** A client gets a throttle time, but its connection is not muted. */

@@ -33,11 +33,11 @@ enum ClusterBug {
             "aVoteIsNotCountedBeforeItIsDurable"),
     /** A restarted quorum leader continues to lead its old epoch. */
     OLD_EPOCH_RESUMED(Bug.in("raft.RoleChanges", "initialize/0", PlantedRaftBugs.OldEpochResumed.class),
-            "aControllerThatIsStartedAgainAtOnceLeadsInANewEpochOnly"),
+            "aControllerThatIsStartedAgainImmediatelyLeadsInANewEpochOnly"),
     /** A quorum leader commits records of an earlier epoch by counting replicas (Raft 5.4.2). */
     EARLIER_EPOCH_COUNTED(Bug.in("raft.Leading", "updateHighWatermark/1", PlantedRaftBugs.EarlierEpochCounted.class),
             "metadataOfAnEarlierEpochIsNotCommittedBecauseAMajorityHasIt"),
-    /** A voter votes while it fetches its damaged metadata log again. */
+    /** A voter votes while it fetches its corrupt metadata log again. */
     VOTE_UNDER_REPAIR(Bug.in("raft.KernelState", "mayVote/0", PlantedBugs.Always.class),
             "aVoterUnderRepairDoesNotVote"),
 

@@ -36,7 +36,7 @@ enum Mutant {
     /** Recovery accepts a torn batch. */
     TORN_BATCH_KEPT(Bug.in("log.segment.BatchScan", "isCrcValid/0", PlantedBugs.Always.class),
             new Trait(200, "no-progress", "lost-write", "corrupt")),
-    /** The scrubber makes no passes, so damage stays in a replica that no reader needs. */
+    /** The scrubber makes no passes, so corruption remains in a replica that no reader needs. */
     NEVER_SCRUBBED(Bug.in("log.LogScrubber", "start/0", PlantedBugs.Nothing.class),
             new Trait(seed -> PlanGenerator.generate(seed).topology().replicas() > 1
                     && PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
@@ -62,11 +62,11 @@ enum Mutant {
     SWAP_DISCARDED(Bug.in("log.recovery.LeftoverFiles", "completeSwaps/4", PlantedWindowBugs.SwapsDeleted.class),
             new Trait(seed -> GeneratedFaults.aimsAt(Window.COMPACTION, seed), 300, "replicas-differ", "lost-write",
                     "no-progress")),
-    /** The copy of a log for another log directory lacks the first batch of each read. */
+    /** The copy of a log for another log directory is missing the first batch of each read. */
     COPY_LACKS_BATCHES(Bug.in("log.PartitionLog", "appendAsFollower/3", PlantedBugs.BatchLeftOut.class),
             new Trait(100, "replicas-differ", "lost-write", "wrong-copy", "inconsistent-offsets", "lost-commit",
                     "poll-skip")),
-    /** Compaction removes transaction markers at once. */
+    /** Compaction removes transaction markers immediately. */
     MARKERS_COMPACTED(Bug.in("log.compaction.BatchFilter", "filter/2", PlantedTransactionBugs.MarkerRemoved.class),
             Trait.ofCompactedTransactions("wrong-compaction", "replicas-differ")),
     /** Compaction removes the newest committed record of a key if an aborted one has the same key. */

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** The program behind {@code bin/plant}: runs a plan with a planted bug, and tells the shrunk story. */
+/** The program behind {@code bin/plant}: runs a plan with a planted bug, and prints the shrunk scenario. */
 public final class Plant {
     private static final int MAX_NOISE_SEEDS = 200;
     private static final int MAX_SHRINKING_RUNS = 60;

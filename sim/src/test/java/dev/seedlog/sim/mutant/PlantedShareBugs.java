@@ -100,7 +100,7 @@ final class PlantedShareBugs {
         }
     }
 
-    /** A failed record is archived at once. */
+    /** A failed record is archived immediately. */
     static final class Archived {
         private Archived() {
         }

@@ -260,7 +260,7 @@ final class PlantedTransactionBugs {
         }
     }
 
-    /** Compaction removes transaction markers at once. */
+    /** Compaction removes transaction markers immediately. */
     static final class MarkerRemoved {
         private MarkerRemoved() {
         }

@@ -106,16 +106,16 @@ enum ScenarioBug {
     /** A read does not verify its chunk. */
     CORRUPT_CHUNK_SERVED(
             Bug.in("tier.bucket.Chunk", "check/1", PlantedBugs.Nothing.class),
-            "sim.tier.BadStoreTest", "aReadThatWasCorruptOnItsWayIsRepeated"),
+            "sim.tier.BadStoreTest", "aReadThatWasCorruptedInTransitIsRepeated"),
     /** A leader takes records that it cannot find for expired ones. */
     MISSING_RECORDS_SKIPPED(
             Bug.in("tier.PartitionTier", "reliesOnStore/0", PlantedClusterBugs.Never.class),
-            "sim.tier.WrongStoreTest", "onlyDeleteRecordsGivesUpTheRecordsThatAnAdoptedCopyLacks"),
-    /** The stamps of a store are not compared with the metadata. */
+            "sim.tier.WrongStoreTest", "onlyDeleteRecordsDiscardsTheRecordsThatAnAdoptedCopyIsMissing"),
+    /** The object store's fencing tokens are not compared with the metadata. */
     ANY_STORE_MATCHES(
             Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.Current.class),
             "sim.tier.WrongStoreTest", "aCloneDeletesNothingInTheStoreOfItsOriginal"),
-    /** A replica with a lost disk leads at once. */
+    /** A replica with a lost disk leads immediately. */
     LEADS_BEHIND_UPLOADS(
             Bug.in("tier.LeaderCatchUp", "advance/0", PlantedBugs.Always.class),
             "sim.tier.LeaderCatchUpTest", "anOnlyReplicaWithALostDiskWaitsForTheStoreAndKnowsItsProducers"),

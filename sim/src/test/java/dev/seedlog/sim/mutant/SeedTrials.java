@@ -18,7 +18,7 @@ final class SeedTrials {
     private SeedTrials() {
     }
 
-    /** Seeds with the faults that they draw find each bug, by one of its known symptoms. */
+    /** Checks that seeds with generated faults detect each bug by one of its known symptoms. */
     static Stream<Trial> withAllFaults() {
         return Stream.of(Mutant.values()).map(mutant -> new Trial("seeds", mutant.name(), "any", () -> {
             Found found = find(mutant.bug(), VerdictOfSeed.ALL, mutant::mayShow, mutant.maxSeeds(), kinds -> true);

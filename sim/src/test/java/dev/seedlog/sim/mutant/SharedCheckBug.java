@@ -11,7 +11,7 @@ enum SharedCheckBug {
     /** A member resumes one record after the committed offset. */
     COMMIT_ONE_MORE("uncommitted-offset", VerdictOfSeed.NONE,
             Bug.in("group.offsets.CommittedOffset", "offset/0", PlantedBugs.OneMore.class)),
-    /** The copy of a log lacks some batches. */
+    /** The copy of a log is missing some batches. */
     COPY_INCOMPLETE("wrong-copy", VerdictOfSeed.NONE,
             Mutant.COPY_LACKS_BATCHES.bug()),
     /** The former log of a replica that has moved to another log directory is not deleted. */

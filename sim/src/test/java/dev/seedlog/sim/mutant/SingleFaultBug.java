@@ -59,11 +59,11 @@ enum SingleFaultBug {
     STORE_REQUEST_ABANDONED(Bug.in("tier.TaskSteps", "retry/2", PlantedBugs.Nothing.class)),
     /** A manifest is put without a condition, so a late put replaces a newer one. */
     LATE_MANIFEST_WINS(Bug.in("tier.ManifestOwner", "put/2", PlantedTieringBugs.Unconditional.class)),
-    /** An object counts as damaged after one damaged response. */
+    /** An object is treated as corrupt after a single corrupt response. */
     ONE_BAD_READ_BELIEVED(Bug.in("tier.CorruptReads", "confirms/1", PlantedBugs.Always.class)),
     /** A rebuilt manifest lists none of the uploaded segments. */
     REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentSearch", "add/1", PlantedBugs.Nothing.class)),
-    /** A store that lacks the cluster's last stamp counts as its own. */
+    /** The cluster accepts an object store that is missing the cluster's latest fencing token. */
     EARLIER_STORE_BELIEVED(Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.NeverBehind.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug()),

@@ -5,7 +5,7 @@ import net.bytebuddy.asm.Advice;
 
 /** Takes out one of the two rules for bad files. The sample of the sweep finds each. */
 enum SweepBug {
-    /** Each text file has the same checksum, so a damaged one is believed. */
+    /** Every text file has the same checksum, so a corrupt file is trusted. */
     SMALL_FILES_BELIEVED(Bug.in("log.file.CheckpointText", "checksumOf/1", PlantedBugs.Nothing.class)),
     /** A start, the scrubber and a follower take each gap in a log for a compaction. */
     GAPS_BELIEVED(SingleFaultBug.MISSING_SEGMENT_OVERLOOKED.bug(),

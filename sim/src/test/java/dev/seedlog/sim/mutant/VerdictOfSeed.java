@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Runs seeds with the classes of its own class loader. Arguments and results only have types of the JDK. */
 public final class VerdictOfSeed implements BiFunction<String, Long, String> {
 
-    /** All faults that a seed has drawn. */
+    /** All faults that a seed generated. */
     static final String ALL = "all";
     /** No faults. */
     static final String NONE = "none";

@@ -33,7 +33,7 @@ class CommittedLogTest {
         return new ReplicaLog(firstOffset, firstOffset + epochs.length, records);
     }
 
-    /** The first committed record that a replica lacks, or null. */
+    /** The first committed record that a replica is missing, or null. */
     private static String missing(CommittedLog log, ReplicaLog replica, boolean compacted) {
         Deque<String> wrong = new ArrayDeque<>();
         log.checkComplete(replica, new CompactionRule(compacted, 0), (at, what) -> wrong.add(what));

@@ -40,7 +40,7 @@ import net.jqwik.api.statistics.Statistics;
 
 /**
  * The guarantees of specs/FAULTS.md hold for any list of faults. Each try runs a plan, which the oracle and the
- * checkers of histories judge.
+ * history checkers verify.
  */
 @AddLifecycleHook(value = FixedTries.class, propagateTo = PropagationMode.ALL_DESCENDANTS)
 public class ClusterPropertiesTest extends PlanArbitraries {
@@ -101,7 +101,7 @@ public class ClusterPropertiesTest extends PlanArbitraries {
         return history.stream().filter(op -> op.type() == OpType.OK && op.f().equals(function)).count();
     }
 
-    /** Runs a plan, and fails with its shrunk story unless the verdict is ok. */
+    /** Runs a plan, and fails with its shrunk scenario unless the verdict is ok. */
     private static SeedResult run(Plan plan, RunOptions options) {
         SeedResult result = SeedRun.run(plan, new SeedlogNodes(), options);
         if (result.verdict() != Verdict.OK) {

@@ -47,7 +47,7 @@ final class LargeCluster implements AutoCloseable {
     private final Scenario scenario;
     private final Map<TopicPartition, Long> sizes = new TreeMap<>();
 
-    /** @param spares the number of further brokers, which are not started */
+    /** @param spares the number of additional brokers, which are not started */
     LargeCluster(int brokers, int spares) {
         // No-op records would count as the work of a failover.
         SimulatedCluster.Builder builder = ClusterDriver.simulated(1).controllers(CONTROLLERS).brokers(brokers + spares)
@@ -172,7 +172,7 @@ final class LargeCluster implements AutoCloseable {
                 values.keySet().stream().noneMatch(key -> key.contains(".throttled.")), resource + " has " + values));
     }
 
-    /** Reads all records, and has the oracle judge the cluster. */
+    /** Reads all records, and has the oracle check the cluster. */
     @Override
     public void close() {
         scenario.close();

@@ -55,7 +55,10 @@ final class Phase {
         bytes += added * large.sizeBytes(change.partition());
     }
 
-    /** The load that the holders lack for an equal share among their peers, or that the others have if that is more. */
+    /**
+     * The load that the holders still need for an equal share among their peers, or that the others have if that is
+     * more.
+     */
     private static long minimum(Map<Integer, Long> loads, List<SimulatedNode> holders) {
         Collection<List<SimulatedNode>> groups = LargeCluster.peersAmong(holders);
         long total = sum(loads.values());

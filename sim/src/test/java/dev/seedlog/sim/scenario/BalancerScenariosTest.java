@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Balances, decommissions and maintenance. Node 1 is the controller, unless a story says otherwise. The references are
- * bugs that other balancers had.
+ * Balances, decommissions and maintenance. Node 1 is the controller, unless a scenario says otherwise. The references
+ * are bugs that other balancers had.
  */
 class BalancerScenariosTest {
     private static final String AUTO = "seedlog.balancer.auto.enable";
@@ -108,7 +108,7 @@ class BalancerScenariosTest {
         return found;
     }
 
-    /** The end of the story starts the node again, and it must then join as a new broker. */
+    /** The end of the scenario starts the node again, and it must then join as a new broker. */
     static void expectRemoved(Scenario t, int id) {
         assertFalse(isRegistered(t, id));
         t.node(id).stop();

@@ -159,7 +159,7 @@ class HardScenariosTest {
     }
 
     @Test
-    void aControllerThatIsStartedAgainAtOnceLeadsInANewEpochOnly() {
+    void aControllerThatIsStartedAgainImmediatelyLeadsInANewEpochOnly() {
         try (var t = Scenario.on(simulated(8).controllers(3).brokers(1)).topic("orders")) {
             t.controller().kill().start();
             t.expectElection();
@@ -198,7 +198,7 @@ class HardScenariosTest {
             var others = t.nodes().subList(0, 3).stream().filter(node -> node != first).toList();
             others.get(0).slowLinkTo(others.get(1), 600);
             others.get(1).slowLinkTo(others.get(0), 600);
-            // The first one has a record that the others lack. Then the second one has another record.
+            // The first one has a record that the others are missing. Then the second one has another record.
             others.forEach(first::isolateFrom);
             var creation = t.beginTopic("payments");
             var second = t.expectElection().kill();
@@ -384,7 +384,7 @@ class HardScenariosTest {
      * Meanwhile the follower fetches other partitions. Without new records, this fetch waits for a minute and a half.
      */
     @Test
-    void fetchingResumesAtOnceAfterASlowFlush() {
+    void fetchingResumesImmediatelyAfterASlowFlush() {
         try (var t = Scenario.on(simulated(12).brokers(2).controllers(1).shards(1).config("seedlog.fsync.acks", "true")
                 .config("replica.fetch.wait.max.ms", "90000").config("replica.lag.time.max.ms", "200000")
                 .config("replica.socket.timeout.ms", "100000")).topic("orders", minIsr(2), partitions(4))) {

@@ -53,7 +53,7 @@ class LossScenariosTest {
             var follower = t.followersOf("orders-0").get(0);
             t.expect(follower).caughtUp();
             t.controller().stickDisk();
-            // Entries that arrive during this flush are flushed together, and so committed at once.
+            // Entries that arrive during this flush are flushed together, and so committed together.
             var creation = t.beginTopic("payments");
             follower.kill();
             t.runFor(3_000);

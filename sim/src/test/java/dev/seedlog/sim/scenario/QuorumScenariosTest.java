@@ -10,7 +10,7 @@ import dev.seedlog.sim.driver.SimulatedNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Damaged metadata logs heal themselves, and an operator rebuilds a lost quorum. */
+/** Corrupt metadata logs are repaired automatically, and an operator rebuilds a lost quorum. */
 class QuorumScenariosTest {
 
     private static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";

@@ -206,7 +206,7 @@ class RecoveryScenariosTest {
 
     @ParameterizedTest
     @CsvSource({"9, true", "10, false"})
-    void onlyTheOperatorGivesUpABrokerAndThenTheBestOtherLogLeads(long seed, boolean unregisters) {
+    void onlyTheOperatorAbandonsABrokerAndThenTheBestOtherLogLeads(long seed, boolean unregisters) {
         try (var t = withOrders(simulated(seed).controllers(1).brokers(3), 2, 3, 4)) {
             MetadataBackup old = backUp(t);
             t.node(2).stop();

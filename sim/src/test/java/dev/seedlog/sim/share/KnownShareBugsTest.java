@@ -21,7 +21,7 @@ import dev.seedlog.wire.message.FindCoordinatorResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each of these stories was a bug in Kafka's share groups. */
+/** Each of these scenarios was a bug in Kafka's share groups. */
 public class KnownShareBugsTest {
 
     /** KAFKA-20742. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the slip of a case, and undoes it. */
+/** Injects the operator error of a test case, and reverts it. */
 final class OperatorError {
     private static final String OTHER_URL = "s3://bucket/other";
 
@@ -156,7 +156,7 @@ final class OperatorError {
         undoSteps.add(twin.start()::kill);
     }
 
-    /** Runs a clone whose nodes with the slip have the original store. It ends with each kind of deletion. */
+    /** Runs a cloned cluster whose affected nodes use the original object store. Ends with each kind of deletion. */
     private void runDrill() {
         OperatorErrorCluster clone =
                 startClone(node -> nodes.contains(site.cluster.node(node.id())) ? site.store : earlier.store());

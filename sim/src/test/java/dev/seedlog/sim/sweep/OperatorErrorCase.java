@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** One slip of an operator, in a cluster whose topics have a past. */
+/** One operator error, in a cluster whose topics have already been in use. */
 record OperatorErrorCase(Holder holder, Mistake mistake, Reach reach, Past past) {
-    /** The things that hold state. Nodes are stopped for a slip and for its undo, except for the live ones. */
+    /** The things that hold state. Except for live targets, nodes are stopped to inject and revert the error. */
     enum Holder {
         LOG_DIRECTORY, METADATA, WHOLE_DISK, STORE, LIVE_STORE, STORE_URL, MANIFEST, LIVE_MANIFEST;
 
@@ -35,7 +35,7 @@ record OperatorErrorCase(Holder holder, Mistake mistake, Reach reach, Past past)
         LOST
     }
 
-    /** The nodes with the slip. The first one has the only replicas, and stamps the store. */
+    /** The affected nodes. The first node holds the only replicas, and writes the object store's fencing token. */
     enum Reach {
         FIRST_NODE, SECOND_NODE, ALL_NODES;
 
@@ -44,7 +44,7 @@ record OperatorErrorCase(Holder holder, Mistake mistake, Reach reach, Past past)
         }
     }
 
-    /** The event between the earlier copy and the slip. */
+    /** The event between the earlier copy and the operator error. */
     enum Past {
         SILENCE, WRITES, RETENTION, DELETE_RECORDS, TIERING_ON, TIERING_OFF_AND_ON, REASSIGNMENT
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Judges the acknowledged records by a search for their bytes in all files and objects. It reads no manifest and no
+ * Verifies the acknowledged records by searching for their bytes in all files and objects. It reads no manifest and no
  * checkpoint, and knows of a deletion only because the run has ordered it.
  */
 final class OperatorErrorChecker {

@@ -41,8 +41,9 @@ import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.SubstituteLogger;
 
 /**
- * Three nodes with an object store, and the work that clients and an operator give them. A slip may stop any node or
- * partition, so each step tries for a while and then continues. Only the {@link OperatorErrorChecker} demands results.
+ * Three nodes with an object store, and the work that clients and an operator give them. An operator error may stop any
+ * node or partition, so each step tries for a while and then continues. Only the {@link OperatorErrorChecker} demands
+ * results.
  */
 final class OperatorErrorCluster {
     static final String LOGS = "/data";
@@ -51,7 +52,7 @@ final class OperatorErrorCluster {
     static final String URL_KEY = "seedlog.remote.storage.url";
     static final String URL = "s3://bucket/cluster";
 
-    /** The longest interval of a periodic task: the sweep of the store, its stamp, and the scrubber. */
+    /** The longest interval of a periodic task: object store sweep, fencing token update or scrubbing. */
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -77,7 +78,7 @@ final class OperatorErrorCluster {
         }
     }
 
-    /** Creates the machines with empty disks. Clusters with different seeds write different records. */
+    /** Creates the hosts with empty disks. Clusters with different seeds write different records. */
     OperatorErrorCluster(long seed) {
         var builder = ClusterDriver.simulated(seed).brokers(3).configs(Map.of(URL_KEY, URL, "metadata.log.dir",
                 METADATA, "auto.leader.rebalance.enable", "false", "seedlog.disk.reserve.bytes", "0"));
@@ -170,7 +171,7 @@ final class OperatorErrorCluster {
         }
     }
 
-    /** Renames the set-aside logs as the nodes have asked, except logs that a node has since replicated again. */
+    /** Renames the quarantined logs as the nodes have asked, except logs that a node has since replicated again. */
     void moveLogsBack() {
         stop(cluster.nodes());
         namedMoves.removeIf(move -> cluster.nodes().stream()

@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs one slip. Each node leads while it lasts, and again after its undo. The records must exist after each turn, and
- * be served after each turn that follows the undo. The operator applies a remedy only if a message names it.
+ * Runs one operator error. Each node takes a turn as leader during the error, and again after the error is undone. The
+ * records must exist after each turn, and be served after each turn that follows the undo. The operator applies a
+ * remedy only if a message names it.
  */
 final class OperatorErrorRun {
     private static final Duration RETENTION = Duration.ofHours(1);

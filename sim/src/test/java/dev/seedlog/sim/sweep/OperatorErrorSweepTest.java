@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A fixed sample of the sweep of slips. Each of its slips has once lost or hidden records. A clone's manifest lets
+ * A fixed sample of the operator error sweep. Each of these errors once lost or hid records. A clone's manifest lets
  * partitions wait unless their leader epoch is above the clone's, so the sample has both cases.
  */
 class OperatorErrorSweepTest {

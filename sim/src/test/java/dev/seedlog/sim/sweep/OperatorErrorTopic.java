@@ -5,10 +5,10 @@ import dev.seedlog.sim.driver.TopicSpec;
 import java.util.Locale;
 import java.util.Map;
 
-/** The topics of each run of the sweep of slips. Each has one partition. */
+/** The topics of each run of the operator error sweep. Each has one partition. */
 enum OperatorErrorTopic {
     TIERED, TIERED_SINGLE, PLAIN, PLAIN_SINGLE, COMPACTED,
-    /** A tiered topic that is deleted during the slip. */
+    /** A tiered topic that is deleted during the operator error. */
     DOOMED;
 
     String topic() {

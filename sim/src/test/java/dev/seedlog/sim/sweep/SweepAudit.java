@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** Compares a swept cluster with the records that were committed. */
 record SweepAudit(SweptCluster swept) {
 
-    /** Checks the disks of the whole nodes, and all that the damaged one serves as the leader. */
+    /** Checks the disks of the intact nodes, and everything that the corrupt node serves as leader. */
     void checkAll(SimulatedNode corrupted) {
         swept.cluster.controllers().stream().filter(node -> node != corrupted).forEach(this::checkDisk);
         for (String topic : swept.committed.keySet().stream().sorted().toList()) {

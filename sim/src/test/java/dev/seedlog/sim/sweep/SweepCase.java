@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  */
 record SweepCase(Role role, State state, String path, String file, FileFault fault) {
 
-    /** The role of the damaged node, in all partitions and in the quorum. */
+    /** The role of the corrupt node, in all partitions and in the quorum. */
     enum Role {
         LEADER,
         FOLLOWER
     }
 
-    /** The state of the node when its file is damaged. */
+    /** The state of the node when its file is corrupted. */
     enum State {
         RUNNING,
         STOPPED,

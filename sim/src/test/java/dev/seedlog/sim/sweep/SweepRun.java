@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs one case. After the fault, the damaged node is asked to lead, another replica is rebuilt from nothing, and
+ * Runs one case. After the fault, the corrupt node is asked to lead, another replica is rebuilt from nothing, and
  * records are written. Then scrubber, retention and compaction run, and the node is audited and restarted.
  */
 final class SweepRun {
@@ -66,7 +66,7 @@ final class SweepRun {
         cluster.runFor(SweptCluster.SCRUB_PAUSE.plusSeconds(10));
         swept.elect(node);
         new SweepAudit(swept).checkAll(node);
-        // Damage stays only in bytes that no reader needs, such as those of deleted records.
+        // Corruption remains only in bytes that no reader needs, such as those of deleted records.
         restore.run();
         node.stop();
         if (!serves()) {
@@ -82,7 +82,7 @@ final class SweepRun {
         FileFault fault = tried.fault();
         boolean isSegment = tried.path().endsWith(LogFileNames.LOG);
         if (isSegment && !fault.kind().isInPlace()) {
-            // The oracle reads the disk, and would blame the damaged node for its own file. The audit judges all three.
+            // The oracle reads the disk, and would blame the corrupt node for its own file. The audit checks all three.
             cluster.allowDataLoss();
         }
         Runnable restore = fault.inject(node.disk(), tried.path(), swept.earlierVersion(node, tried.path()));

@@ -36,7 +36,7 @@ class BadObjectSweepTest {
     /** The replicas have deleted the segments below this offset, and keep the others. */
     private static final long LOCAL_START = 20;
 
-    /** The state of the brokers when the object is damaged. */
+    /** The state of the brokers when the object is corrupted. */
     enum State {
         RUNNING, STOPPED, KILLED
     }

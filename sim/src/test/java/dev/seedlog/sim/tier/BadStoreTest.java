@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Stores that cannot be used, and objects that are missing, damaged or foreign. */
+/** Object stores that cannot be used, and objects that are missing, corrupt or foreign. */
 class BadStoreTest {
     @ParameterizedTest
     @EnumSource(names = {"REJECTION", "IGNORED_CONDITION", "FULL"})
@@ -158,7 +158,7 @@ class BadStoreTest {
     }
 
     @Test
-    void aReadThatWasCorruptOnItsWayIsRepeated() {
+    void aReadThatWasCorruptedInTransitIsRepeated() {
         try (var t = TieredTopic.on(1)) {
             t.produce(15).awaitLocalStart(10).fail(StoreFault.FLIPPED_BIT).where(url -> url.endsWith(".log")).atMost(2);
             assertEquals(2 * BATCH_BYTES, t.fetch(t.leader(), 0).records().sizeBytes());
@@ -208,7 +208,7 @@ class BadStoreTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FLIPPED_BIT", "SHORT_READ"})
-    void readsThatAreCorruptOnTheirWayForAWhileLoseNoSegment(StoreFault fault) {
+    void temporaryCorruptionOfReadsInTransitLosesNoSegment(StoreFault fault) {
         try (var t = TieredTopic.on(1)) {
             t.produce(35).awaitLocalStart(30).fail(fault);
             t.runFor(10_000);
@@ -324,7 +324,7 @@ class BadStoreTest {
     }
 
     @Test
-    void aNewReplicaNeedsTheStoreIfItsLeaderLacksTheSnapshotAndSkipsACorruptIndex() {
+    void aNewReplicaNeedsTheStoreIfItsLeaderIsMissingTheSnapshotAndSkipsACorruptIndex() {
         try (var t = TieredTopic.cluster(2).create("local.retention.bytes", "1100")) {
             t.produce(35).awaitLocalStart(20).awaitUploaded(30);
             t.leader().disk().lose(t.leader().server().directoryOf(PARTITION) + "/00000000000000000020.snapshot");

@@ -93,7 +93,7 @@ final class TieredTopic implements AutoCloseable {
                 .config("log.segment.delete.delay.ms", "100").configs(pairs(settings)).start());
     }
 
-    /** Starts a broker that tiers without a stamp until the faults are cleared, as an earlier release has done. */
+    /** Starts a broker that uploads segments without a fencing token until the faults are cleared. */
     static TieredTopic withoutFencingToken() {
         TieredTopic t = cluster(1, "remote.log.storage.system.enable", "false");
         t.fail(StoreFault.FULL).where(url -> url.contains(BucketLayout.FENCING_TOKENS));
@@ -295,7 +295,7 @@ final class TieredTopic implements AutoCloseable {
                 : ReplicaLog.segments(broker.disk(), directory).stream().map(LogFileNames::offsetOf).toList();
     }
 
-    /** The number of batches in the files that a broker has set aside. */
+    /** The number of batches in the files that a broker has quarantined. */
     long quarantinedBatches(SimulatedNode broker) {
         String directory = broker.server().directoryOf(PARTITION);
         return broker.disk().names(directory, false).stream().filter(LogFileNames::isStraySegment)
@@ -359,7 +359,7 @@ final class TieredTopic implements AutoCloseable {
         return replaced;
     }
 
-    /** Copies the objects of a backup that the store lacks. */
+    /** Copies the objects of a backup that the object store is missing. */
     void copyMissing(Map<String, byte[]> backup) {
         backup.keySet().stream().filter(url -> store.read(url) == null)
                 .forEach(url -> store.write(url, backup.get(url)));
@@ -386,7 +386,7 @@ final class TieredTopic implements AutoCloseable {
         return this;
     }
 
-    /** Makes all further requests to the store meet a fault. */
+    /** Injects a fault into all subsequent object store requests. */
     StoreFaults fail(StoreFault fault) {
         return store.faults().set(fault, 1_000);
     }

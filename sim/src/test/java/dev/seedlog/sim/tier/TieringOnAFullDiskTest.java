@@ -2,7 +2,7 @@ package dev.seedlog.sim.tier;
 
 import org.junit.jupiter.api.Test;
 
-/** A directory that is short of room does not wait for local retention. */
+/** A directory that is low on disk space does not wait for local retention. */
 class TieringOnAFullDiskTest {
 
     @Test

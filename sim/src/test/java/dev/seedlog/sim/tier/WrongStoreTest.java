@@ -27,7 +27,7 @@ class WrongStoreTest {
     private static final String ELSEWHERE = "s3://bucket/elsewhere";
     private static final String URL = "seedlog.remote.storage.url";
 
-    /** Restores the store from a backup that lacks the offsets 50 to 59. Returns the lost objects. */
+    /** Restores the object store from a backup that is missing the offsets 50 to 59. Returns the lost objects. */
     private static Map<String, byte[]> loseLastUpload(TieredTopic t) {
         Map<String, byte[]> backup = t.produce(55).awaitLocalStart(50).backUp(LOCATION);
         t.produce(10).awaitLocalStart(60).runFor(6_000);
@@ -61,7 +61,7 @@ class WrongStoreTest {
     }
 
     @Test
-    void onlyDeleteRecordsGivesUpTheRecordsThatAnAdoptedCopyLacks() {
+    void onlyDeleteRecordsDiscardsTheRecordsThatAnAdoptedCopyIsMissing() {
         try (var t = TieredTopic.on(2)) {
             t.cluster.allowDeleteRecords(NAME);
             loseLastUpload(t);
@@ -187,7 +187,7 @@ class WrongStoreTest {
     }
 
     @Test
-    void aClusterWithoutAStampAdoptsOnlyAStoreThatMatchesItsLogs() {
+    void aClusterWithoutAFencingTokenAdoptsOnlyAStoreThatMatchesItsLogs() {
         try (var t = TieredTopic.withoutFencingToken()) {
             SimulatedNode broker = t.create().produce(15).awaitLocalStart(10).leader();
             copyElsewhere(t);
@@ -204,7 +204,7 @@ class WrongStoreTest {
 
     /** Seed 488159510866: the check waited for the manifest, and its rebuild for the check. */
     @Test
-    void aStoreWithoutAStampIsRecognizedByItsSegmentsIfAManifestIsLost() {
+    void aStoreWithoutAFencingTokenIsRecognizedByItsSegmentsIfAManifestIsLost() {
         try (var t = TieredTopic.withoutFencingToken()) {
             SimulatedNode broker = t.create().produce(15).awaitLocalStart(10).leader().stop();
             t.store.delete(t.url(BucketLayout.MANIFEST));
@@ -239,7 +239,7 @@ class WrongStoreTest {
     }
 
     @Test
-    void aFollowerQuarantinesTheRecordsThatTheStoreLacks() {
+    void aFollowerQuarantinesTheRecordsThatTheStoreIsMissing() {
         try (var t = TieredTopic.on(2)) {
             Map<String, byte[]> backup = t.produce(15).awaitLocalStart(10).backUp(t.url(""));
             SimulatedNode follower = t.cluster.node(2).stop();
@@ -253,7 +253,7 @@ class WrongStoreTest {
     }
 
     @Test
-    void aFollowerThatMayBeElectedKeepsTheRecordsThatTheStoreLacks() {
+    void aFollowerThatMayBeElectedKeepsTheRecordsThatTheStoreIsMissing() {
         try (var t = TieredTopic.on(2, "local.retention.ms", "5000")) {
             SimObjectStore earlier = t.produce(15).awaitLocalStart(10).store.copy();
             SimulatedNode follower = t.cluster.node(2);

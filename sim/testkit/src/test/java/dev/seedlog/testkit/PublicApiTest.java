@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** No public or protected signature of the kit shows a type of another package of Seedlog. */
+/** No public or protected signature of the test kit exposes a type from another Seedlog package. */
 class PublicApiTest {
 
     private static final Pattern INNER_TYPE = Pattern.compile("dev\\.seedlog\\.(?!testkit\\.[A-Z])");
 
     @Test
-    void theKitShowsNoInnerType() throws Exception {
+    void theTestKitShowsNoInnerType() throws Exception {
         List<Class<?>> types = ReflectionSupport.findAllClassesInClasspathRoot(
                 Cluster.class.getProtectionDomain().getCodeSource().getLocation().toURI(),
                 PublicApiTest::isExported, name -> true);

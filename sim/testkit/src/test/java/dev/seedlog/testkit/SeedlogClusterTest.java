@@ -159,7 +159,7 @@ class SeedlogClusterTest {
     }
 
     @Test
-    void badArgumentsAreRejectedAtOnce() {
+    void badArgumentsAreRejectedImmediately() {
         try (var cluster = withOrders().partitions(2).start(); var other = SeedlogCluster.real().start()) {
             assertRejected("there is no broker 0: the ids are [1]", () -> cluster.broker(0));
             assertRejected("there is no topic 'order': create it first", () -> cluster.leaderOf("order", 0));

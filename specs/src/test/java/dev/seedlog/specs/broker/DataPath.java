@@ -86,7 +86,7 @@ public final class DataPath {
         return all;
     }
 
-    /** The base offsets of the whole batches that were fetched. */
+    /** The base offsets of the complete batches that were fetched. */
     public static List<Long> baseOffsets(FetchResponse.PartitionData partition) {
         List<Long> offsets = new ArrayList<>();
         if (partition.records() instanceof Payload.Bytes records) {

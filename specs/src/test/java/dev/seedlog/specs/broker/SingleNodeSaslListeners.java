@@ -2,7 +2,7 @@ package dev.seedlog.specs.broker;
 
 import dev.seedlog.sim.driver.SimulatedCluster;
 
-/** The listeners of a single node whose clients must log in. */
+/** The listeners of a single node whose clients must authenticate. */
 public final class SingleNodeSaslListeners {
 
     private SingleNodeSaslListeners() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.Parameter;
 
 /**
  * Gives each test a simulated {@link ClusterDriver} of one node, and a client that is connected to it. The oracle
- * judges the cluster after the test.
+ * checks the cluster after the test.
  */
 public abstract class SingleNodeTest {
 

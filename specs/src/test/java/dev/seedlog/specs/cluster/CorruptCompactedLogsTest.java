@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Damaged replicas of a compacted log repair each other, or stay writable until an operator gives the records up. Each
+ * Corrupt replicas of a compacted log repair each other, or stay writable until an operator discards the records. Each
  * batch has one record, all values have one size, and a segment has five batches.
  */
 class CorruptCompactedLogsTest {
@@ -142,7 +142,7 @@ class CorruptCompactedLogsTest {
 
     /** Otherwise the key is back when that replica leads. */
     @Test
-    void aTombstoneDoesNotExpireWhileAReplicaLacksIt() {
+    void aTombstoneDoesNotExpireWhileAReplicaIsMissingIt() {
         start("compact", ALL);
         fillTo(10);
         cluster.node(3).stop();
@@ -178,7 +178,7 @@ class CorruptCompactedLogsTest {
         assertTrue(cluster.call(GroupCalls.commitOffset("group0", prices, 100)).isOk());
     }
 
-    /** The other two have damage in a superseded record, which the compacted replica cannot send. */
+    /** The other two replicas have corruption in a superseded record, which the compacted replica cannot send. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void replicasThatHaveCompactedDifferentlyFarRepairEachOther(int compacted) {
@@ -207,7 +207,7 @@ class CorruptCompactedLogsTest {
         ALL.forEach(id -> assertEquals(!compactingBrokers.contains(id), replica(id).offsets().contains(7L)));
     }
 
-    /** The leader's batch with the deleted value is within the damaged range, and has exactly its size. */
+    /** The leader's batch with the deleted value is within the corrupt range, and has exactly its size. */
     @ParameterizedTest
     @ValueSource(ints = {IN_BASE_OFFSET, IN_CHECKSUM, IN_RECORD})
     void aDeletedKeyDoesNotComeBackFromALeaderThatHasCompactedLess(int positionInBatch) {
@@ -227,7 +227,7 @@ class CorruptCompactedLogsTest {
         assertTrue(replica(3).quarantinedBytes() > 20L * replica(3).batchBytes(1));
     }
 
-    /** The damaged batch is the tombstone. A truncation before its segment would keep the value. */
+    /** The corrupt batch is the tombstone. A truncation before its segment would keep the value. */
     @Test
     void aDeletedKeyDoesNotComeBackFromALeaderThatHasCompactedMore() {
         startWithADeletedKey(List.of(1, 2));
@@ -372,7 +372,7 @@ class CorruptCompactedLogsTest {
     }
 
     @Test
-    void withoutExecuteGivingUpOnlyShowsItsPlan() {
+    void discardingWithoutExecuteOnlyShowsThePlan() {
         cluster.allowUnavailable("prices");
         start("compact", ALL);
         corruptAllReplicasAt(7);
@@ -433,7 +433,7 @@ class CorruptCompactedLogsTest {
     }
 
     @Test
-    void theLastBatchIsNotGivenUp() {
+    void theLastBatchIsNotDiscarded() {
         cluster.allowUnavailable("prices");
         start("compact", ALL);
         corruptAllReplicasAt(29);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replicas with damaged bytes repair themselves. The log has 20 batches of one record, five in each segment. */
+/** Replicas with corrupt bytes repair themselves. The log has 20 batches of one record, five in each segment. */
 class CorruptReplicasTest {
 
     private static final String LOG = "/data/orders-0";
@@ -78,7 +78,7 @@ class CorruptReplicasTest {
                 0x10);
     }
 
-    /** Damages a batch of a stopped broker so that its start reads it: in the last segment, or without an index. */
+    /** Corrupts a batch of a stopped broker so that its start reads it: in the last segment, or without an index. */
     private Runnable flipForTheStart(int broker, int offset) {
         Runnable restore = flip(broker, offset, IN_RECORD);
         if (offset < BATCHES - SEGMENT_BATCHES) {
@@ -177,7 +177,7 @@ class CorruptReplicasTest {
         cluster.awaitUntil("the log has moved", () -> disk(3).names("/more", true).contains("orders-0"));
     }
 
-    /** All records have the same key, so compaction removes the damaged batch from the other replicas. */
+    /** All records have the same key, so compaction removes the corrupt batch from the other replicas. */
     @Test
     void corruptionThatACompactionMeetsIsRepaired() {
         cluster.config("log.cleaner.enable", "true");
@@ -242,7 +242,9 @@ class CorruptReplicasTest {
         awaitRepaired(1, 2);
     }
 
-    /** Both would have to truncate, and each has the only readable copy of a record after its damage or before it. */
+    /**
+     * Both would have to truncate, and each has the only readable copy of a record before or after its corrupt range.
+     */
     @Test
     void aReplicaKeepsRecordsThatTheLeaderCannotSend() {
         cluster.allowUnavailable("orders");
@@ -311,7 +313,7 @@ class CorruptReplicasTest {
     /** The last batch of the log is among them: its offset is not used again. */
     @ParameterizedTest
     @ValueSource(ints = {7, BATCHES - 1})
-    void theOnlyReplicaIsWholeOnceItsFileIsRestored(int offset) {
+    void theOnlyReplicaIsIntactOnceItsFileIsRestored(int offset) {
         start("delete", 1);
         cluster.node(1).kill();
         Runnable restore = flipForTheStart(1, offset);
@@ -361,7 +363,8 @@ class CorruptReplicasTest {
     }
 
     /**
-     * Without their checkpoint, the epochs are rebuilt from the batches, and a damaged one hides where its own begins.
+     * Without their checkpoint, the epochs are rebuilt from the batches, and a corrupt batch hides where its epoch
+     * starts.
      */
     @Test
     void epochsThatWereRebuiltAroundCorruptionAreCorrectedDurably() {
@@ -388,7 +391,7 @@ class CorruptReplicasTest {
 
     @Test
     void deletingTheRecordsEndsCorruptionThatAllReplicasHave() {
-        // The damaged bytes stay in their segment, below the log start offset.
+        // The corrupt bytes stay in their segment, below the log start offset.
         cluster.allowUnavailable("orders");
 
         startScrubbing(1, 2);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Nodes with {@code seedlog.cluster.id} format their empty directories, as in a container. A voter whose disk was
- * wiped founds no second cluster, and does not vote before it has the metadata again.
+ * wiped does not bootstrap a second cluster, and does not vote before it has the metadata again.
  */
 class EmptyVolumesTest {
 
@@ -91,7 +91,7 @@ class EmptyVolumesTest {
     }
 
     @Test
-    void aWipedVoterDoesNotElectOneThatLacksCommittedRecords() {
+    void aWipedVoterDoesNotElectOneThatIsMissingCommittedRecords() {
         start(ClusterDriver.simulated(3).controllers(3).brokers(1));
         cluster.controllers().forEach(this::awaitRepaired);
         SimulatedNode leader = cluster.activeController();

@@ -156,7 +156,7 @@ class EveryVersionTest {
     private ErrorCode unavoidableError(HostPort node, ValidValues.Step step) {
         boolean isController = node.equals(controller());
         return switch (step.api()) {
-            // The client has logged in already.
+            // The client has already authenticated.
             case SASL_HANDSHAKE, SASL_AUTHENTICATE -> ErrorCode.ILLEGAL_SASL_STATE;
             case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> ErrorCode.UNSUPPORTED_VERSION;
             // Each request has a connection of its own, and a session ends with its connection.

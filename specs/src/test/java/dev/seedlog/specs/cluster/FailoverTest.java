@@ -120,7 +120,7 @@ class FailoverTest {
     }
 
     @Test
-    void anIsolatedBrokerKeepsItsWholeSession() {
+    void anIsolatedBrokerKeepsItsFullSession() {
         begin(1, 2, 0);
         cluster.node(id(1)).isolate();
         cluster.runFor(SESSION.minusSeconds(3));
@@ -154,7 +154,7 @@ class FailoverTest {
     }
 
     @Test
-    void ofTwoKilledBrokersOneKeepsItsWholeSession() {
+    void ofTwoKilledBrokersOneKeepsItsFullSession() {
         cluster = ClusterDriver.simulated(3).controllers(1).brokers(3).start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3, 4));
         cluster.runFor(Duration.ofSeconds(5));
@@ -167,7 +167,7 @@ class FailoverTest {
     }
 
     @Test
-    void anIrreplaceableLeaderKeepsItsWholeSession() {
+    void anIrreplaceableLeaderKeepsItsFullSession() {
         begin(1);
         cluster.node(id(1)).kill();
         cluster.runFor(SESSION.minusSeconds(3));

@@ -190,7 +190,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aRequestThatTheControllerLacksFailsAlone() {
+    void aRequestThatTheControllerDoesNotSupportFailsAlone() {
         start();
         askQuorumThenTopics();
         assertEquals(List.of("quorum " + ErrorCode.UNSUPPORTED_VERSION, "topics responded"), outcomes);

@@ -235,7 +235,7 @@ class IncompleteReplicasTest {
 
     @Test
     void aLogWithAHoleAndAShorterOneCompleteEachOther() {
-        // Both replicas lack committed records for a while, so even the best leader does.
+        // Both replicas are missing committed records for a while, so even the best leader is incomplete.
         cluster.allowDataLoss();
         TopicClient topic = filledTopic(Map.of(), 1, 2);
         cluster.node(2).stop();

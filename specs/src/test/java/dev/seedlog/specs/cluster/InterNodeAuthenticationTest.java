@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters whose nodes log in to each other: SCRAM between brokers, PLAIN at controllers. */
+/** Clusters whose nodes authenticate to each other: SCRAM between brokers, PLAIN at controllers. */
 class InterNodeAuthenticationTest {
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
@@ -146,7 +146,7 @@ class InterNodeAuthenticationTest {
     }
 
     @Test
-    void brokersChangeTheirOwnAuthenticationWhileTheyRun() {
+    void brokersChangeTheirOwnCredentialsWhileTheyRun() {
         try (SimulatedCluster cluster = start(oneControllerTwoBrokers()
                 .config("connections.max.reauth.ms", "5000"))) {
             TopicClient topic =

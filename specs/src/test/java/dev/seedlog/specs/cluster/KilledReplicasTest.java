@@ -42,7 +42,7 @@ class KilledReplicasTest {
     }
 
     @Test
-    void threeKilledBrokersRestartInSyncAndLeadAtOnce() {
+    void threeKilledBrokersRestartInSyncAndLeadImmediately() {
         try (SimulatedCluster cluster = cluster(1, 3)) {
             TopicClient topic =
                     TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node creates and deletes the logs of a large topic over many turns. Each turn has room for one. */
+/** A node creates and deletes the logs of a large topic gradually, one log per event loop iteration. */
 class LargeTopicTest {
     private static final int PARTITIONS = 150;
 
@@ -46,7 +46,7 @@ class LargeTopicTest {
 
     /** After a rejected first batch, the log would accept the second one of its producer, and never the retry. */
     @Test
-    void noFirstBatchIsRejectedForLackOfALog() {
+    void noFirstBatchIsRejectedBecauseItsLogIsMissing() {
         create();
         var batch = ProduceRequest.PartitionProduceData.builder()
                 .records(Payload.of(BufferSlice.of(DataPath.batch(1))));

@@ -39,9 +39,9 @@ class ListenerSettingsTest {
         }
     }
 
-    /** Otherwise each node would look for the others on its own machine. */
+    /** Otherwise each node would look for the others on its own host. */
     @Test
-    void listenersWithoutAHostHaveTheNameOfTheMachine() {
+    void listenersWithoutAHostUseTheLocalHostName() {
         try (SimulatedCluster cluster = ClusterDriver.simulated(3).brokers(3)
                 .config("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093").start()) {
             assertEquals(List.of("node-1", "node-2", "node-3"), metadataOf(cluster.node(2)).brokers().stream()

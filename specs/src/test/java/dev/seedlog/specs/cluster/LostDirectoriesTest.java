@@ -69,7 +69,7 @@ class LostDirectoriesTest {
         cluster.awaitServing();
     }
 
-    /** Damages flushed records of a log, with which broker 1 must start. */
+    /** Corrupts flushed records of a log, with which broker 1 must start. */
     private void corruptLogOfOrders() {
         String log = (isInOther(1, "orders") ? OTHER : "/data") + "/orders-0";
         // The recovery point is after the records by then.

@@ -222,7 +222,7 @@ class MixedClusterTest {
     }
 
     @Test
-    void theWholeLogOfAKafkaBrokerWinsAComparison() {
+    void theCompleteLogOfAKafkaBrokerWinsAComparison() {
         startWithKafkaOn(2, 1);
         assertFalse(cluster.metadata().cluster().broker(2).isSeedlog());
         cluster.node(2).stop();

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A broker measures its set-aside bytes, and deletes only those whose records it has fetched again. The log has 20
+ * A broker measures its quarantined bytes, and deletes only files whose records it has fetched again. The log has 20
  * batches of one record, five in each segment. The oracle checks each file that a broker takes for refetched.
  */
 class QuarantinedBytesTest {
@@ -80,7 +80,7 @@ class QuarantinedBytesTest {
         cluster.awaitServing();
     }
 
-    /** Broker 2 loses its second segment, so it sets the last two aside and fetches them again. */
+    /** Broker 2 loses its second segment, so it quarantines the last two segments and fetches them again. */
     private void loseASegment() {
         cluster.node(2).stop();
         disk(2).lose(segmentOf(SEGMENT_BATCHES));

@@ -70,7 +70,7 @@ record ReplicaFiles(SimDisk disk, String directory) {
         return keys;
     }
 
-    /** Whether no segment has damaged bytes. */
+    /** Whether no segment has corrupt bytes. */
     boolean isWhole() {
         return ReplicaLog.segments(disk, directory).stream().noneMatch(name -> disk.isCorrupt(directory + "/" + name));
     }

@@ -41,7 +41,7 @@ class ReplicationSettingsTest {
         return builder.start();
     }
 
-    /** The time until a replica that lacks many records has caught up. */
+    /** The time until a replica that is missing many records has caught up. */
     private static long catchUpMs(String... settings) {
         try (SimulatedCluster cluster = twoBrokers(settings)) {
             TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));

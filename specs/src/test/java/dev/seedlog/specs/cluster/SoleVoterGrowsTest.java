@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A sole static voter gets further voters with empty directories. It leads them until they have its metadata. After
+ * A sole static voter gets additional voters with empty directories. It leads them until they have its metadata. After
  * that, wiped voters help it no more than any other candidate.
  */
 class SoleVoterGrowsTest {
@@ -70,7 +70,7 @@ class SoleVoterGrowsTest {
         assertEquals(last, cluster.lastElection());
     }
 
-    /** Commits a topic that the old voter lacks, and leaves no node running. */
+    /** Commits a topic that the old voter is missing, and leaves no node running. */
     private void commitWithoutFirst() {
         first.stop();
         cluster.createTopic(NEW_TOPIC, 1, 2);
@@ -80,7 +80,7 @@ class SoleVoterGrowsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
-    void votersThatStartAtOnceServeTheOldMetadata(int voters) {
+    void votersThatStartConcurrentlyServeTheOldMetadata(int voters) {
         runAlone(ClusterDriver.simulated(voters).topology(Topology.combined(voters)));
 
         startAll();

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that log in to each other over TLS with tokens of an identity provider. */
+/** Nodes that authenticate to each other over TLS with tokens of an identity provider. */
 @Tag("slow")
 class TokenClusterTest {
 

@@ -101,7 +101,7 @@ class UnmountedDirectoryTest {
     }
 
     @Test
-    void aFormatGivesUpTheRecords() {
+    void aFormatDiscardsTheRecords() {
         cluster.allowDataLoss();
         fill(TopicSpec.named("orders").replicas(1));
         unmount(broker);
@@ -110,7 +110,7 @@ class UnmountedDirectoryTest {
     }
 
     @Test
-    void aMarkerGivesUpTheRecordsOfOneLossOnly() {
+    void aMarkerDiscardsTheRecordsOfOneLossOnly() {
         cluster.allowDataLoss().allowUnavailable("orders");
         fill(TopicSpec.named("orders").replicas(1));
         unmount(broker);

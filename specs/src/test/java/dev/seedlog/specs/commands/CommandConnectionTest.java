@@ -59,7 +59,7 @@ class CommandConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"topic list", "produce t", "consume t"})
-    void noBrokerIsReportedAtOnce(String command) {
+    void anUnreachableBrokerIsReportedImmediately(String command) {
         CommandRun.against("localhost:1").run(command).fails(ExitStatus.NO_PROGRESS,
                 ": cannot connect: no broker listens at localhost:1");
     }

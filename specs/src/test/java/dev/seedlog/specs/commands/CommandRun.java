@@ -89,7 +89,7 @@ public final class CommandRun {
         return interactive();
     }
 
-    /** Makes the command say at once what it waits for. Otherwise it never does, however slow the machine is. */
+    /** Makes the command report immediately what it is waiting for. Otherwise it never does, even on a slow host. */
     public CommandRun withWaitNotices() {
         maxSilentWait = Duration.ofMillis(1);
         return this;

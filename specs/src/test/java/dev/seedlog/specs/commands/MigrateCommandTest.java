@@ -44,7 +44,7 @@ class MigrateCommandTest {
     }
 
     @Test
-    void allProblemsOfTheSettingsAreListedAtOnce() {
+    void allProblemsOfTheSettingsAreListedTogether() {
         assertHas(check("-o authorizer.class.name=a.B -o create.topic.policy.class.name=c.D -o num.partitions=none"
                 + " -o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT -o no.such.key=1"
                 + " -o node.id=2").fails(ExitStatus.VIOLATION, "5 obstacles block the migration").out(),

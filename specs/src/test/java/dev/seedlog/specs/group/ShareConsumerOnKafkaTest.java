@@ -161,7 +161,7 @@ class ShareConsumerOnKafkaTest {
         try (var consumer = new KafkaShareConsumer<>(Map.of("bootstrap.servers", server, "group.id", GROUP,
                 "share.acknowledgement.mode", "explicit"), new StringDeserializer(), new LongDeserializer())) {
             consumer.subscribe(List.of("jobs"));
-            // Further polls acknowledge the markers after the last record.
+            // Subsequent polls acknowledge the markers after the last record.
             for (int accepted = 0, morePolls = 0; morePolls < 10; morePolls += accepted < 120 ? 0 : 1) {
                 long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) + 1;
                 assertTrue(ageMs < 90_000, "all records are delivered again");

@@ -71,7 +71,7 @@ public final class DataDirectory {
         return this;
     }
 
-    /** Has consumer, streams and share groups assign at once, so that their responses do not depend on time. */
+    /** Has consumer, streams and share groups assign immediately, so that their responses do not depend on time. */
     public DataDirectory withoutGroupDelays() {
         return set("group.consumer.assignment.interval.ms", "0").set("group.streams.assignment.interval.ms", "0")
                 .set("group.streams.initial.rebalance.delay.ms", "0").set("group.share.assignment.interval.ms", "0");

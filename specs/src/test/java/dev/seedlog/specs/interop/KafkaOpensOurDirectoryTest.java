@@ -22,11 +22,12 @@ class KafkaOpensOurDirectoryTest {
         if (!dynamicVoters) {
             directory.staticVoters();
         }
-        // A cluster that is founded with an object store has no way back to Kafka.
+        // A cluster that is bootstrapped with an object store has no way back to Kafka.
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             assertEquals(0, seedlog.terminate(), seedlog.output());
         }
-        // Kafka must load the identity of the store, and from a snapshot the tombstone of the story's deleted topic.
+        // Kafka must load the object store's identity, and from a snapshot the tombstone of the scenario's deleted
+        // topic.
         directory.set("seedlog.remote.storage.url", folder.resolve("store").toString())
                 .set("metadata.log.max.snapshot.interval.ms", dynamicVoters ? "500" : "3600000");
         DataDirectoryScenario scenario = new DataDirectoryScenario(directory.bootstrap());

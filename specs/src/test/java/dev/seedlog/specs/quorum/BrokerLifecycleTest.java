@@ -82,7 +82,7 @@ class BrokerLifecycleTest {
     }
 
     @Test
-    void servesAtOnceAfterAKillDespiteItsFormerSession() {
+    void servesImmediatelyAfterAKillDespiteItsFormerSession() {
         startAndServeAtOnce();
         long epoch = broker().epoch();
         node.kill();

@@ -71,7 +71,7 @@ final class ConfigWrites {
         }
     }
 
-    /** The acknowledged keys that a node's metadata lacks. */
+    /** The acknowledged keys that a node's metadata is missing. */
     List<String> missingOn(SimulatedNode node) {
         return acknowledged().stream().filter(key -> !isApplied(node, key)).toList();
     }

@@ -23,7 +23,7 @@ final class JsonConnection implements AutoCloseable {
     private final Socket socket;
     private int requests;
 
-    /** Connects from an address of this machine. */
+    /** Connects from an address of this host. */
     JsonConnection(String from, int port) throws IOException {
         socket = new Socket(InetAddress.getByName("localhost"), port, InetAddress.getByName(from), 0);
         socket.setSoTimeout(TIMEOUT_MS);

@@ -51,7 +51,7 @@ final class RespondingCluster implements AutoCloseable {
         return this;
     }
 
-    /** Creates ACLs. Later requests come from another address of this machine. */
+    /** Creates ACLs. Later requests come from another address of this host. */
     void restrict(String address, List<AclBinding> acls) throws Exception {
         try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, directory.bootstrap()))) {
             admin.createAcls(acls).all().get(60, TimeUnit.SECONDS);
@@ -60,7 +60,7 @@ final class RespondingCluster implements AutoCloseable {
         connect();
     }
 
-    /** Starts two nodes at once, and creates their topics. Returns when they accept requests. */
+    /** Starts two nodes concurrently, and creates their topics. Returns when they accept requests. */
     static void beginBoth(RespondingCluster kafka, RespondingCluster seedlog) throws Exception {
         CompletableFuture.allOf(CompletableFuture.runAsync(kafka::begin), CompletableFuture.runAsync(seedlog::begin))
                 .get();

@@ -53,7 +53,7 @@ class ForbiddenCallsTest {
         "void f(org.agrona.collections.Long2LongHashMap m) { for (long l : m.keySet()) { } }",
         "void f(org.agrona.collections.IntHashSet s) { for (int i : s) { } }",
     })
-    void aCallWhoseResultDependsOnTheMachineIsRejected(String body) {
+    void aCallWhoseResultDependsOnTheHostIsRejected(String body) {
         ForbiddenApiException rejected = assertThrows(ForbiddenApiException.class, () -> check(body));
         assertTrue(rejected.getMessage().contains("forbidden"), rejected.getMessage());
     }

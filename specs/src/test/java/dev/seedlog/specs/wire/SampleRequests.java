@@ -11,7 +11,7 @@ import java.util.Random;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.sessions.JqwikSession;
 
-/** Draws valid requests of all APIs and versions that a node serves. */
+/** Generates valid requests of all APIs and versions that a node serves. */
 public final class SampleRequests {
 
     private static final int PER_VERSION = 2;
@@ -35,7 +35,7 @@ public final class SampleRequests {
     }
 
     /**
-     * Draws a few requests for each version of each API.
+     * Generates a few requests for each version of each API.
      *
      * @param served what the node serves
      * @param known names, numbers, ids and bytes (as arrays) that the node knows; two of three values are among them

@@ -12,7 +12,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
-/** Draws values of one message in one version. */
+/** Generates values of one message in one version. */
 final class TreeArbitraries {
 
     private static final int FIRST_UNKNOWN_TAG = 100;
@@ -26,7 +26,7 @@ final class TreeArbitraries {
         this.flexible = flexible;
     }
 
-    /** Trees that this version can encode. Some have ignorable fields that the version lacks. */
+    /** Trees that this version can encode. Some have ignorable fields that the version does not support. */
     static Arbitrary<Map<String, Object>> of(MessageSchema message, int version) {
         return new TreeArbitraries(version, message.flexible().has(version)).struct(message.root(), 0);
     }

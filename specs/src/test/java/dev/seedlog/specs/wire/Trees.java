@@ -67,7 +67,7 @@ final class Trees {
         return tree;
     }
 
-    /** The value after it was written in one version: fields that the version lacks have their defaults. */
+    /** The value after it was written in one version: fields that the version does not support have their defaults. */
     static Map<String, Object> inVersion(StructSchema struct, Map<?, ?> tree, int version) {
         Map<String, Object> result = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {

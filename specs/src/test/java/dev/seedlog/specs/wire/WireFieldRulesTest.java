@@ -30,7 +30,7 @@ class WireFieldRulesTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void aFieldThatAVersionLacksIsRejectedIfItMattersAndDroppedIfNot(MessageSchema message) {
+    void aFieldThatAVersionDoesNotSupportIsRejectedIfItMattersAndDroppedIfNot(MessageSchema message) {
         for (int version = message.versions().from(); version <= message.versions().to(); version++) {
             int current = version;
             for (Variants.Variant variant : Variants.of(message, version,

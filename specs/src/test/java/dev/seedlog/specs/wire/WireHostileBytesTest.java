@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Truncated or damaged bytes give a clear error or a value, and never use more memory than the size of the frame
+ * Truncated or corrupt bytes give a clear error or a value, and never use more memory than the size of the frame
  * justifies.
  */
 class WireHostileBytesTest {

@@ -61,7 +61,7 @@ final class RealWorker extends RealClient {
                 }
             }
         } catch (KafkaException e) {
-            // The watch judges corrupt batches.
+            // The watch checks corrupt batches.
             if (!(e + " " + e.getCause()).matches("(?is).*corrupt.*")) {
                 throw e;
             }

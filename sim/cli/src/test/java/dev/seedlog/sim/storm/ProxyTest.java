@@ -219,7 +219,7 @@ class ProxyTest {
     }
 
     @Test
-    void aNodeThatRestartsAtOnceIsReachable() throws IOException {
+    void aNodeThatRestartsImmediatelyIsReachable() throws IOException {
         for (int i = 0; i < 20; i++) {
             proxy.refuse(NODE, true);
             proxy.refuse(NODE, false);

@@ -44,7 +44,9 @@ class KnownVotersTest {
         assertFalse(voters.canLose(1));
     }
 
-    /** Seed 20011345: twenty requests to remove a voter were in flight, and two succeeded when all arrived at once. */
+    /**
+     * Seed 20011345: twenty requests to remove a voter were in flight, and two succeeded when all arrived concurrently.
+     */
     @Test
     void aVoterChangeWithUnknownOutcomeMayStillApply() {
         voters.asked();

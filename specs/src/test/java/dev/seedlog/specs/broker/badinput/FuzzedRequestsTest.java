@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Requests of all APIs and versions with changed bytes. Some clients may do everything, some nothing, and some have not
- * logged in. {@code -Dseedlog.test.frames} and {@code -Dseedlog.test.worlds} set how many there are.
+ * authenticated. {@code -Dseedlog.test.frames} and {@code -Dseedlog.test.worlds} set how many there are.
  */
 @Tag("slow")
 class FuzzedRequestsTest extends SingleNodeTest {
@@ -106,7 +106,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
 
     /** No memory for requests is in use, no request failed unexpectedly, and a client can work. */
     private void assertHealthy() {
-        // Failed logins get their response late.
+        // The response to a failed authentication is delayed.
         cluster.runFor(Duration.ofSeconds(1));
         assertTrue(node.isRunning(), node.exitReason());
         Map<String, Double> metrics = node.metrics();
@@ -173,7 +173,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
         /**
          * Creates the topic that some requests name.
          *
-         * @param users the users of the clients; null for those that do not log in
+         * @param users the users of the clients; null for clients that do not authenticate
          */
         private Fuzzer(int seed, String... users) {
             this.random = new Random(seed);
@@ -242,7 +242,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
             return ByteBuffer.allocate(request.length).putInt(changed.length).put(changed).array();
         }
 
-        /** Counts the responses, without those to the login. */
+        /** Counts the responses, excluding authentication responses. */
         private int responses(WireClient client) {
             int count = 0;
             while (client.hasResponse()) {

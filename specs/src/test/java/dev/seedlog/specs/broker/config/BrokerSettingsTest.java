@@ -154,7 +154,7 @@ class BrokerSettingsTest extends SingleNodeTest {
 
     @Test
     void limitsTheMemoryOfTheCleaner() {
-        // A key takes 24 bytes, and those of a batch must fit at once.
+        // A key takes 24 bytes, and all keys of a batch must fit together.
         restartWith("log.cleaner.backoff.ms", "200", "log.cleaner.dedupe.buffer.size", "480");
         assertEquals(180, keysLeft("small"));
         restartWith("log.cleaner.dedupe.buffer.size", "2400", "log.cleaner.io.buffer.load.factor", "0.1");

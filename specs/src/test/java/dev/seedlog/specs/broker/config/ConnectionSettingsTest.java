@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The effects of the settings that limit connections and requests. */
 class ConnectionSettingsTest extends SingleNodeTest {
 
-    /** The machine of the test's clients. */
+    /** The host of the test's clients. */
     private static final String CLIENTS = "client";
     private static final long LATEST = -1;
     private static final int BROKER_PORT = 9_192;
@@ -97,7 +97,7 @@ class ConnectionSettingsTest extends SingleNodeTest {
         assertEquals(2, served(6));
     }
 
-    /** The number of new connections that get a response at once. The others get it later. */
+    /** The number of new connections that get a response immediately. The others get it later. */
     private int served(int connections) {
         cluster.runFor(Duration.ofSeconds(10));
         List<WireClient> all = new ArrayList<>();

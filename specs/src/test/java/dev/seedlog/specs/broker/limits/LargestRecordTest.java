@@ -119,7 +119,7 @@ class LargestRecordTest {
     }
 
     @Test
-    void aLoanThatDoesNotMoveIsEvicted() {
+    void aStalledReservationIsEvicted() {
         cluster.node(1).config("seedlog.request.receive.timeout.ms", "3600000").restart();
         WireClient stalled = cluster.node(1).connect();
         stalled.sendRaw(Arrays.copyOf(frameOf(new byte[VALUE_BYTES]), VALUE_BYTES / 2));

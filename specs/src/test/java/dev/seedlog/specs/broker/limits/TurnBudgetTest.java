@@ -138,7 +138,7 @@ class TurnBudgetTest extends SingleNodeTest {
     }
 
     @Test
-    void aProducerWithoutAcksMayDisconnectAtOnce() {
+    void aProducerWithoutAcksMayDisconnectImmediately() {
         createTopic("t", 1);
         WireClient leaving = node.connect();
         send(leaving, (short) 0, gzip(DataPath.NOW, LARGE_BYTES, LARGE_BYTES, LARGE_BYTES));

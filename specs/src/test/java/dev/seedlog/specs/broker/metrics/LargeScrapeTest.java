@@ -12,7 +12,7 @@ import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A scrape of a node with many partitions. Its cost is counted in bytes, because times differ between machines. */
+/** A scrape of a node with many partitions. Its cost is counted in bytes, because times differ between hosts. */
 @Tag("slow")
 class LargeScrapeTest extends SingleNodeTest {
 

@@ -138,7 +138,7 @@ class ProduceFetchTest extends SingleNodeTest {
     }
 
     @Test
-    void aFetchWaitsForRecordsAndGetsAResponseAtOnceWhenTheyCome() {
+    void aFetchWaitsForRecordsAndGetsAResponseImmediatelyWhenTheyCome() {
         WireClient consumer = node.connect();
         consumer.send(Api.FETCH, DataPath.FETCH_VERSION,
                 DataPath.fetchRequest("t", DataPath.from(0, 0), DataPath.from(1, 0)).minBytes(1).maxWaitMs(20_000)
@@ -182,7 +182,7 @@ class ProduceFetchTest extends SingleNodeTest {
     }
 
     @Test
-    void maxBytesHoldsAcrossPartitionsButTheFirstBatchIsWhole() {
+    void maxBytesHoldsAcrossPartitionsButTheFirstBatchIsComplete() {
         for (int partition = 0; partition < 3; partition++) {
             DataPath.produce(client, "t", partition, DataPath.bytes(Batches.at(DataPath.NOW).records(1, 1_000)));
         }

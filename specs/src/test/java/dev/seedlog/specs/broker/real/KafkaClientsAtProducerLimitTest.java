@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Kafka's own clients and a partition that has room for one producer id. */
+/** Kafka's own clients and a partition that has capacity for one producer id. */
 @Timeout(60)
 @Tag("slow")
 class KafkaClientsAtProducerLimitTest extends RealSingleNodeTest {

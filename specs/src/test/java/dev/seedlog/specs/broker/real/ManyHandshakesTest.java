@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Complete, damaged and interrupted TLS handshakes over sockets. {@code -Dseedlog.test.handshakes} sets their number.
+ * Complete, corrupt and interrupted TLS handshakes over sockets. {@code -Dseedlog.test.handshakes} sets their number.
  */
 @Tag("slow")
 class ManyHandshakesTest extends RealSingleNodeTest {

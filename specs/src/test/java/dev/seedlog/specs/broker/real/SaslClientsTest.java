@@ -33,7 +33,7 @@ import org.jose4j.jwt.JwtClaims;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's own clients log in to a whole node with SASL. */
+/** Kafka's own clients authenticate to a complete node with SASL. */
 class SaslClientsTest extends RealSingleNodeTest {
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
@@ -90,7 +90,7 @@ class SaslClientsTest extends RealSingleNodeTest {
         }
     }
 
-    /** The token and the keys are in files, as an agent on the machine may write them. */
+    /** The token and the keys are in files, as an agent on the host may write them. */
     @Test
     void aSignedToken(@TempDir Path folder) throws Exception {
         RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);

@@ -47,7 +47,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 import org.junit.jupiter.api.Test;
 
-/** Delegation tokens: their permissions, expiry and logins. */
+/** Delegation tokens: their permissions, expiry and authentication. */
 class DelegationTokenTest extends SingleNodeTest {
 
     private static final long MINUTE_MS = 60_000;
@@ -81,7 +81,7 @@ class DelegationTokenTest extends SingleNodeTest {
         return client;
     }
 
-    /** Logs in with a token, as Kafka's client does. */
+    /** Authenticates with a token, as Kafka's client does. */
     private static SaslAuthenticateResponse authenticate(WireClient client, String tokenId, byte[] hmac)
             throws Exception {
         ScramSaslClient sasl = new ScramSaslClient(ScramMechanism.SCRAM_SHA_256, callbacks -> {

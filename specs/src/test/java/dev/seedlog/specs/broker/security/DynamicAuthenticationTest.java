@@ -43,7 +43,7 @@ class DynamicAuthenticationTest extends SingleNodeTest {
     }
 
     @Test
-    void usersChangeAtOnceAndStayAfterARestart() {
+    void usersChangeImmediatelyAndStayAfterARestart() {
         assertTrue(completeSasl(client, "admin", "admin"));
         set(USERS, MODULE + "user_admin=admin user_alice=new;");
         for (int life = 0; life < 2; life++) {

@@ -29,7 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A listener with SASL before, during and after a login. */
+/** A listener with SASL before, during and after authentication. */
 class SaslAuthenticatorTest extends SingleNodeTest {
 
     private static final String USERS = "listener.name.clients.plain.sasl.jaas.config";
@@ -73,7 +73,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
     }
 
     @Test
-    void onlyApiVersionsIsServedBeforeTheAuthentication() {
+    void onlyApiVersionsIsServedBeforeAuthentication() {
         ApiVersionsResponse versions = client.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(),
                 ApiVersionsResponse::read);
         assertTrue(versions.apiKeys().size() > 20);
@@ -125,7 +125,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
     }
 
     @Test
-    void aFailedAuthenticationGetsAResponseLate() {
+    void theResponseToAFailedAuthenticationIsDelayed() {
         restartWith("connection.failed.authentication.delay.ms", "7000");
         choose(client, 1, "PLAIN");
         client.send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
@@ -149,7 +149,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
     }
 
     @Test
-    void aRequestBeforeTheAuthenticationIsSmall() {
+    void aRequestBeforeAuthenticationMustBeSmall() {
         restartWith("sasl.server.max.receive.size", "100");
         WireClient large = node.connect();
         large.sendRaw(ByteBuffer.allocate(4).putInt(101).array());
@@ -160,7 +160,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
     }
 
     @Test
-    void clientsBeforeTheirAuthenticationDoNotUseUpTheMemoryOfOthers() {
+    void unauthenticatedClientsDoNotUseUpTheMemoryOfOthers() {
         restartWith("socket.request.max.bytes", "1000000", "queued.max.request.bytes", "1000000");
         assertEquals(0, authenticate(client, "alice", "secret").errorCode());
         for (int i = 0; i < 40; i++) {
@@ -173,7 +173,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
         client.sendRaw(Arrays.copyOfRange(request, 5_000, request.length));
         assertTrue(client.receive(Api.LIST_GROUPS, 4, ListGroupsResponse::read).groups().isEmpty());
 
-        // A login can be as large as a token of OAUTHBEARER.
+        // An authentication request can be as large as an OAUTHBEARER token.
         WireClient inPieces = node.connect();
         choose(inPieces, 1, "PLAIN");
         byte[] authenticate = WireClient.frame(Api.SASL_AUTHENTICATE, 2, 1, SaslAuthenticateRequest.builder()
@@ -220,7 +220,7 @@ class SaslAuthenticatorTest extends SingleNodeTest {
     }
 
     @Test
-    void anAuthenticationHasADeadline() {
+    void authenticationHasADeadline() {
         restartWith("seedlog.authentication.timeout.ms", "5000");
         authenticate(client, "alice", "secret");
         WireClient silent = node.connect();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damaged files are repaired if that is safe. Otherwise the error names them. */
+/** Corrupt files are repaired if that is safe. Otherwise the error names them. */
 class CorruptDirectoryTest extends SingleNodeTest {
 
     private static final int BATCHES = 50;

@@ -76,7 +76,7 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
     }
 
     @Test
-    void allObstaclesOfTheMetadataAreNamedAtOnce() {
+    void allObstaclesOfTheMetadataAreNamedTogether() {
         appendMetadata(ImageSnapshot.feature("metadata.version", (short) 99).value());
         appendMetadata(ZkMigrationStateRecord.builder().zkMigrationState((byte) 1).build());
         appendMetadata(TopicRecord.builder().name("__remote_log_metadata").topicId(new Uuid(7, 7)).build());

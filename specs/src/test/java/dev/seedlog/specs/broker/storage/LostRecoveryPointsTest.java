@@ -16,7 +16,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * The recovery points of a directory are lost, and later its machine loses power. The gaps of compaction must not look
+ * The recovery points of a directory are lost, and later its host loses power. The gaps of compaction must not look
  * like lost segments, because recovery would truncate the log there.
  */
 class LostRecoveryPointsTest extends SingleNodeTest {

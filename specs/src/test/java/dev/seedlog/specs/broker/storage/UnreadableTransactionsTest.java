@@ -108,7 +108,7 @@ class UnreadableTransactionsTest extends SingleNodeTest {
                 + " unsupported types; the first is at offset 1, with type 9"), log.lines());
     }
 
-    /** Each request gets an error at once, after which clients search for the coordinator again. */
+    /** Each request gets an error immediately, after which clients search for the coordinator again. */
     private void assertUnavailable(TransactionalId id) {
         long startNanos = cluster.nowNanos();
         assertEquals(ErrorCode.NONE, id.findCoordinator());
