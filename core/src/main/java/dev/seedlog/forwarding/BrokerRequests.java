@@ -5,7 +5,7 @@ import dev.seedlog.request.RequestReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 
-/** Sends requests to brokers, including this one, through their inter-broker listeners. */
+/** Sends requests to brokers, including the local broker, through their inter-broker listeners. */
 public interface BrokerRequests {
 
     /**

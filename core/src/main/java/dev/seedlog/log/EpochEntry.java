@@ -4,7 +4,7 @@ package dev.seedlog.log;
  * The start of a leader epoch in a log.
  *
  * @param epoch the leader epoch
- * @param startOffset its first offset
+ * @param startOffset the epoch's first offset
  */
 public record EpochEntry(int epoch, long startOffset) {
 }

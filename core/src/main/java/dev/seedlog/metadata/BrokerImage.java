@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A registered broker.
  *
- * @param registration its registration with all later changes
+ * @param registration the broker's registration, with all later changes applied
  */
 public record BrokerImage(RegisterBrokerRecord registration) {
 

@@ -12,7 +12,7 @@ import org.pcollections.TreePMap;
  * The initial feature levels of a new cluster.
  *
  * @param version the metadata version
- * @param levels the levels of other features by name; missing ones have level 0
+ * @param levels the levels of other features by name; unlisted features have level 0
  */
 public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> levels) {
 

@@ -3,8 +3,8 @@ package dev.seedlog.metadata;
 /**
  * The resource, such as a topic or a broker, that a dynamic configuration applies to.
  *
- * @param type one of the types below; unknown ones are preserved
- * @param name the resource's name; empty for the default of all brokers
+ * @param type a resource type constant defined in this class; unknown types are preserved
+ * @param name the resource's name; empty for the cluster-wide broker defaults
  */
 public record ConfigResource(byte type, String name) implements Comparable<ConfigResource> {
 

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * A registered controller (KIP-919).
  *
- * @param registration its registration
+ * @param registration the controller's registration
  */
 public record ControllerImage(RegisterControllerRecord registration) {
 

@@ -9,7 +9,7 @@ import org.pcollections.TreePMap;
  * The finalized features of the cluster (KIP-584, KIP-778).
  *
  * @param finalized the levels above 0 by feature name
- * @param zkMigrationState Kafka's code for the state of a migration from ZooKeeper (KIP-866); 0 if there never was one
+ * @param zkMigrationState Kafka's code for the ZooKeeper migration state (KIP-866); 0 if the cluster was never migrated
  */
 public record FeaturesImage(TreePMap<String, Short> finalized, byte zkMigrationState) {
 

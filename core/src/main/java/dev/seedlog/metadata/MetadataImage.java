@@ -10,7 +10,7 @@ package dev.seedlog.metadata;
  * @param configs the configurations
  * @param nextProducerId the first producer id that has not been allocated to a broker; -1 if none was allocated yet
  * @param security quotas, ACLs, credentials and tokens
- * @param storage recorded deletions, and the identity of the object store
+ * @param storage which topics were deleted, when tiered storage was disabled, and which object store the cluster uses
  */
 public record MetadataImage(FeaturesImage features, ClusterImage cluster, TopicsImage topics, ConfigsImage configs,
         long nextProducerId, SecurityImage security, StorageImage storage) {

@@ -8,7 +8,7 @@ import dev.seedlog.wire.metadata.NoOpRecord;
  * A record of {@code __cluster_metadata}.
  *
  * @param value the record
- * @param version the version of its format
+ * @param version the record's format version
  */
 public record MetadataRecord(WireMessage value, short version) {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entity that a quota applies to: a user, a client id, an IP address, or a combination.
  *
- * @param parts the parts sorted by type; a null name is the default of its type
+ * @param parts the entity's components, sorted by type; a null name means the default entity for that type
  */
 public record QuotaEntity(List<EntityData> parts) implements Comparable<QuotaEntity> {
 

@@ -16,7 +16,7 @@ import org.pcollections.TreePMap;
 
 /**
  * Applies metadata records to images. This is a pure function that controllers and brokers share. A record that
- * contradicts the image is rejected with its type and offset.
+ * contradicts the image is rejected with an error that names the record's type and offset.
  *
  * <p>The records at the start and end of a transaction (KIP-868) do not change the image; {@link ImageLoader} and the
  * controller handle them.

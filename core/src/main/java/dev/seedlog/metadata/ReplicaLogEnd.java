@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * request for this purpose yet (KIP-966), so a broker sends the data in a per-partition tagged field of
  * AssignReplicasToDirs, which Kafka ignores.
  *
- * @param leaderEpoch the partition's leader epoch, in which the log does not change
+ * @param leaderEpoch the partition's leader epoch; the log does not change during this leaderless epoch
  * @param lastEpoch the leader epoch of the last record; -1 if there is none
  * @param endOffset the log end offset
  * @param highWatermark the offset below which the replica knows its records to be committed

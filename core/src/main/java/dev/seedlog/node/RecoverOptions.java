@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of {@link RecoverProgram}.
  *
- * @param sources directories with copies of the metadata log of other nodes
- * @param chosen the directory whose copy is used even if it is not the newest
+ * @param sources directories that contain metadata log copies from other nodes
+ * @param chosen the directory whose metadata log copy is used, even if another copy is newer
  * @param execute whether files are changed; otherwise the plan is only shown
  */
 public record RecoverOptions(List<String> sources, @Nullable String chosen, boolean execute) {

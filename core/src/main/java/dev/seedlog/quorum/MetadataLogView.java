@@ -7,7 +7,7 @@ import dev.seedlog.raft.RaftLogView;
 import dev.seedlog.raft.SnapshotId;
 import java.util.List;
 
-/** The kernel's view of the metadata log and its snapshots, including queued writes. */
+/** The Raft kernel's view of the metadata log and its snapshots, including queued writes. */
 final class MetadataLogView implements RaftLogView {
 
     private final PartitionLog log;

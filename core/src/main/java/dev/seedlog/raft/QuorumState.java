@@ -1,11 +1,11 @@
 package dev.seedlog.raft;
 
 /**
- * The durable election state of a replica. Epoch and vote are written before any message with the epoch is sent. The
- * leader is written so that a restarted leader does not lead or vote in its old epoch again.
+ * A Raft replica's durable election state. The epoch and vote are persisted before the replica sends any message in
+ * that epoch. The leader id is persisted so that a restarted leader does not lead or vote in its old epoch again.
  *
  * @param epoch the latest known epoch; 0 before the first election
- * @param leaderId its leader, or -1
+ * @param leaderId the leader in that epoch, or -1
  * @param voted the vote in this epoch, or {@link ReplicaKey#NONE}
  */
 public record QuorumState(int epoch, int leaderId, ReplicaKey voted) {

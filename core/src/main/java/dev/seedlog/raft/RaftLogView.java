@@ -1,8 +1,8 @@
 package dev.seedlog.raft;
 
 /**
- * The kernel's view of the log after the effects of all previous steps. The kernel itself tracks the appends and
- * truncations of the current step.
+ * The Raft kernel's view of the log, which includes all writes requested by the kernel's previous steps. A step
+ * processes one input. The kernel itself tracks the current step's appends and truncations.
  */
 public interface RaftLogView {
 

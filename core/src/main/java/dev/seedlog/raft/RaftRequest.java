@@ -4,7 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request between quorum replicas. It has the fields of Kafka's request for the single partition of the metadata log.
+ * A request between quorum replicas. The fields match the corresponding Kafka request, restricted to the single
+ * metadata log partition.
  */
 public sealed interface RaftRequest {
 

@@ -4,8 +4,8 @@ import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response between quorum replicas. It has the fields of Kafka's response for the single partition of the metadata
- * log.
+ * A response between quorum replicas. The fields match the corresponding Kafka response, restricted to the single
+ * metadata log partition.
  */
 public sealed interface RaftResponse {
 

@@ -1,18 +1,19 @@
 package dev.seedlog.raft;
 
 /**
- * The timeouts of the quorum in nanoseconds, except {@code fetchMaxWaitMs}.
+ * Timeouts and fetch size limits for the Raft metadata quorum. Each name ends with the unit.
  *
- * @param electionNanos {@code controller.quorum.election.timeout.ms}; each timeout is random between one and two times
- *     this value
- * @param fetchNanos {@code controller.quorum.fetch.timeout.ms}: after this time without the leader, a follower starts
- *     an election; a leader resigns after one and a half times this value without fetches from a majority
+ * @param electionNanos {@code controller.quorum.election.timeout.ms}; each election timeout is chosen at random between
+ *     this value and twice this value
+ * @param fetchNanos {@code controller.quorum.fetch.timeout.ms}. A follower starts an election if it has not heard from
+ *     the leader for this long. A leader resigns if it has not received fetches from a majority for 1.5 times this
+ *     long.
  * @param electionBackoffMaxNanos {@code controller.quorum.election.backoff.max.ms}
  * @param requestNanos {@code controller.quorum.request.timeout.ms}
  * @param retryBackoffNanos {@code controller.quorum.retry.backoff.ms}
- * @param fetchMaxWaitMs the maximum wait of a fetch at the leader
- * @param fetchMaxBytes the size limit of fetched records
- * @param fetchSnapshotMaxBytes the size limit of a fetched part of a snapshot
+ * @param fetchMaxWaitMs the maximum time that the leader holds a fetch request while waiting for new records
+ * @param fetchMaxBytes the maximum number of record bytes per fetch
+ * @param fetchSnapshotMaxBytes the maximum snapshot chunk size
  */
 public record RaftTimeouts(long electionNanos, long fetchNanos, long electionBackoffMaxNanos, long requestNanos,
         long retryBackoffNanos, int fetchMaxWaitMs, int fetchMaxBytes, int fetchSnapshotMaxBytes) {

@@ -3,8 +3,8 @@ package dev.seedlog.raft;
 /**
  * A voter in a VotersRecord (KIP-853).
  *
- * @param key the replica and its directory
- * @param endpoints its addresses
+ * @param key the voter's node id and directory id
+ * @param endpoints the voter's addresses
  * @param minSupportedVersion the lowest supported kraft.version
  * @param maxSupportedVersion the highest supported kraft.version
  */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * that every majority of the old set overlaps with every majority of the new set (Raft, section 4.1). The new set takes
  * effect as soon as it is appended to the log. The response waits until the change is committed.
  *
- * <p>A change requires that a record of the leader's own epoch is committed, and that no other change is pending.
- * Otherwise two leaders could remove different voters from the same set, and both find a majority.
+ * <p>The leader accepts a voter change only after committing a record in its own epoch, and only if no other voter
+ * change is pending. Otherwise two leaders could remove different voters from the same set, and both find a majority.
  */
 final class VoterChanges {
 

@@ -5,10 +5,10 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The value of a control record that ends a transaction in a partition (KIP-98): a version, int16, and the epoch of the
- * transaction coordinator, int32.
+ * The value of a control record that ends a transaction in a partition (KIP-98). The value consists of a version
+ * (int16) and the transaction coordinator's epoch (int32).
  *
- * @param coordinatorEpoch the epoch of the coordinator that wrote it
+ * @param coordinatorEpoch the epoch of the coordinator that wrote the marker
  */
 public record EndTransactionMarker(int coordinatorEpoch) {
 

@@ -19,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the ISR changes of a shard's leaders to the controller. One AlterPartition request is in flight at a time, with
- * all pending proposals. It is retried until the controller responds. A retry after a lost response is harmless: the
- * partition epoch has changed, so the controller rejects it.
+ * Sends the ISR changes proposed by a shard's partition leaders to the controller. One AlterPartition request is in
+ * flight at a time, with all pending proposals. The request is retried until the controller responds. A retry after a
+ * lost response is harmless: if the first attempt changed the ISR, the partition epoch has increased, so the controller
+ * rejects the retry as stale.
  */
 public final class IsrUpdates extends ReplicaReports<IsrProposal, AlterPartitionResponse> implements IsrProposals {
 

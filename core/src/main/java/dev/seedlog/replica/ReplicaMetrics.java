@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of a shard's replicas: each partition ({@code kafka.cluster:type=Partition}), its log ({@code
- * kafka.log:type=Log}), and all together ({@code kafka.server:type=ReplicaManager}).
+ * Metrics for a shard's replicas: per partition ({@code kafka.cluster:type=Partition}), per log
+ * ({@code kafka.log:type=Log}), and in aggregate ({@code kafka.server:type=ReplicaManager}).
  */
 public final class ReplicaMetrics {
 

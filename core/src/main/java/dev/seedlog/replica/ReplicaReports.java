@@ -12,11 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends reports about replicas to the controller. One request is in flight at a time, with the newest report of each
- * partition. It is retried until the controller responds.
+ * Sends per-partition reports, such as ISR changes or log directory assignments, to the controller. One request is in
+ * flight at a time, and carries the latest report for each partition. The request is retried until the controller
+ * responds.
  *
- * @param <V> the report of a partition
- * @param <A> the response
+ * @param <V> the per-partition report type
+ * @param <A> the response type
  */
 abstract class ReplicaReports<V, A> {
 

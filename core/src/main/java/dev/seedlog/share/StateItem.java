@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition in a request to the share coordinator, or in its response.
+ * One partition's entry in a share coordinator request or response.
  *
- * @param state the fields that the API has; the others are unset
- * @param rejection the error in a response; null without one
+ * @param state the share partition state; fields that the API does not carry are unset
+ * @param rejection the error in a response; null if there is no error
  */
 public record StateItem(TopicPartitionId id, ShareState state, @Nullable Rejection rejection) {
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param anomaly the anomaly name, following Jepsen where possible
  * @param key the affected partition or register, or {@link #NO_KEY}
  * @param what a description in one sentence
- * @param operations the indexes of the entries that show it, sorted
- * @param order the longest valid order of a register that is not linearizable; null for other anomalies
+ * @param operations the sorted indexes of the history entries that demonstrate the violation
+ * @param order for a register that is not linearizable, the longest valid operation order; null for other anomalies
  */
 public record HistoryViolation(String anomaly, int key, String what, List<Long> operations,
         @Nullable ValidOrder order) {

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
  * The partition settings that determine which guarantees the checkers verify. Recorded in the history as a nemesis
  * entry before the partition is used.
  *
- * @param key the number of the partition in the history
- * @param topicId the topic ID; when a topic is created again with the same name, its partitions get other keys
+ * @param key the number that identifies the partition in the history
+ * @param topicId the topic ID; if a topic is recreated with the same name, the new partitions get different keys
  * @param topicPartition the name, such as {@code orders-0}
  * @param replicas the number of replicas
  * @param cleanup the cleanup policy
  * @param uncleanElection whether unclean leader elections are enabled
- * @param readCommitted whether its consumers read with read_committed
- * @param transactional whether only transactions write to it, so that some offsets have no record
+ * @param readCommitted whether the partition's consumers read with read_committed
+ * @param transactional whether only transactions write to the partition, so that some offsets have no record
  */
 public record KeyProfile(int key, String topicId, String topicPartition, int replicas, Cleanup cleanup,
         boolean uncleanElection, boolean readCommitted, boolean transactional) implements OpValue {

@@ -6,7 +6,7 @@ import java.util.List;
  * A range of offsets in a partition.
  *
  * @param from the first offset, or {@link #UNKNOWN}
- * @param to the offset after the last one, or {@link #UNKNOWN}
+ * @param to the exclusive end offset, or {@link #UNKNOWN}
  */
 public record OffsetRange(long from, long to) {
 

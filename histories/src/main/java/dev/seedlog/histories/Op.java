@@ -3,11 +3,11 @@ package dev.seedlog.histories;
 import java.util.Objects;
 
 /**
- * An entry of a history: the invocation or the completion of an operation.
+ * An entry in an operation history: the invocation or the completion of an operation.
  *
- * @param index its position in the history; indexes increase
- * @param timeNanos its time, which never decreases; virtual time in a simulation
- * @param process the number of the client process, or {@link #NEMESIS}
+ * @param index the entry's position in the history; indexes increase
+ * @param timeNanos the entry's timestamp, which never decreases; virtual time in a simulation
+ * @param process the client process number, or {@link #NEMESIS}
  * @param type invocation or kind of completion
  * @param f the function
  * @param value the argument or the result

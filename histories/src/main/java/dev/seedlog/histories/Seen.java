@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param anomaly a short name
  * @param what a description in one sentence
- * @param about the names of the affected things by their kinds, such as {@code partition} and {@code group}
+ * @param about the affected resource names, keyed by resource type, such as {@code partition} and {@code group}
  * @param offset the first affected offset, or {@link Finding#NO_OFFSET}
  */
 public record Seen(String anomaly, String what, Map<String, String> about, long offset) implements OpValue {

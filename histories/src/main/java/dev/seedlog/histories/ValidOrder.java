@@ -3,11 +3,13 @@ package dev.seedlog.histories;
 import java.util.List;
 
 /**
- * A linearization of the longest linearizable prefix of a history. The prefix may have other linearizations too.
+ * A valid operation order (linearization) for a history's longest linearizable prefix. The prefix may have other
+ * linearizations too.
  *
- * @param length the number of its operations
- * @param lastSteps its last operations, in the order in which they take effect
- * @param impossible the index of the invocation of the first impossible operation, whose completion ends the prefix
+ * @param length the number of operations in the linearization
+ * @param lastSteps the linearization's last operations, in the order in which they take effect
+ * @param impossible the invocation index of the first operation that cannot be linearized; that operation's completion
+ *     ends the prefix
  */
 public record ValidOrder(int length, List<Step> lastSteps, long impossible) {
 

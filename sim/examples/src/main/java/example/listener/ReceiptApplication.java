@@ -3,7 +3,7 @@ package example.listener;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** A Spring Boot application with one listener. The profile {@code faulty} selects the one with the bug. */
+/** A Spring Boot application with one listener. The profile {@code faulty} selects the buggy listener. */
 @SpringBootApplication
 public class ReceiptApplication {
 

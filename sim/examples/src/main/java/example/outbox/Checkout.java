@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Stores each order and its announcement in one transaction, and relays the announcements at least once. */
+/**
+ * Stores each order together with an outbox entry in one database transaction, and publishes the outbox entries to
+ * Kafka at least once.
+ */
 class Checkout {
 
     static void run(String servers, String url) throws Exception {

@@ -7,7 +7,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes the price changes of an outbox, and deletes each one when it is acknowledged. */
+/** Publishes price changes from an outbox, and deletes each outbox entry once the broker acknowledges it. */
 class PriceRelay {
 
     private static final Logger LOG = LoggerFactory.getLogger(PriceRelay.class);

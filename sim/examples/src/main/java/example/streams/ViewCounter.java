@@ -10,7 +10,7 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the views of each page with Kafka Streams. The key of a view is its page. */
+/** Counts views per page with Kafka Streams. View records are keyed by page. */
 public class ViewCounter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewCounter.class);

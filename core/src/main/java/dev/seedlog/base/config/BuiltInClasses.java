@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Validates settings that name a plugin class for security, topic and configuration policies, or quotas. Seedlog never
- * loads plugins, so these settings may only name the Kafka classes whose behavior is built in.
+ * Detects settings that name a custom plugin class, such as a SASL callback handler, a topic creation policy or a quota
+ * callback. Seedlog never loads plugins, so a custom class is a configuration error. These settings may only name the
+ * standard Kafka classes whose behavior Seedlog implements itself.
  */
 final class BuiltInClasses {
 

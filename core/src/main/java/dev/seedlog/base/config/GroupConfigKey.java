@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A setting that can be overridden per group, with the broker keys that define its default and its bounds.
  *
  * @param ofBroker the broker key that provides the default
- * @param min the broker's lower limit, if it has one
- * @param max the broker's upper limit, if it has one
+ * @param min the broker key that sets the lower bound, if any
+ * @param max the broker key that sets the upper bound, if any
  */
 public record GroupConfigKey(ConfigKey ofGroup, ConfigKey ofBroker, @Nullable ConfigKey min, @Nullable ConfigKey max) {
 

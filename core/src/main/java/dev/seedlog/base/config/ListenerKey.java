@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@code listener.name.NAME.MECHANISM.KEY} for one SASL mechanism.
  *
  * @param listener the name of the listener as written; as in Kafka, only lower case has an effect
- * @param mechanism the SASL mechanism in lower case; null if the value is for all
+ * @param mechanism the SASL mechanism in lower case; null if the value applies to all mechanisms
  * @param key the overridden key
  */
 public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey key) {

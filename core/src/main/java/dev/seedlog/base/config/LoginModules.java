@@ -8,16 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The login modules for a SASL mechanism of a listener. They are taken from the first of these places that exists:
+ * The JAAS login modules that a listener uses for one SASL mechanism. They are taken from the first of these places
+ * that exists:
  *
  * <ol>
  * <li>{@code listener.name.NAME.MECHANISM.sasl.jaas.config},
  * <li>the section {@code NAME.KafkaServer} of the {@link JaasFile},
- * <li>its section {@code KafkaServer},
+ * <li>the section {@code KafkaServer} of the same file,
  * <li>{@code sasl.jaas.config} without a mechanism, which Kafka's brokers ignore.
  * </ol>
  *
- * @param source the place, for error messages
+ * @param source where the modules were configured, for error messages
  * @param entries the modules in order
  */
 record LoginModules(String source, List<JaasEntry> entries) {

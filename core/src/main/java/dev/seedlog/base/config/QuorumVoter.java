@@ -6,7 +6,7 @@ import dev.seedlog.base.HostPort;
  * A static voter of the metadata quorum.
  *
  * @param id the node id
- * @param endpoint the address of its controller listener
+ * @param endpoint the voter's controller listener address
  */
 public record QuorumVoter(int id, HostPort endpoint) {
 

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A TLS key store or trust store, given either as a file or inline in the configuration.
  *
  * @param type the format: PEM, or a store type of the JDK such as PKCS12 or JKS
- * @param location the file; null without one
- * @param password the password of the file; null without one
+ * @param location the store's file path; null if no file is configured
+ * @param password the file's password; null if no password is configured
  * @param keyPassword the password of the private key; null if the key has no password or uses the file's password
  * @param privateKey the private key in PEM; null if it is in a file
  * @param certificates the certificates in PEM; null if they are in a file

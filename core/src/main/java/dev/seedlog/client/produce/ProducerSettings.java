@@ -5,9 +5,9 @@ package dev.seedlog.client.produce;
  *
  * @param acks 0, 1, or -1 for all
  * @param idempotent {@code enable.idempotence}; needs acks=-1
- * @param maxInFlight the number of unacknowledged batches of a partition; at most 5 with idempotence
+ * @param maxInFlight the maximum number of unacknowledged batches per partition; at most 5 with idempotence
  * @param timeoutMs time limit for replication, after which the broker responds with an error
- * @param retryBackoffNanos the first delay of a partition after an error
+ * @param retryBackoffNanos the initial delay before retrying a partition after an error
  * @param deliveryTimeoutNanos {@code delivery.timeout.ms}, or {@link #NEVER}
  * @param gapless whether to stop after a failure instead of leaving a gap in a partition's records (see
  *     {@link Producer}); requires idempotence

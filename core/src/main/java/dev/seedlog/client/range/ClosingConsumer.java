@@ -1,6 +1,9 @@
 package dev.seedlog.client.range;
 
-/** A consumer that reports to a {@link RangeListener}, and closes by itself at the end of its range. */
+/**
+ * A consumer that reports to a {@link RangeListener}, and closes automatically after reading the requested offset
+ * range.
+ */
 public interface ClosingConsumer {
 
     /** Closes before the end of the range. {@link RangeListener#onClosed} follows. */

@@ -31,8 +31,8 @@ import java.util.TreeSet;
  * an unclean election.
  *
  * <p>Unlike in Kafka, any replica may send an empty ISR to resign, because its log is corrupt or it is low on disk
- * space. The replica loses the leadership and leaves the ISR, provided that another member can lead. A replica that is
- * not in the ISR leaves the ELR.
+ * space. The replica loses the leadership and leaves the ISR, provided that another ISR member can lead. A replica that
+ * is not in the ISR is removed from the eligible leader replicas (ELR) instead.
  */
 public final class AlterPartitionHandler {
 

@@ -43,10 +43,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
- * first added to the old ones. When enough replicas are in sync, the leader confirms the removal of the old ones
- * ({@link PartitionChangeBuilder}). Each partition is reassigned or rejected on its own.
+ * first added to the existing replica set. When enough replicas are in sync, the leader confirms the removal of the old
+ * replicas ({@link PartitionChangeBuilder}). Each partition is reassigned or rejected independently.
  *
- * <p>A request with one of the balancer's fields goes to the {@link BalancerRequests} instead.
+ * <p>A request that carries a Seedlog-specific field for the built-in partition balancer is passed to
+ * {@link BalancerRequests} instead.
  */
 public final class AlterPartitionReassignmentsHandler {
 

@@ -1,11 +1,11 @@
 package dev.seedlog.controller.plan;
 
 /**
- * A broker as the planner sees it.
+ * A broker's state as input to the reassignment planner.
  *
- * @param rack empty if the broker has none
- * @param usedBytes the used space of its disks, by logs and by other files
- * @param maxBytes the limit of {@code usedBytes}; {@link #UNKNOWN_BYTES} if the broker has reported no disks
+ * @param rack the broker's rack; empty if no rack is configured
+ * @param usedBytes the broker's used disk space, including files other than logs
+ * @param maxBytes the upper limit for {@code usedBytes}; {@link #UNKNOWN_BYTES} if the broker has reported no disks
  */
 public record BrokerCapacity(int id, String rack, Availability availability, long maxReplicas, long usedBytes,
         long maxBytes) {

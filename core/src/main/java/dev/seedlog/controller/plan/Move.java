@@ -9,9 +9,9 @@ import dev.seedlog.wire.IntList;
 /**
  * A planned reassignment of one partition. If the two replica lists are equal, it is only a preferred leader election.
  *
- * @param from the replicas before, preferred leader first
- * @param to the replicas after
- * @param reason the most urgent goal that has changed the partition
+ * @param from the replicas before the reassignment, preferred leader first
+ * @param to the replicas after the reassignment
+ * @param reason the highest-priority balancing goal that changed the partition's assignment
  * @param sizeBytes the size of one replica
  */
 public record Move(TopicPartitionId id, TopicPartition partition, IntList from, IntList to, ReassignmentReason reason,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The result of the {@link Planner}.
  *
- * @param moves at most one for each partition, the most urgent first
+ * @param moves the planned reassignments, most urgent first; at most one per partition
  * @param brokers the load of each broker before and after the reassignments, by id
  */
 public record ReassignmentPlan(List<Move> moves, List<Obstacle> obstacles, List<BrokerChange> brokers) {

@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * A snapshot of one broker's log sizes.
  *
- * @param round the last request for sizes before they arrived
- * @param deletedBytes the size of logs that the broker has deleted, and that are still on its disks
- * @param logs sorted by partition
+ * @param round the sequence number of the controller's latest request for log sizes when this report arrived
+ * @param deletedBytes the disk space still occupied by logs that the broker has deleted
+ * @param logs the log sizes, sorted by partition
  */
 public record ReportedSizes(long round, long deletedBytes, List<LogSizesField.Entry> logs) {
     static final ReportedSizes NONE = new ReportedSizes(0, 0, List.of());

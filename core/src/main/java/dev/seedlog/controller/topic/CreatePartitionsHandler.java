@@ -32,7 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Handles CreatePartitions, versions 0 to 3. Each topic is extended or rejected on its own. */
+/** Handles CreatePartitions, versions 0 to 3. Each topic in the request succeeds or fails independently. */
 public final class CreatePartitionsHandler {
 
     /** The request as nodes send it to the active controller. */

@@ -4,7 +4,7 @@ package dev.seedlog.env.store;
  * The failure of a request to an {@link ObjectStore}.
  *
  * @param url the affected object or prefix
- * @param reason the cause and, if there is one, the remedy; without secrets
+ * @param reason the cause and any known remedy; never contains secrets
  */
 public record StoreError(Kind kind, String url, String reason) {
     /** The kinds of failures. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The metadata that a streams group member has reported about itself. Lists are kept in their log record format.
  *
- * @param processId the same for all threads of one instance of the application, which share a state directory
+ * @param processId identifies the application instance; all threads in an instance share this id and a state directory
  * @param endpoint the address for interactive queries, if any
  * @param tags sorted by key
  */

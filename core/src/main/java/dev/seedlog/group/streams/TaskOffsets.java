@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's latest report of how up to date its process's state stores are. Reports are not persisted, so a new
- * coordinator has no offsets until the next report. Both lists are sorted by task.
+ * The state store progress that a streams group member last reported for its process. Reports are not persisted, so a
+ * new coordinator has no offsets until the next report. Both lists are sorted by task.
  *
- * @param offsets for each task, the sum of the changelog offsets that its stores have reached
- * @param endOffsets for each task, the sum of the end offsets of its changelogs
+ * @param offsets for each task, the sum of the changelog offsets that the task's state stores have reached
+ * @param endOffsets for each task, the sum of the task's changelog end offsets
  */
 record TaskOffsets(List<TaskOffset> offsets, List<TaskOffset> endOffsets) {
 

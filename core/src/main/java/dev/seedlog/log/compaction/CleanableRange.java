@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The part of a log that can be compacted now, and its dirty ratio.
  *
- * @param firstDirtyOffset the end of the part that was compacted before
- * @param endOffset the end of the range, where a segment begins
+ * @param firstDirtyOffset the offset at which the already compacted part ends
+ * @param endOffset the end of the range, always on a segment boundary
  * @param cleanBytes the size of the part that was compacted before
  * @param dirtyBytes the size of the part that can be compacted now
  * @param overdueMs how far the oldest dirty record is past {@code max.compaction.lag.ms}; 0 if no record is overdue

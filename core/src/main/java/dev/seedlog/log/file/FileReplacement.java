@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a small file atomically, even if the power fails: it writes a temporary file, flushes it, renames it, and
- * flushes the directory. The old content is valid before the rename, and the new one after it.
+ * flushes the directory. The old content is valid before the rename, and the new content after it.
  */
 public final class FileReplacement {
 

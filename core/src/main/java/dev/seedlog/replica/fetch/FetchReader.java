@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param brokerId the follower's broker id; negative for a consumer
  * @param brokerEpoch the follower's broker epoch (KIP-903), or -1
  * @param isolationLevel the consumer's {@code isolation.level}
- * @param place the consumer's location if it may fetch from followers (KIP-392), otherwise null
- * @param client its identity
+ * @param place the consumer's rack and listener if it may fetch from followers (KIP-392), otherwise null
+ * @param client the sender's identity
  */
 public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, @Nullable Place place,
         ClientInfo client) {

@@ -26,9 +26,10 @@ import java.util.Map;
 
 /**
  * The fetch sessions of a shard (KIP-227; Kafka's FetchSessionCache). The number of sessions is limited. When all slots
- * are used, a new session evicts one that was not used for two minutes. A follower's session also evicts a consumer's,
- * and a larger session evicts a smaller one that is old enough. Sessions are charged to the memory budget, and removed
- * when they were not used for {@code connections.max.idle.ms}.
+ * are used, a new session evicts a session that has been idle for two minutes. A follower session can also evict a
+ * consumer session. Between sessions of the same kind, a larger session can evict a smaller session that is more than
+ * two minutes old. Sessions are charged to the memory budget, and removed after being idle for
+ * {@code connections.max.idle.ms}.
  *
  * <p>A session belongs to the user that created it. Other users get the same error as for an unknown session.
  */

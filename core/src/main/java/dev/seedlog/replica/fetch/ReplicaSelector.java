@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the replica that a consumer should fetch from (KIP-392): the leader, or, with Kafka's rack-aware selector, an
- * in-sync replica in the consumer's rack. Among several, it selects the one with the highest end offset, then the most
- * recently caught up, then the highest broker id.
+ * in-sync replica in the consumer's rack. If several replicas qualify, the selector prefers the highest end offset,
+ * then the most recently caught-up replica, then the highest broker id.
  */
 public final class ReplicaSelector {
 

@@ -3,7 +3,9 @@ package dev.seedlog.replica.fetch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The partitions that one shard has read, in the {@link FetchOrder}. The receiver releases the records. */
+/**
+ * The partition data that one shard has read for a fetch, in {@link FetchOrder}. The receiver must release the records.
+ */
 public final class ShardFetchResult {
 
     /** Indicates whether the shard may send more results for the same fetch. */

@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A shard's connection to one leader. It is opened for the first request, and again after a backoff when it was closed.
+ * A shard's connection to one leader. The connection is opened for the first request. If it closes, it is reopened
+ * after a backoff.
  */
 final class LeaderConnection implements ChannelListener {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderConnection.class);

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** All followed partitions of a shard, with one fetcher for each leader (Kafka's ReplicaFetcherManager). */
+/**
+ * Manages replication for a shard's follower partitions, with one fetcher for each leader (Kafka's
+ * ReplicaFetcherManager).
+ */
 public final class ReplicaFetcherPool implements ReplicaFetcherManager {
 
     private static final int RESPONSES_IN_MEMORY = 4;

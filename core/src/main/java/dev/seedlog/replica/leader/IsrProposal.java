@@ -8,8 +8,8 @@ import java.util.List;
  * An ISR change for AlterPartition (KIP-497).
  *
  * @param leaderEpoch the leader epoch
- * @param partitionEpoch the partition epoch that the change is based on; the controller rejects it if there is a newer
- *     one
+ * @param partitionEpoch the partition epoch that the change is based on; the controller rejects the change if this
+ *     epoch is stale
  * @param isr the members with their broker epochs (KIP-903)
  * @param response receives the result, once
  */

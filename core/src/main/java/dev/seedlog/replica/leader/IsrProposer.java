@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The AlterPartition requests of a {@link PartitionLeader}, one at a time. A request changes the ISR, or proposes the
- * current ISR again in order to verify the leadership or to complete a reassignment.
+ * Sends AlterPartition requests for a {@link PartitionLeader}, one at a time. A request changes the ISR, or proposes
+ * the current ISR again in order to verify the leadership or to complete a reassignment.
  */
 final class IsrProposer {
 

@@ -11,12 +11,12 @@ import java.util.function.Consumer;
  *
  * @param brokerId this broker
  * @param clock the shard's clock
- * @param appender appends their batches
- * @param isrChanges counts their ISR changes
+ * @param appender appends produced batches to the leaders' logs
+ * @param isrChanges counts ISR changes
  * @param brokers the registrations of other brokers
  * @param lagNanos {@code replica.lag.time.max.ms}
  * @param proposals sends ISR changes to the controller
- * @param sending throttles what followers get
+ * @param sending throttles replication traffic to followers
  * @param moved called when the high watermark of a log has advanced; waiting requests are checked at the end of the
  *     event loop iteration
  */

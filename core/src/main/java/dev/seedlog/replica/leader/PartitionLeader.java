@@ -38,9 +38,10 @@ import org.slf4j.LoggerFactory;
  * the controller commits that ISR   8  8              8   the producer gets its response
  * </pre>
  *
- * <p>The leader may not drop follower 3 by itself, because the controller could still elect it. For the same reason a
- * follower is proposed for the ISR only when it has reached both the high watermark and the start of this epoch. A new
- * leader's high watermark may be behind that of its predecessor, so the first condition is not enough (KAFKA-7128).
+ * <p>The leader may not remove a lagging follower from the ISR by itself, because the controller could still elect that
+ * follower. For the same reason a follower is proposed for the ISR only when it has reached both the high watermark and
+ * the start of this epoch. A new leader's high watermark may be behind the previous leader's high watermark, so a
+ * follower that has only reached the new high watermark may still be missing committed records (KAFKA-7128).
  *
  * <p>{@link LeaderAppender} appends the batches, {@link InSyncReplicas} tracks the followers, and {@link IsrProposer}
  * sends ISR changes to the controller.

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Produce request that waits for replication. A partition is finished when
  * <ul>
- * <li>its batch was rejected. OUT_OF_ORDER_SEQUENCE_NUMBER first waits until the controller has confirmed the
- * leadership: if another broker is the leader, it may have the missing records, and the producer would send them again
- * in a new epoch;
+ * <li>the partition's batch was rejected. With acks=all, an OUT_OF_ORDER_SEQUENCE_NUMBER error is delayed until the
+ * controller confirms that this broker is still the leader. A newer leader may have the records that are missing here,
+ * and the error would make the producer send those records again in a new producer epoch;
  * <li>or the batch is acknowledged: the log end offset or the high watermark has passed it. The error is
  * NOT_ENOUGH_REPLICAS_AFTER_APPEND if the ISR has become too small;
  * <li>or the leader epoch has ended. The batch may or may not survive;

@@ -8,11 +8,12 @@ import dev.seedlog.record.EndTransactionMarker;
 import dev.seedlog.record.RecordBatch;
 
 /**
- * The end of a producer's transaction, as its coordinator has decided it.
+ * A transaction coordinator's decision to commit or abort a producer's transaction.
  *
- * @param producerEpoch the epoch to write; {@link #raisesEpoch()} compares it with that of the records
- * @param isCommit whether the transaction was committed; else it was aborted
- * @param coordinatorEpoch the leader epoch of the coordinator's partition of {@code __transaction_state}
+ * @param producerEpoch the producer epoch to write; {@link #raisesEpoch()} tells whether it must exceed the epoch in
+ *     the transaction's records
+ * @param isCommit true for a commit, false for an abort
+ * @param coordinatorEpoch the leader epoch of the coordinator's {@code __transaction_state} partition
  * @param transactionVersion the level of {@code transaction.version} that the transaction was written with
  */
 public record TransactionMarker(long producerId, short producerEpoch, boolean isCommit, int coordinatorEpoch,

@@ -6,8 +6,8 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 
 /**
- * Counts the ISR changes of the partitions that a shard leads. The leader proposes most of them; the controller removes
- * a fenced broker by itself.
+ * Counts ISR changes for the partitions that a shard leads. The leader proposes most changes, but the controller
+ * removes a fenced broker from the ISR without a proposal.
  */
 public final class IsrMeters {
 

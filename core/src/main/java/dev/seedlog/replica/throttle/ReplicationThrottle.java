@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Limits the rate at which a shard sends or fetches the records of throttled replicas (KIP-73). There is one throttle
  * for each direction.
  *
- * <p>As in Kafka, in-sync replicas count but are never throttled, because producers wait for them. If they use up the
- * rate, other replicas get nothing.
+ * <p>As in Kafka, traffic for in-sync replicas counts towards the rate limit but is never delayed, because producers
+ * wait for those replicas. If that traffic uses up the limit, throttled out-of-sync replicas receive no records.
  */
 public final class ReplicationThrottle {
 

@@ -7,7 +7,7 @@ import java.util.TreeSet;
  * The throttled partitions of a topic on one broker.
  *
  * @param all whether all partitions are throttled
- * @param numbers the throttled partitions if not all are
+ * @param numbers the throttled partition numbers, if {@code all} is false
  */
 record ThrottledPartitions(boolean all, Set<Integer> numbers) {
 

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles DescribeQuorum, versions 0 to 2 (KIP-836): returns the state of each replica of the metadata log. Brokers
- * forward it to the leader of the quorum. A controller that is not the leader returns NOT_LEADER_OR_FOLLOWER.
+ * Handles DescribeQuorum, versions 0 to 2 (KIP-836): returns each metadata log replica's state. Brokers forward the
+ * request to the quorum leader. A controller that is not the leader returns NOT_LEADER_OR_FOLLOWER.
  */
 final class DescribeQuorumHandler {
 

@@ -5,7 +5,10 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.quota.ClientQuotas;
 
-/** The order of the stages between a decoded request and its handler, on brokers and controllers. */
+/**
+ * Defines the order in which a decoded request passes through the processing stages before reaching its handler, on
+ * brokers and controllers.
+ */
 public final class RequestStages {
 
     private RequestStages() {

@@ -14,7 +14,7 @@ import java.util.List;
  * @param <Q> the request's type
  * @param <K> the type of a group or transactional id in the request
  * @param <A> the response's type
- * @param <R> the type of its result in the response
+ * @param <R> the result type for one group or transactional id in the response
  */
 public abstract class CoordinatorSplitter<Q extends WireMessage, K, A extends WireMessage, R>
         implements Splitter<Q, A> {

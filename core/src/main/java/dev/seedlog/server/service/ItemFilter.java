@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param items the items in a request, such as topics
  * @param withItems returns a copy of a request with the given items
- * @param check returns the error of an item; NONE if it is allowed
+ * @param check returns an item's authorization error; NONE if the item is authorized
  * @param results the results in a response, one for each item
  * @param withResults returns a copy of a response with the given results
  * @param <Q> the request's type

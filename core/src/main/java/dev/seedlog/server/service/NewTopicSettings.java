@@ -9,10 +9,10 @@ import java.util.Map;
 /**
  * The settings of a topic that a broker creates on first use.
  *
- * @param partitions the number of partitions, or -1 for the default of the controller
- * @param replicas the replication factor, or -1 for the default of the controller
- * @param replicasKey the key of the replication factor in this node's configuration
- * @param configs the configurations
+ * @param partitions the number of partitions, or -1 for the controller's default
+ * @param replicas the replication factor, or -1 for the controller's default
+ * @param replicasKey the node configuration key that sets the replication factor
+ * @param configs the topic configuration
  */
 public record NewTopicSettings(int partitions, short replicas, ConfigKey replicasKey, Map<String, String> configs) {
 

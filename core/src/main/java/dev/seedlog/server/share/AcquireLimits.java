@@ -5,8 +5,8 @@ import dev.seedlog.share.Acquisition;
 /**
  * The remaining capacity of a ShareFetch response.
  *
- * @param minBytes nothing is acquired before the partitions have this many bytes together
- * @param isEmpty whether the response has no records yet, so that its first batch may exceed {@code maxBytes}
+ * @param minBytes no records are acquired until this many bytes are available across all partitions
+ * @param isEmpty whether the response has no records yet, in which case the first batch may exceed {@code maxBytes}
  * @param heapBytes the heap memory used by the records already in the response
  */
 record AcquireLimits(Acquisition.Limit records, int maxBytes, int minBytes, boolean isEmpty, long heapBytes) {

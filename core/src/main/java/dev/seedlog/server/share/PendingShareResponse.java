@@ -19,7 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the results of a ShareFetch or ShareAcknowledge, and responds when its last part is complete. */
+/**
+ * Collects the partial results for a ShareFetch or ShareAcknowledge request, and responds once all results have
+ * arrived.
+ */
 final class PendingShareResponse {
 
     private static final int PARTITION_BYTES = 256;

@@ -6,10 +6,11 @@ import java.util.List;
 /**
  * The result of checking a history.
  *
- * @param operations the number of entries
+ * @param operations the number of history entries
  * @param evaluated the checked parts, such as "3 partitions"
- * @param findings the violations: one of each kind first, and the earliest first
- * @param undecided the reasons why parts of the history are undecided
+ * @param findings the earliest violation of each kind, followed by the remaining violations; both groups are in
+ *     chronological order
+ * @param undecided the reasons why some checks were inconclusive
  */
 public record CheckResult(long operations, List<String> evaluated, List<Finding> findings, List<String> undecided) {
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <li>after a member has joined a later generation, offset commits from earlier generations fail;
  * <li>a committed offset decreases only after a reset, or when an earlier commit with an unknown outcome takes effect
  * late;
- * <li>OffsetFetch returns an offset that may have been the last committed one.
+ * <li>OffsetFetch returns an offset that may have been the last committed offset.
  * </ul>
  *
  * <p>After the first :group-join, which indicates the consumer protocol, each member has its own epoch.
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * to the next.
  *
  * <p>A member reports its partitions with :group-assign and releases them with :group-revoke. Generations restart after
- * a group is deleted. Once a run exceeds the fault budget, a coordinator may lose its data, so groups are not checked
- * from then on.
+ * a group is deleted. Once a run exceeds the fault budget (the faults that acknowledged records must survive), a
+ * coordinator may lose its data, so groups are not checked from then on.
  */
 public final class GroupChecker implements OpSink {
 

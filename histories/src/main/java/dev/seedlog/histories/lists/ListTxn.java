@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * A completed transaction.
  *
- * @param number its number among the transactions that may have taken effect, or -1 if it failed
+ * @param number this transaction's number among the transactions that may have taken effect, or -1 if it failed
  * @param outcome {@link OpType#OK}, {@link OpType#INFO} or {@link OpType#FAIL}
- * @param invokedAt the index of its invocation
- * @param returnedAt the index of its completion
- * @param steps its appends, and its reads with their results
+ * @param invokedAt the history index at which the transaction was invoked
+ * @param returnedAt the history index at which the transaction completed
+ * @param steps the transaction's appends and reads, including the read results
  */
 record ListTxn(int number, OpType outcome, long invokedAt, long returnedAt, List<Mop> steps) {
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The appends and reads of a list, and the order of its values as far as reads show it. */
+/** Tracks the appends and reads on one list, and the element order that can be inferred from the reads. */
 final class ListVersions {
 
     /** The last value of an empty list. */

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Checks the reads of one transaction against its own steps and against the transactions that appended the values. */
+/**
+ * Checks that a transaction's reads are consistent with the transaction's own operations, and with the transactions
+ * that appended the values read.
+ */
 final class ReadCheck {
 
     private final Violations violations;

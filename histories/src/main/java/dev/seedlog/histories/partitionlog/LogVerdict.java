@@ -4,7 +4,7 @@ import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds the anomalies of a partition at the end of the history. */
+/** Finds a partition's anomalies once the entire operation history has been read. */
 record LogVerdict(KeyLog log) {
 
     void evaluate() {

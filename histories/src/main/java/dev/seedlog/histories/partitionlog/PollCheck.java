@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Checks the polls of one consumer: its position must neither go back nor skip records. Skipped offsets are stored as
- * gaps, because only the end of the history shows whether they had records.
+ * Checks that a consumer's polls neither move backwards nor skip records. Skipped offsets are stored as gaps, because
+ * only the end of the history shows whether they had records.
  */
 final class PollCheck {
 

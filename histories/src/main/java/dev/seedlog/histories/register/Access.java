@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation on a register that took effect, or may have.
+ * A register operation that took effect or may have taken effect.
  *
- * @param client the name of its client
+ * @param client the name of the client that issued the operation
  * @param kind the kind of operation
  * @param read the expected value of a read or compare-and-set
  * @param written the value after the operation
- * @param invokedAt the index of its invocation
- * @param returnedAt the index of its completion, or {@link #NEVER} if its outcome is unknown
+ * @param invokedAt the history index at which the operation was invoked
+ * @param returnedAt the history index at which the operation completed, or {@link #NEVER} if the outcome is unknown
  */
 record Access(String client, Kind kind, long read, long written, long invokedAt, long returnedAt) {
 

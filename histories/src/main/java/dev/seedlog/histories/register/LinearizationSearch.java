@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 /**
  * Searches depth first for a linearization of the operations on a register. It steps from one completion to the next:
  * an operation must take effect before it completes, and other open operations may take effect before that. It tries
- * the completing operation first, and those that never complete last. A state is the current completion, the value of
- * the register and the set of open operations that have taken effect. No state is visited twice.
+ * the completing operation first, and operations that never complete last. A search state consists of the current
+ * completion, the register value, and the set of open operations that have taken effect. No state is visited twice.
  */
 final class LinearizationSearch {
 

@@ -6,12 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A share group operation, with the range of history entries within which it took effect or may have taken effect.
  *
- * @param from the entry before which it had no effect
- * @param to the entry after which it had none; {@link #NEVER} if its outcome is unknown
- * @param fromNanos the time before which it had no effect
+ * @param from the earliest history entry at which the operation could have taken effect
+ * @param to the latest history entry at which the operation could have taken effect; {@link #NEVER} if the outcome is
+ *     unknown
+ * @param fromNanos the earliest time at which the operation could have taken effect
  * @param endNanos the completion time, even if the outcome is unknown
  * @param member the member id, or empty
- * @param broker the id of the broker that got it, or -1
+ * @param broker the id of the broker that received the request, or -1
  * @param session the share session, if the client exposes it
  */
 record Call(long from, long to, long fromNanos, long endNanos, String member, long broker, @Nullable Session session) {

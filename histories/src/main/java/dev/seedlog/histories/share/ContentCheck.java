@@ -3,7 +3,7 @@ package dev.seedlog.histories.share;
 import dev.seedlog.histories.partitionlog.KnownRecords;
 import dev.seedlog.histories.share.SharePartitionHistory.Delivered;
 
-/** Compares the delivered records of a share partition with its log. */
+/** Checks that the records delivered to share consumers match the partition's log. */
 record ContentCheck(Evidence evidence) {
 
     void check() {

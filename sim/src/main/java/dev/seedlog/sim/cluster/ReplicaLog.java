@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * A replica's log, read directly from the node's simulated disk. If a fault has corrupted bytes, the original bytes are
  * read instead.
  *
- * @param firstOffset the base offset of its first segment
- * @param endOffset the offset after its last batch
- * @param records its records, by offset
+ * @param firstOffset the first segment's base offset
+ * @param endOffset the offset after the last batch
+ * @param records the log's records, by offset
  */
 public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> records) {
 

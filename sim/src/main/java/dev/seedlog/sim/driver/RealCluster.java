@@ -46,13 +46,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Each node has threads of its own, free ports on {@code localhost} and a temporary directory. Clusters share
- * nothing, so tests can run in parallel. The JVM needs the option {@code
- * --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED}.
+ * <p>Each node has its own threads, free ports on {@code localhost} and a temporary directory. Clusters share nothing,
+ * so tests can run in parallel. The JVM needs the option {@code --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED}.
  *
- * <p>The test may set {@code listeners}, for example for TLS or SASL. The cluster replaces each port 0 by a free one,
- * and the first listener is the one in {@link #bootstrapServers}. {@link #createTopic} and {@link #coordinatorOf} send
- * requests to that listener, so they only work if its protocol is PLAINTEXT.
+ * <p>The test may set {@code listeners}, for example for TLS or SASL. The cluster replaces each port 0 with a free
+ * port, and {@link #bootstrapServers} returns the first listener's addresses. {@link #createTopic} and
+ * {@link #coordinatorOf} send requests to that listener, so they only work if its protocol is PLAINTEXT.
  */
 public final class RealCluster extends AbstractCluster<RealClusterNode> {
 

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link RealCluster}. Its process is a set of threads in the test's JVM. A kill or a pause takes effect
+ * A node of a {@link RealCluster}. The node runs as a set of threads in the test's JVM. A kill or a pause takes effect
  * between event loop iterations.
  */
 public final class RealClusterNode implements ClusterNode {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parsed URL of an object that belongs to a tiered partition.
  *
- * @param prefix the URL up to the name of the file, with its slash
+ * @param prefix the URL before the file name, including the trailing slash
  */
 record ObjectUrl(String prefix, Uuid topicId, int partition, String file) {
 

@@ -5,12 +5,12 @@ import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 
 /**
- * The measures of a plan's size that shrinking tries to reduce.
+ * The dimensions of a simulation plan that shrinking tries to reduce when minimizing a failing run.
  *
- * @param faults all faults, forced rare paths included
- * @param clients the clients of the workload and the optional ones
- * @param nodes brokers and controllers
- * @param partitions the initial partitions of the workload's topics
+ * @param faults the number of injected faults, including rare code paths that the simulator forces
+ * @param clients the number of clients, counting both workload clients and optional clients
+ * @param nodes the number of broker and controller nodes
+ * @param partitions the initial partition count across the workload's topics
  * @param durationNanos the time until the workload and the faults end
  */
 public record PlanSize(int faults, int clients, int nodes, int partitions, long durationNanos) {

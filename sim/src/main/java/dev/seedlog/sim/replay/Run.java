@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * A plan, and the result of running it.
+ * A simulation plan, and the result of running it.
  *
  * @param plan the plan
- * @param result its result
+ * @param result the run's result
  */
 public record Run(Plan plan, SeedResult result) {
 

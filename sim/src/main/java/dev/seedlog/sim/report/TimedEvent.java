@@ -7,10 +7,10 @@ import dev.seedlog.simworld.HostEvent;
 import java.util.stream.Stream;
 
 /**
- * An event of a run.
+ * A timestamped event in a simulation run.
  *
- * @param nanos its virtual time
- * @param node the node or client that it happened to, or one of the sources that {@link Timeline} names
+ * @param nanos the event's virtual time
+ * @param node the node or client on which the event occurred, or one of the sources that {@link Timeline} names
  * @param event the event
  */
 public record TimedEvent(long nanos, String node, Event event) {

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.report;
 
-/** The verdict of a run, with its exit status. */
+/** The outcome of a simulation run, and the corresponding process exit status. */
 public enum Verdict {
     /** No violation. */
     OK("ok", 0),

@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A violated guarantee found in a run. One instance may represent many occurrences.
  *
- * @param kind the name of the anomaly, as in Jepsen if it exists there
+ * @param kind the anomaly name, following Jepsen where possible
  * @param scope the affected partition, group or other subjects
  * @param what the description in one line, with names and counts
- * @param fromNanos the virtual time of the first operation that shows it
+ * @param fromNanos the virtual time of the first operation that demonstrates the violation
  * @param nanos the virtual time of the first occurrence
- * @param operations the client operations that show it, in order and in EDN; or the lines of a stack trace
- * @param calls the same client operations as events of a timeline
- * @param order the longest valid order of a register that is not linearizable; null for other anomalies
+ * @param operations the client operations that demonstrate the violation, in order and in EDN; or the lines of a stack
+ *     trace
+ * @param calls the same client operations as timeline events
+ * @param order for a register that is not linearizable, the longest valid operation order; null for other anomalies
  */
 public record Violation(String kind, Scope scope, String what, long fromNanos, long nanos,
         List<String> operations, List<Line> calls, @Nullable ValidOrder order) {

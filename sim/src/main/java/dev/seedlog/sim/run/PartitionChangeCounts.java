@@ -7,7 +7,7 @@ import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Totals.Count;
 
-/** Counts reassignments, and elections of leaders from outside of the ISR. */
+/** Counts reassignments, and elections that choose a leader outside the ISR. */
 final class PartitionChangeCounts {
 
     private final Totals totals;

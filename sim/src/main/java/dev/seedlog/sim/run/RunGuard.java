@@ -22,8 +22,8 @@ import java.util.function.Supplier;
  * Turns a run that exhausts the heap or never ends into a failed result. Several threads may use one guard.
  *
  * <p>The time limit is measured in CPU time, so a busy or suspended host does not cause failures. A run that exceeds
- * the limit is interrupted, and ends after its current event. If that event never returns, its daemon thread stays
- * until the JVM exits.
+ * the limit is interrupted, and ends after its current event. If that event never returns, the run's daemon thread
+ * stays until the JVM exits.
  */
 public final class RunGuard {
 

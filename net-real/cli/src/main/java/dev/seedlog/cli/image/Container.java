@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /**
  * Provides access to a container's files and environment variables.
  *
- * @param root the root of its file system; a temporary directory in tests
+ * @param root the container's file system root; a temporary directory in tests
  * @param environment the environment variables
  */
 record Container(Path root, Map<String, String> environment) {

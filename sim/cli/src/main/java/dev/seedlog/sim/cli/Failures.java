@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** The failed seeds of a range, grouped by the {@link Cause} of their first violation. */
+/** The failing seeds in a seed range, grouped by the {@link Cause} of their first violation. */
 final class Failures {
 
     private static final int MAX_SEEDS_SHOWN = 10;

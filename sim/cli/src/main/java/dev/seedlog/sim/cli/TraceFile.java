@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with the trace of a run: a header with version, seed and options, a line for each entry, and the number of
- * entries.
+ * A file that stores a simulation run's trace. The file has a header (version, seed and options), then one line per
+ * trace entry, and finally the entry count.
  */
 final class TraceFile {
 

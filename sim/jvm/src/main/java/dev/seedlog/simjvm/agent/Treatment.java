@@ -2,7 +2,7 @@ package dev.seedlog.simjvm.agent;
 
 import org.jspecify.annotations.Nullable;
 
-/** The extent to which a class is rewritten. Each constant includes the earlier ones. */
+/** The extent to which a class's bytecode is rewritten. Each level includes the preceding levels' changes. */
 enum Treatment {
     /** Only the methods that hooks name. */
     NAMED_METHODS,

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Configures the share groups of a workload and creates its topics, with retries. */
+/** Configures a workload's share groups and creates the workload's topics, retrying failed requests. */
 public final class SetupProgram implements NodeProgram {
 
     /** The name of this client's host. */

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a request of any API and version from the builders of its wire types. A value is left out if the version
+ * Builds a request of any API and version using the protocol message builders. A value is left out if the version
  * cannot encode it, so a new API or version needs no change here.
  */
 public final class RequestGenerator {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Describes the behavior of an admin client in a workload.
  *
- * @param client its client settings
+ * @param client the client settings
  * @param meanPauseNanos the mean time between two actions
  * @param actions the possible actions
  */

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 /**
  * Describes the behavior of a simulated cluster operator.
  *
- * @param client its client settings
+ * @param client the operator's client settings
  * @param meanPauseNanos the mean time between two actions
  * @param actions the possible actions; an action listed several times is chosen more often
- * @param shape the nodes
+ * @param shape the cluster's node layout
  * @param initialVersion the initial metadata version
  */
 public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<ClusterAction> actions, Shape shape,

@@ -7,12 +7,12 @@ import java.util.List;
 /**
  * Describes the behavior of a consumer that is not in a group.
  *
- * @param client its client settings
- * @param settings its fetch settings
+ * @param client the client settings
+ * @param settings the fetch settings
  * @param topics the topics
  * @param partitionPermille the probability that the consumer reads a given partition, in thousandths
  * @param fromEarliest whether the consumer starts at the earliest offset
- * @param meanSeekNanos the mean time between seeks or changes of the assignment; 0 for none
+ * @param meanSeekNanos the mean time between seeks or assignment changes; 0 for none
  */
 public record ConsumerPlan(ClientSettings client, FetcherSettings settings, List<String> topics,
         int partitionPermille, boolean fromEarliest, long meanSeekNanos) implements ClientPlan {

@@ -9,13 +9,13 @@ import java.util.List;
 /**
  * Describes the behavior of a consumer group member in a workload.
  *
- * @param client its client settings
- * @param settings its fetch settings
- * @param group its group settings
- * @param topics its subscription
- * @param meanLifeNanos the mean time until it leaves or crashes; 0 for never
+ * @param client the client settings
+ * @param settings the fetch settings
+ * @param group the group settings
+ * @param topics the subscribed topics
+ * @param meanLifeNanos the mean time until the member leaves or crashes; 0 for never
  * @param meanCommitNanos the mean time between commits; 0 for none
- * @param behavior its changes during the run
+ * @param behavior how the member changes during the run
  */
 public record MemberPlan(ClientSettings client, FetcherSettings settings, GroupSettings group, List<String> topics,
         long meanLifeNanos, long meanCommitNanos, MemberBehavior behavior) implements ClientPlan {

@@ -8,13 +8,13 @@ import java.util.List;
 /**
  * Describes the behavior of a producer in a workload.
  *
- * @param client its client settings
- * @param settings its producer settings
+ * @param client the client settings
+ * @param settings the producer settings
  * @param topics the topics
  * @param compressions the compression types, selected at random for each batch
  * @param sizes the sizes of batches and records
  * @param meanPauseNanos the mean time between batches
- * @param maxPending the limit of pending batches
+ * @param maxPending the maximum number of pending batches
  */
 public record ProducerPlan(ClientSettings client, ProducerSettings settings, List<String> topics,
         List<Compression> compressions, Sizes sizes, long meanPauseNanos, int maxPending) implements ClientPlan {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * Describes the behavior of a share group's admin client, which reads the group's progress and sometimes resets it.
  *
- * @param client its client settings
+ * @param client the client settings
  * @param configs the group configuration, which is set before any topic is created
  * @param resetPercent the percentage of actions that stop the share consumers in order to alter offsets, delete offsets
  *     or delete the group

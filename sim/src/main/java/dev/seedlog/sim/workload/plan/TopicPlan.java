@@ -7,9 +7,9 @@ import java.util.TreeMap;
 /**
  * Describes a topic in a workload.
  *
- * @param name its name
+ * @param name the topic name
  * @param partitions the initial number of partitions
- * @param configs its configuration
+ * @param configs the topic configuration
  * @param kind how records may be removed from the topic
  * @param replicas the replication factor, or {@link #BY_DEFAULT}
  */
