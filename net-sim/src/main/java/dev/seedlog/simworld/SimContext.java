@@ -65,7 +65,11 @@ final class SimContext {
     }
 
     void observe(WorldObserver other) {
-        observer = other;
+        WorldObserver earlier = observer;
+        observer = earlier == WorldObserver.NONE ? other : (node, event) -> {
+            earlier.onEvent(node, event);
+            other.onEvent(node, event);
+        };
     }
 
     void observeIo(IoObserver other) {

@@ -83,12 +83,12 @@ public final class SimWorld {
         return context.trace();
     }
 
-    /** Sets the observer of events. */
+    /** Adds an event observer. Observers are notified in the order in which they were added. */
     public void observe(WorldObserver other) {
         context.observe(other);
     }
 
-    /** Passes an event to the observer, for code that injects faults. */
+    /** Passes an event to the observers, for code that injects faults. */
     public void report(String node, Event event) {
         context.observer().onEvent(node, event);
     }
