@@ -27,7 +27,7 @@ class RegressionPlansTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mended")
+    @MethodSource("repaired")
     void aFixedPlanPasses(Path file) throws IOException {
         Run run = Replay.of(PlanFile.read(file), SeedRun::run, NOISE_SEEDS).run();
 
