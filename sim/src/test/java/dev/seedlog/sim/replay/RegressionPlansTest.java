@@ -22,12 +22,12 @@ class RegressionPlansTest {
     private static final Path FOLDER = Path.of("../specs/regressions");
     private static final int NOISE_SEEDS = 3;
 
-    static List<Path> repaired() throws IOException {
+    static List<Path> fixedPlans() throws IOException {
         return plansIn(FOLDER);
     }
 
     @ParameterizedTest
-    @MethodSource("repaired")
+    @MethodSource("fixedPlans")
     void aFixedPlanPasses(Path file) throws IOException {
         Run run = Replay.of(PlanFile.read(file), SeedRun::run, NOISE_SEEDS).run();
 
