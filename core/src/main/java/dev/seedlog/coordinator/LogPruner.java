@@ -7,7 +7,7 @@ import dev.seedlog.replica.leader.PartitionLeader;
 /**
  * Deletes the prefix of a coordinator's log that newer snapshot records have made redundant. The snapshots must reach
  * the disk first, or a power failure could preserve the deletion but lose the snapshots. Pruning therefore takes two
- * rounds: the first remembers the offset and requests a flush, and the second deletes the prefix.
+ * rounds: the first remembers the offset to prune up to and requests a flush, and the second deletes the prefix.
  */
 final class LogPruner {
 

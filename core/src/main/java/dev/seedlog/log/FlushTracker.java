@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A <em>flush round</em> remembers the log end offset, then flushes the active segment, the segments and indexes
  *       sealed since the previous round, and the directory if files were added or removed. When all of these operations
  *       complete, {@link OrderedOffsets#flushedEnd} advances to the remembered offset.
- *   <li>The <em>metadata phase</em> writes the producer snapshots, the leader epoch checkpoint and the
- *       {@link Inventory} for the flushed records. When these files are durable, {@link OrderedOffsets#recoveryPoint}
+ *   <li>The <em>metadata phase</em> writes the producer snapshots, the leader epoch checkpoint and the segment list
+ *       ({@link Inventory}) for the flushed records. When these files are durable, {@link OrderedOffsets#recoveryPoint}
  *       advances. This phase can overlap with the next round.
  * </ol>
  *

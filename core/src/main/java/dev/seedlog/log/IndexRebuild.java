@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Rebuilds a segment's indexes and producer snapshot incrementally while the log stays online. The segment is replayed
  * into a separate producer state, and the new indexes are written next to the old indexes, which serve reads until the
- * rebuild completes. If the log's segments change in the meantime, the rebuild is aborted and the next scrubber pass
- * retries it.
+ * rebuild completes. If the log's segments change in the meantime, the rebuild is aborted and is retried on the next
+ * pass of the background log scrubber.
  */
 final class IndexRebuild implements ProducerReplay.Observer {
 

@@ -12,10 +12,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a log's {@link Inventory} file up to date. A segment is added to the inventory once its directory entry is
- * durable. Its summary (size and checksums) is added once the segment is sealed and flushed. Entries and summaries are
- * removed before a truncation or compaction invalidates them, so that recovery does not mistake the change for
- * corruption.
+ * Keeps a log's {@link Inventory} file, the segment list that recovery uses to detect missing or corrupt files, up to
+ * date. A segment is added to the inventory once its directory entry is durable. Its summary (size and checksums) is
+ * added once the segment is sealed and flushed. Entries and summaries are removed before a truncation or compaction
+ * invalidates them, so that recovery does not mistake the change for corruption.
  */
 final class InventoryFile {
 

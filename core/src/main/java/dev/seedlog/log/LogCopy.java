@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Copying starts at the first source segment, using the producer snapshot at that offset. Producer state, open
  * transactions and transaction indexes are thus rebuilt in the same way as during recovery. The source log must not be
- * compacted during the move: a tombstone could be removed before it is copied, which would resurrect an older value for
- * its key.
+ * compacted during the move: a tombstone could be removed before it is copied, and an older value for its key that was
+ * already copied would then reappear.
  */
 public final class LogCopy {
 

@@ -4,7 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
 
-/** The role of a log, which determines how corrupt or missing records are handled. */
+/**
+ * What a log is used for (a partition replica or the metadata log, for example), which determines how corrupt or
+ * missing records are handled.
+ */
 public enum LogKind {
     /** A partition replica. It loads despite {@link CorruptRanges}, and re-fetches those ranges from the leader. */
     REPLICA,

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>If the new end offset is below the recovery point or high watermark, lower the checkpoints. Otherwise, recovery
  *       would trust a file that a power failure left partially truncated.
- *   <li>Update the {@link Inventory}, and quarantine records that may have been committed ({@link TruncatedRecords}).
+ *   <li>Update the segment list ({@link Inventory}), and quarantine records that may have been committed
+ *       ({@link TruncatedRecords}).
  *   <li>Truncate the files, then flush the active segment and the directory while rebuilding the producer state.
  *   <li>Lower the cleaner checkpoint if necessary, and allow appends again.
  * </ol>

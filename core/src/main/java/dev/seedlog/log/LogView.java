@@ -5,9 +5,10 @@ import dev.seedlog.record.RecordBatch;
 /**
  * A read-only view of a log, used to detect and track corruption both during recovery and after the log is loaded.
  *
- * <p>The batch CRC does not cover the base offset or the leader epoch, so these fields need other checks. At or above
- * {@link #gapsBelow}, offsets are contiguous and both fields can be derived from the rest of the log. Below that
- * offset, they are protected by a per-segment offset checksum.
+ * <p>The batch CRC does not cover the base offset or the leader epoch, so these fields need other checks. A log may
+ * have offset gaps, for example from compaction, only below {@link #gapsBelow}. From that offset on, offsets are
+ * contiguous and both fields can be derived from the rest of the log. Below that offset, they are protected by a
+ * per-segment offset checksum.
  */
 public interface LogView {
 

@@ -16,10 +16,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a shard's quarantined data and enforces {@code seedlog.set.quarantined.max.bytes} on each replica's
- * {@link QuarantinedFiles}. Each round visits the logs that have, or may have gained, quarantined files. Rounds run
- * more often after a repair, so that the files are compared with the log before retention or compaction removes the
- * re-fetched records.
+ * Measures the disk space used by a shard's quarantined files, which preserve corrupt or truncated records that were
+ * removed from a log. Enforces {@code seedlog.quarantine.max.bytes} on each replica's {@link QuarantinedFiles}. Each
+ * periodic check visits the logs that have, or may have gained, quarantined files. A file may be deleted only if its
+ * records have been re-fetched into the log. Checks therefore run more often after a log repair, before retention or
+ * compaction can remove the re-fetched records.
  */
 public final class QuarantineCleaner {
 
@@ -45,7 +46,7 @@ public final class QuarantineCleaner {
      *
      * @param logs returns all logs of the shard
      * @param logDirectories the log directory paths on the first shard; an empty list on all other shards
-     * @param maxBytes {@code seedlog.set.quarantined.max.bytes}
+     * @param maxBytes {@code seedlog.quarantine.max.bytes}
      */
     public QuarantineCleaner(ShardEnv env, Supplier<List<PartitionLog>> logs, List<String> logDirectories,
             Predicate<Uuid> isTopicDeleted,

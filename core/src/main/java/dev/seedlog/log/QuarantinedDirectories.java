@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Once a minute, measures the quarantined data that does not belong to a replica: entire quarantined logs, and
- * quarantined metadata log files if the metadata log is stored in a log directory. A quarantined log is deleted only if
- * the cluster metadata shows that its topic was deleted.
+ * Once a minute, measures the disk space used by quarantined logs: partition directories that the broker no longer uses
+ * but has kept under a new name. If the metadata log is stored in a log directory, its quarantined files are counted
+ * too. A quarantined log is deleted only if the cluster metadata shows that its topic was deleted.
  */
 final class QuarantinedDirectories {
 

@@ -18,13 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the quarantined files in a replica's partition directory. Once all records in a file have been re-fetched
- * into the log, the file is renamed to {@code *.refetched-<hex>-stray} if it fits within the size limit, and deleted
+ * Manages the quarantined files in a replica's partition directory, which preserve corrupt or truncated records that
+ * were removed from the log. Once all records in a file have been re-fetched into the log, the file is renamed to
+ * {@code *.refetched-<hex>-stray} if the re-fetched files fit within {@code seedlog.quarantine.max.bytes}, and deleted
  * otherwise. All other quarantined files are kept.
  *
  * <p>Invariant: a file is deleted only in the same event loop iteration in which its {@link RefetchCheck} succeeds. The
- * {@code refetched} name only makes a file count toward the limit. It does not prove that deletion is safe, because the
- * log may have lost the records again.
+ * {@code refetched} name only makes a file count toward that size limit. It does not prove that deletion is safe,
+ * because the log may have lost the records again.
  */
 final class QuarantinedFiles {
 

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
  * removed by truncating the log and fetching again. This class also detects when an operator has restored the file in
  * place.
  *
- * <p>An overwrite starts only after a quarantine copy of the corrupt bytes is durable. It never changes a valid byte in
- * the segment, so a crash at any step leaves the range either corrupt or repaired, and the indexes remain correct.
+ * <p>An overwrite starts only after a quarantine copy of the corrupt bytes is durable. The overwrite never changes a
+ * valid byte in the segment, so a crash at any step leaves the range either corrupt or repaired, and the indexes remain
+ * correct.
  */
 public final class RangeRepair {
 

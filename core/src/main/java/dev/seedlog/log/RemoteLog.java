@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * when it arrives.
  *
  * <p>Only the leader reads remote records. The object store contains all offsets from {@link #startOffset()} up to the
- * local log start offset, unless objects have been lost. Readers of lost offsets wait.
+ * local log start offset, unless objects have been lost. A read at a lost offset waits instead of failing.
  */
 public interface RemoteLog {
     /** Thrown when a lookup needs data that is still loading. Retry the lookup when the partition signals a change. */

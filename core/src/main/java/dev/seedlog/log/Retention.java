@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  *   <li>The new log start offset. If deleted files reappear, recovery deletes them again.
  *   <li>A recovery point beyond the deleted segments. If the log start offset checkpoint is lost, the recovery point
  *       shows that a gap after a reappeared segment is not the end of the log.
- *   <li>An {@link Inventory} with the new log start offset. Otherwise, losing that checkpoint would make recovery
- *       report the deleted segments as missing.
+ *   <li>A segment list ({@link Inventory}) with the new log start offset. Otherwise, losing the log start offset
+ *       checkpoint would make recovery report the deleted segments as missing.
  * </ul>
  */
 final class Retention {

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies a range of a loaded log for the scrubber, one segment at a time. Data is prefetched in slices so that the
- * event loop does not block on the disk. After verifying all batches in a segment, the job checks the segment's indexes
- * and producer snapshot, and rebuilds them if necessary. Records that are appended, truncated or compacted while the
- * job runs may be skipped.
+ * Checks part of an open log for corruption on behalf of the background log scrubber, one segment at a time. Data is
+ * prefetched in slices so that the event loop does not block on the disk. After verifying all batches in a segment, the
+ * job checks the segment's indexes and producer snapshot, and rebuilds them if necessary. Records that are appended,
+ * truncated or compacted while the job runs may be skipped.
  */
 final class ScrubJob {
 

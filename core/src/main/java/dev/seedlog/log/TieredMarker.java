@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * expired.
  *
  * <p>Disabling tiered storage must invalidate the marker, even on a broker that is down at the time. The file name
- * therefore ends with the leader epoch in which tiered storage was last disabled, if it ever was.
+ * therefore ends with the leader epoch in which tiered storage was last disabled, if it ever was, so that an outdated
+ * marker can be recognized by its name.
  */
 public final class TieredMarker {
     private TieredMarker() {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Quarantines truncated records that may have been committed. A follower always truncates to match the leader, but if
- * the leader has lost records, the quarantined files are the only remaining copy.
+ * Saves truncated records to quarantine files if the records may have been committed. A follower always truncates to
+ * match the leader, but if the leader has lost records, the quarantined files are the only remaining copy.
  *
  * <p>Records below the high watermark are known to be committed. Records that were already in the log at startup may be
  * committed too, because the high watermark checkpoint can be several seconds out of date after a crash.

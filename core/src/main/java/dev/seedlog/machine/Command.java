@@ -1,7 +1,10 @@
 package dev.seedlog.machine;
 
 import org.jspecify.annotations.Nullable;
-/** An operation on a replicated state machine. It reads the current state and returns a {@link Decision}. */
+/**
+ * An operation on a replicated state machine. It reads the current state and returns a {@link Decision}: the records to
+ * append to the log and the response to send.
+ */
 @FunctionalInterface
 public interface Command<T, A> {
 

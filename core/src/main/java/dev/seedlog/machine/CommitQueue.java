@@ -7,8 +7,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds responses until the high watermark reaches the offset that they depend on. Responses are queued in decision
- * order and their commit offsets never decrease, so they are also released in that order.
+ * Holds controller or coordinator responses until the high watermark reaches the offset that they depend on. Responses
+ * are queued in the order in which their commands ran, and the offsets that they wait for never decrease, so they are
+ * also released in that order.
  */
 public final class CommitQueue {
 

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a command: the records to append, the in-memory changes to make and the responses to send. The records
- * are appended first. If the append fails, no part of the decision takes effect.
+ * The result of a controller or coordinator command: the records to append to the log, the in-memory changes to make
+ * and the responses to send. The records are appended first. If the append fails, no part of the decision takes effect.
  *
  * @param kind how the records are appended and what the responses wait for
  * @param records the records to append, in order

@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a decision that changes volatile state or responds to deferred requests. Nothing takes effect before the
- * append succeeds.
+ * Builds a {@link Decision} (the records and response that a state machine command produces) that also changes
+ * in-memory state or responds to earlier, still waiting requests. Nothing takes effect until the records have been
+ * appended to the log.
  */
 public final class DecisionBuilder<T> {
 

@@ -1,15 +1,15 @@
 package dev.seedlog.machine;
 
 /**
- * The time and log position at which a command is evaluated.
+ * The time and log position at which a controller or coordinator command is evaluated.
  *
  * @param leaderEpoch the leader epoch of the state machine's partition
- * @param nextOffset the offset of the decision's first record
+ * @param nextOffset the offset of the first record that the command produces
  * @param highWatermark the high watermark
  * @param nowNanos the monotonic clock, for deadlines
  * @param epochMillis the wall clock, for timestamps
- * @param request the request id, which a later decision uses to send a deferred response; {@link #NO_REQUEST} if the
- *     decision was not triggered by a request
+ * @param request the request id, which a later command or timer uses to send a deferred response; {@link #NO_REQUEST}
+ *     if the evaluation was not triggered by a request
  */
 public record DecisionPoint(int leaderEpoch, long nextOffset, long highWatermark, long nowNanos, long epochMillis,
         long request) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the reply callbacks of deferred requests, in arrival order, until a later decision responds to them. */
+/**
+ * Holds the reply callbacks for requests that a state machine cannot respond to yet, such as a JoinGroup during a
+ * rebalance. The callbacks are kept in arrival order until a later command or timer produces the response.
+ */
 final class DeferredReplies {
 
     private final Map<Long, Reply<?>> byRequest = new LinkedHashMap<>();

@@ -5,13 +5,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The amount of heap memory that a decision adds to a coordinator's state.
+ * The amount of heap memory that one command adds to a coordinator's state.
  *
- * @param entryId the group id or transactional id that changes, or null; a decision grows at most one such entry
+ * @param entryId the group id or transactional id that changes, or null; a command grows at most one such entry
  * @param bytes the estimated growth; never negative, so that repeating a deletion cannot earn more capacity than the
  *     deletion actually frees
- * @param isNewEntry whether the decision creates a group, an offset or a transactional id, as opposed to only updating
- *     existing state
+ * @param isNewEntry whether the command creates a group, a committed offset or a transactional id, as opposed to only
+ *     updating existing state
  */
 public record Growth(@Nullable String entryId, long bytes, boolean isNewEntry) {
     /** The state does not grow. */

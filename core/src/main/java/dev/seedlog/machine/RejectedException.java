@@ -3,7 +3,7 @@ package dev.seedlog.machine;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown to reject a command, or part of a command, before any state has changed. */
+/** Thrown to reject a controller or coordinator command, or part of a command, before any state has changed. */
 public final class RejectedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

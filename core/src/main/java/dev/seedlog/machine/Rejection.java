@@ -6,7 +6,7 @@ import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The error returned for a rejected command.
+ * The error returned for a rejected controller or coordinator command.
  *
  * @param error the error code
  * @param message the error message, or null to use the error code's default message

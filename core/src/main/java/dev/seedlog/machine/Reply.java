@@ -2,7 +2,7 @@ package dev.seedlog.machine;
 
 import java.util.function.Consumer;
 
-/** A callback that receives the outcome of a command. It is completed only once. */
+/** A callback that receives the outcome of a controller or coordinator command. It is completed only once. */
 public interface Reply<A> {
     /** A reply that calls one of two functions. */
     static <A> Reply<A> of(Consumer<A> onResponse, Consumer<Rejection> onRejection) {

@@ -14,14 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a replicated state machine on top of its log. When this node becomes the leader, the host loads the state. It
+ * Runs a replicated state machine on top of its log. When this node becomes the leader, the runner loads the state. It
  * then evaluates commands, appends and applies the resulting records, and holds the responses until the records are
  * committed. It discards all state when leadership is lost.
  *
  * <p>Evaluating a command does not modify any state, so the command can safely be rejected at any point before its
- * append succeeds. After that, only a leadership change or a disk error can remove its records. For the same reason, an
- * exception during evaluation fails only that command, whereas an exception while the decision is being executed stops
- * the node (see {@link RequestFailures}).
+ * records are appended to the log. After that, only a leadership change or a disk error can remove its records. For the
+ * same reason, an exception during evaluation fails only that command, whereas an exception while the command's records
+ * and in-memory changes are being appended or applied stops the node (see {@link RequestFailures}).
  */
 public final class StateMachineRunner<T> {
 

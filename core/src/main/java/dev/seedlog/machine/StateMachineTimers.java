@@ -7,8 +7,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The timers of a state machine, identified by key. Timers fire in deadline order, with ties broken by start order.
- * Each expired timer produces a separate decision, and is removed only after that decision has been appended.
+ * Holds a controller's or coordinator's timers, identified by key. Timers fire in deadline order, with ties broken by
+ * start order. Each expired timer is handled separately and may produce records, just as a request does. The timer is
+ * removed only after those records have been appended to the state machine's log.
  */
 public final class StateMachineTimers<T> {
 

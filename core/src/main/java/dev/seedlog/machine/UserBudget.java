@@ -14,12 +14,13 @@ import java.util.Map;
  * rejected first and the remaining space stays available to everyone else.
  *
  * <p>Kafka's record formats do not identify the user, so an entry loaded from the log has no owner until a user
- * modifies it. Unowned entries reduce the multiple. Otherwise, the same user could claim most of the remaining space
- * again after every failover.
+ * modifies it. The more memory these unowned entries take up, the lower the per-user cap. Otherwise, the same user
+ * could claim most of the remaining space again after every failover.
  *
- * <p>A failover can leave a shard above its limit. To let users with little state keep working, each partition has a
- * margin that other partitions cannot consume. A newly loaded partition gets a full margin. From then on, the partition
- * is guaranteed the capacity that was left after it last grew, up to one full margin.
+ * <p>A failover can leave a shard above its memory limit. To let users with little state keep working, each partition
+ * has a margin, a small amount of extra memory that other partitions cannot consume. A newly loaded partition gets a
+ * full margin. From then on, the partition is guaranteed the capacity that was left after it last grew, up to one full
+ * margin.
  */
 public final class UserBudget {
     /** New entries of one user stop at four fifths of the limit. */

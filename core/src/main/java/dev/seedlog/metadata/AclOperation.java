@@ -2,7 +2,7 @@ package dev.seedlog.metadata;
 
 import java.util.Arrays;
 
-/** Operations on a resource, with Kafka's codes. */
+/** The operations that an ACL can allow or deny, with their Kafka protocol codes. */
 public enum AclOperation {
     /** Fetch records, be a member of a group. */
     READ(3),

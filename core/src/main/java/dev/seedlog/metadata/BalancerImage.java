@@ -19,8 +19,8 @@ import org.pcollections.TreePMap;
 
 /**
  * The replica balancer's persistent state in the cluster metadata: the goals that operators have set, and the
- * reassignments and throttles that the balancer manages. Plans are not stored; a new active controller computes its own
- * plan.
+ * reassignments and throttles that the balancer manages. Reassignment plans are not stored; a new active controller
+ * computes its own plan.
  *
  * <p>The entries are stored as dynamic configuration of the nonexistent broker -2, which clients cannot alter. Kafka
  * and earlier Seedlog releases preserve these records without acting on them. To change the state, build a new image

@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
  * @param key the kind of quota
  * @param user the user; empty if the quota is shared by all users
  * @param clientId the client id; empty if the quota is shared by all client ids
- * @param limit the value
+ * @param limit the configured quota value
  */
 public record ClientQuota(QuotaKey key, String user, String clientId, double limit) {
 

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epochs of a broker's log directories, used to detect a directory that was restored from a backup. The epochs
- * increase while the broker runs. The broker sends them in a tagged field of its registration and heartbeats, and the
- * controller stores them in the same tagged field of its metadata records. Kafka ignores the field.
+ * A counter (epoch) for each of a broker's log directories, used to detect a directory that was restored from a backup.
+ * The epochs increase while the broker runs. The broker sends them in a tagged field of its registration and
+ * heartbeats, and the controller stores them in the same tagged field of its metadata records. Kafka ignores the field.
  *
  * <p>A directory whose epoch is lower than the stored epoch was restored from a backup. {@link DirectoryHistory}
  * detects backups that were taken during an earlier incarnation of the broker.

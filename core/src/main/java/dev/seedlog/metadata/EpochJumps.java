@@ -1,9 +1,10 @@
 package dev.seedlog.metadata;
 
 /**
- * Defines how far epochs and producer ids are advanced when the quorum is recovered from a copy of the metadata. The
- * lost quorum may have issued an unknown number of epochs and ids after the copy was taken, and logs and clients still
- * hold those values. To avoid reusing a value, each jump is larger than what a cluster consumes in practice.
+ * Defines how far epochs and producer ids are advanced when a lost controller quorum is rebuilt from a possibly
+ * outdated copy of the metadata log. The lost quorum may have issued an unknown number of epochs and ids after the copy
+ * was taken, and logs and clients still hold those values. To avoid reusing a value, each jump is larger than what a
+ * cluster consumes in practice.
  */
 public final class EpochJumps {
 

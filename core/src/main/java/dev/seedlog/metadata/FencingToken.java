@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fencing token that a cluster writes to its object store, encoded in an object name. See {@link StoreIdentity}.
+ * A fencing token that a cluster writes to its object store, encoded in an object name. Comparing it with the token in
+ * the cluster metadata reveals an object store restored from a backup, or a cloned cluster. See {@link StoreIdentity}.
  *
  * @param epoch increases with each new fencing token
  * @param token a random number that distinguishes a cluster's fencing tokens from a clone's fencing tokens

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param elr the eligible leader replicas: they left the ISR when it was at {@code min.insync.replicas}, and have every
  *     acknowledged record (KIP-966)
  * @param lastKnownElr the last leader, after ISR and ELR have become empty
- * @param recovery whether the leader recovers from an unclean election
+ * @param recovery whether the leader is still recovering from an unclean election
  * @param leader the leader's broker id, or {@link #NO_LEADER}
  * @param leaderEpoch the leader epoch
- * @param partitionEpoch the number of changes
+ * @param partitionEpoch incremented on every change to the partition's state
  */
 public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList elr, IntList lastKnownElr,
         LeaderRecoveryState recovery, int leader, int leaderEpoch, int partitionEpoch) {

@@ -2,7 +2,7 @@ package dev.seedlog.metadata;
 
 import org.jspecify.annotations.Nullable;
 
-/** The keys of client quotas, with Kafka's names. */
+/** The client quota configuration keys, named as in Kafka. */
 public enum QuotaKey {
     /** Produced bytes per second, of users and client ids. */
     PRODUCER_BYTE_RATE("producer_byte_rate", Long.MAX_VALUE, true),

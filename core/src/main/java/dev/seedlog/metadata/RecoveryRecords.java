@@ -7,9 +7,11 @@ import java.util.List;
 /**
  * Builds the records that {@code seedlog recover} appends to a copy of the metadata, which may be older than the
  * brokers' logs. The records fence all brokers, leave each partition leaderless until its replicas' logs have been
- * compared, and apply the {@link EpochJumps}.
+ * compared, and advance epochs and producer ids past any values that the lost quorum may have issued
+ * ({@link EpochJumps}).
  *
- * <p>The records must depend only on the metadata copy, because each static voter writes them independently.
+ * <p>The records must depend only on the metadata copy, because each static voter writes them independently and all
+ * voters must end up with identical logs.
  */
 public final class RecoveryRecords {
 

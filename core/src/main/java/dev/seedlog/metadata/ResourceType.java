@@ -3,7 +3,7 @@ package dev.seedlog.metadata;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Arrays;
 
-/** The types of resources in ACLs, with Kafka's codes and their authorization errors. */
+/** The ACL resource types, each with its Kafka protocol code and the error returned when authorization fails. */
 public enum ResourceType {
     /** A topic. */
     TOPIC(2, ErrorCode.TOPIC_AUTHORIZATION_FAILED),

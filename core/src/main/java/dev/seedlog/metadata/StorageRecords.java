@@ -9,8 +9,8 @@ import java.util.List;
  * Kafka and earlier Seedlog releases load these records without acting on them, whereas an unknown record type would
  * stop those nodes.
  *
- * <p>The deletion entries are written only to snapshots. When the log is replayed, they are derived from Kafka's
- * standard records.
+ * <p>The entries that record topic deletions and the disabling of tiered storage are written only to snapshots. When
+ * the log is replayed, they are derived from Kafka's standard records.
  */
 public final class StorageRecords {
     private static final ConfigResource RESOURCE = ConfigResource.broker(-1);

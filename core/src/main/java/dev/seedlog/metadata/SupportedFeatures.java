@@ -4,7 +4,8 @@ import dev.seedlog.wire.frame.Dialect;
 import org.pcollections.TreePMap;
 
 /**
- * The supported levels of each feature. Features that are missing must have level 0.
+ * The range of levels that a node supports for each feature. An unlisted feature is supported only at level 0
+ * (disabled).
  *
  * @param ranges the levels by feature name
  */

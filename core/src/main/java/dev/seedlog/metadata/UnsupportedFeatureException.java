@@ -1,6 +1,6 @@
 package dev.seedlog.metadata;
 
-/** The cluster has finalized features that this node does not support, so it must stop. */
+/** Thrown when the cluster has finalized feature levels that this node does not support. The node must stop. */
 public final class UnsupportedFeatureException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param logDirs the ids of the online log directories
  * @param previousBrokerEpoch the previous broker epoch if no data has been lost since then, or -1
  *     ({@link #previousEpoch})
- * @param evidence what the controller needs to find lost and unassigned logs
+ * @param evidence the log directory state from which the controller detects lost data, and logs that the metadata does
+ *     not assign to this broker
  * @param maxReplicas the number of replicas that the broker can hold
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,

@@ -4,7 +4,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 
 /**
- * The timeouts of a broker's requests to the controller.
+ * A broker's heartbeat interval, session timeout and registration timeout.
  *
  * @param heartbeatIntervalMs {@code broker.heartbeat.interval.ms}
  * @param sessionTimeoutMs {@code broker.session.timeout.ms}

@@ -19,7 +19,7 @@ import dev.seedlog.record.Codecs;
  * are not configured explicitly are derived from the memory and file descriptors available to the process.
  *
  * @param node the configuration
- * @param memoryBytes the memory of the process
+ * @param memoryBytes the memory available to the process
  * @param descriptors the number of files and sockets that the process may have open
  */
 record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {

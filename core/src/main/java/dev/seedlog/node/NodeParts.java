@@ -17,7 +17,7 @@ import dev.seedlog.server.shard.ShardMailbox;
  * @param listeners the addresses of the node
  * @param admission limits the client connections of all shards
  * @param workers the other shards
- * @param logLevels the levels of the node's loggers
+ * @param logLevels the node's logger levels
  */
 record NodeParts(NodeConfig config, ShardEnv env, Codecs codecs, NodeDirectories directories, NodeListeners listeners,
         ConnectionRates admission, WorkerShards workers, LogLevels logLevels) {

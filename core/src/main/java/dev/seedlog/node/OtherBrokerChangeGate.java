@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects changes to a broker's SASL settings, and additions to its cordoned log directories, if the request was sent
- * to a different node. Only the target broker can validate these changes ({@link ListenerChangeGate}). Deleting a
- * setting is allowed, so that an administrator can restore the static configuration of a broker to which nobody can
- * authenticate.
+ * Rejects two kinds of dynamic configuration change unless the request was sent to the affected broker: changing SASL
+ * settings, and cordoning log directories (KIP-1066). Only the target broker can validate these changes
+ * ({@link ListenerChangeGate}). Deleting a setting is allowed, so that an administrator can restore the static
+ * configuration of a broker to which nobody can authenticate.
  */
 final class OtherBrokerChangeGate implements ControllerGateway {
 

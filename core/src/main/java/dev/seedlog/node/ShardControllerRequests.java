@@ -5,7 +5,7 @@ import dev.seedlog.replica.ReplicaRequests;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
 import dev.seedlog.wire.message.AllocateProducerIdsResponse;
 
-/** Sends requests for the partitions and coordinators of a shard to the active controller. */
+/** Sends requests to the active controller on behalf of a shard's partitions and coordinators. */
 interface ShardControllerRequests extends ReplicaRequests {
 
     /** Requests a block of producer ids. */

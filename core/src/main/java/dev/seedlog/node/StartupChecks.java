@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects data written by Apache Kafka or another Seedlog release that prevents this node from starting, such as
- * unsupported feature levels or old message formats. No files are modified, so the previous software can still use the
- * directories. Each problem is reported as a message that includes the fix.
+ * Checks whether this node can start on data written by Apache Kafka or another Seedlog release, looking for blockers
+ * such as unsupported feature levels or old message formats. No files are modified, so the previous software can still
+ * use the directories. Each problem is reported as a message that includes the fix.
  */
 final class StartupChecks {
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds local partition logs that the metadata does not assign to this broker after a quorum recovery
- * ({@link UnassignedLogs}). The search runs before registration, because the broker would quarantine these logs
- * afterwards.
+ * Finds local partition logs that the metadata does not assign to this broker after the metadata has been recovered
+ * from an older copy ({@link UnassignedLogs}). The search runs before registration, because the broker would afterwards
+ * treat these logs as stray and quarantine them.
  */
 final class UnassignedLogFinder {
 

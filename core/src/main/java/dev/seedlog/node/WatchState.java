@@ -3,7 +3,7 @@ package dev.seedlog.node;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The state of a broker's process as seen from a controller. */
+/** Whether a broker process appears to be alive, based on the controller's monitoring connection to the broker. */
 enum WatchState {
     /** The broker has not been reached yet, or the connection failed in a way that does not indicate a dead process. */
     UNREACHED,

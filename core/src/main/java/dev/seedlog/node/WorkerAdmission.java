@@ -6,7 +6,10 @@ import dev.seedlog.server.shard.ShardMailbox;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Asks the first shard whether to accept a connection, because the limits apply to the whole node. */
+/**
+ * Lets a worker shard (event loop) ask the node's first shard whether to accept a client connection. Connection limits
+ * apply to the entire node, so the first shard enforces them for all shards.
+ */
 final class WorkerAdmission implements ConnectionAdmission {
 
     private final ShardMailbox mailbox;

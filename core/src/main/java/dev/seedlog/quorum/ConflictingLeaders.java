@@ -10,7 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this replica must stop after encountering a leader with a conflicting metadata history.
+ * Decides whether this metadata log replica must shut down after encountering a quorum leader with a conflicting
+ * history, that is, a log that contradicts records that the replica knows to be committed.
  *
  * <p>In a static quorum, a majority of the voters elected that leader, so the original quorum is lost and the replica
  * stops immediately. In a dynamic quorum, the leader may be a single controller that was reformatted with

@@ -28,10 +28,10 @@ import java.util.function.Function;
 /**
  * Runs the controller state machine while this node is the leader of the metadata quorum.
  *
- * <p>A new leader must know every decision of its predecessors before it makes its own. After an election, this class
- * therefore replays the latest snapshot and the rest of the log into the controller. Only a bounded part of the log is
- * read per event loop iteration, so that other work can continue. The controller accepts commands once all replayed
- * records are committed. If the controller fails to start, the node resigns as the quorum leader.
+ * <p>A new leader must apply all metadata records from earlier leaders before it handles requests. After an election,
+ * this class therefore replays the latest snapshot and the rest of the log into the controller. Only a bounded part of
+ * the log is read per event loop iteration, so that other work can continue. The controller accepts commands once all
+ * replayed records are committed. If the controller fails to start, the node resigns as the quorum leader.
  */
 public final class ControllerHost implements ControllerGateway {
 

@@ -2,7 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.env.Clock;
 
-/** A monotonic clock that starts at 0, as the Raft kernel expects. The host's clock has an arbitrary origin. */
+/** A monotonic clock that starts at 0, as the Raft state machine expects. The host's clock has an arbitrary origin. */
 final class ElapsedClock implements Clock {
 
     private final Clock clock;

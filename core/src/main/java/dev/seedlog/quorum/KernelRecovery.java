@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Restores the Raft kernel's persistent state from disk: the voters, kraft.version, epoch and vote. */
+/** Restores the persistent Raft state from disk: the voters, kraft.version, epoch and vote. */
 final class KernelRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(KernelRecovery.class);

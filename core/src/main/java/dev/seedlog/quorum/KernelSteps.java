@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prevents reentrant calls into the Raft kernel. A step passes one input to the kernel and executes the resulting
- * effects. Any inputs that those effects produce are queued until the step is complete. Callbacks run between steps, so
- * they can safely append to the log.
+ * Prevents reentrant calls into the Raft kernel, the state machine that implements Raft without performing I/O. A step
+ * passes one input to the kernel and executes the resulting effects, such as log appends and outgoing messages. Any
+ * inputs that those effects produce are queued until the step is complete. Callbacks run between steps, so they can
+ * safely append to the log.
  */
 final class KernelSteps {
     private static final Logger LOG = LoggerFactory.getLogger(KernelSteps.class);

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>The marker uses the snapshot file format and stores the last known voters, so that the replica can find the
  * leader.
  *
- * <p>A static voter that formats its own directory also starts with the marker, because its empty disk may be the
- * replacement for a lost disk. The exception is a single-node cluster.
+ * <p>A static voter that formats its directory automatically at startup also creates the repair marker, because its
+ * empty disk may be the replacement for a lost disk. The exception is a single-node cluster.
  */
 final class MetadataRepair {
 

@@ -5,7 +5,7 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.record.RecordBatch;
 
-/** Observes the replicas of the metadata log, so that a test can compare them. */
+/** A test hook that receives events from metadata log replicas, so that a test can compare the replicas. */
 public interface QuorumObserver {
 
     /** Ignores all events. */

@@ -37,10 +37,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the Raft kernel's requests to other metadata replicas, opening connections on demand.
  *
- * <p>This class also shields the kernel from controllers with a conflicting metadata history. Each fetch on a
- * connection is preceded by a {@link HistoryCheck} probe until the peer, as leader, has passed the check. Leaders that
- * the kernel ignores because they contradict its known epoch are probed too. Once a peer fails the check, no more
- * requests are sent on that connection, so that the peer's epochs cannot disrupt this replica's quorum.
+ * <p>This class also shields the kernel from controllers whose logs contradict this replica's committed metadata. Each
+ * fetch on a connection is preceded by a {@link HistoryCheck} probe until the peer, as leader, has passed the check. A
+ * peer is also probed if the kernel ignores its claim to be the leader, because the claim contradicts what the kernel
+ * knows about the epoch. Once a peer fails the check, no more requests are sent on that connection, so that the peer's
+ * epochs cannot disrupt this replica's quorum.
  */
 final class QuorumPeers {
 

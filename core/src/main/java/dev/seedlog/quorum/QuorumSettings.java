@@ -23,7 +23,7 @@ import java.util.List;
  * @param listener the listener for connections between quorum members
  * @param contacts the static voters or the bootstrap servers
  * @param timeouts the Raft timeouts
- * @param log the settings of the metadata log's segments
+ * @param log the metadata log's segment settings
  * @param snapshots when to write and delete snapshots
  */
 public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, String listener, Contacts contacts,

@@ -6,7 +6,8 @@ import dev.seedlog.raft.SnapshotId;
 import java.util.List;
 
 /**
- * Receives events from the local metadata log replica. Unless noted otherwise, callbacks run between Raft kernel steps.
+ * Receives events from the local metadata log replica. Unless noted otherwise, callbacks run only when the Raft state
+ * machine is not processing an input.
  */
 public interface RaftListener {
 

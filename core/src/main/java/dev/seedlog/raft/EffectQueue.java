@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the effects that a step of the Raft kernel produces. A reply is held back, possibly for several steps, until
- * the quorum state that it reports is durable. Every other effect is returned by the step that produced it.
+ * Collects the effects (I/O operations to perform) that the Raft state machine produces in one step, that is, while
+ * processing one input. A reply is held back, possibly for several steps, until the epoch and vote that it reports are
+ * durable. Every other effect is returned by the step that produced it.
  */
 final class EffectQueue {
 

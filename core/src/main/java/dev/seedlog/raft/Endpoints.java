@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's addresses, by listener name. The Raft kernel only stores them; the driver connects to the address that
- * matches its controller listener.
+ * A replica's addresses, by listener name. The Raft state machine only stores the addresses; its I/O driver connects to
+ * the address that matches its controller listener.
  */
 public record Endpoints(List<Endpoint> all) {
 

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * and fetch again. If all voters have lost their metadata, the observers' epochs and the partitions stored on this node
  * are the only evidence that the cluster already existed.
  *
- * <p>The voter stays in epoch 0 until the survey ends, so a restart repeats the survey.
+ * <p>The voter stays in epoch 0 until this check ends, so the check is repeated after a restart.
  */
 final class EpochSurvey {
 

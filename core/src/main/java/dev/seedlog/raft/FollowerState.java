@@ -2,7 +2,7 @@ package dev.seedlog.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** The state of a follower. */
+/** The state that a Raft replica keeps while it is a follower. */
 final class FollowerState implements RoleState {
 
     final int leaderId;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a leader: the progress of each replica, and the high watermark.
+ * The state that the Raft leader keeps: the progress of each replica, and the high watermark.
  *
  * <p>Invariant: the high watermark does not advance before the first record of the epoch is committed (Raft, section
  * 5.4.2).

@@ -3,8 +3,8 @@ package dev.seedlog.raft;
 import dev.seedlog.base.Invariant;
 
 /**
- * Tracks the state that the log will have once the driver has executed all effects issued so far: the end offset, the
- * flushed end offset, and the pending operations.
+ * Tracks the state that the metadata log will have once all I/O requested so far by the Raft state machine has been
+ * executed: the end offset, the flushed end offset, and the pending operations.
  *
  * <p>Each truncation and each snapshot installation starts a new generation. A flush result from an earlier generation
  * is ignored, because the flushed bytes may since have been removed. Only one flush is in flight at a time; the next

@@ -3,8 +3,9 @@ package dev.seedlog.raft;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * An operation that the Raft kernel asks its driver to perform. The driver executes a step's effects in order, before
- * the next step, and reports the result of each asynchronous effect back to the kernel as an input.
+ * An I/O operation that the Raft kernel, a pure state machine, asks its driver to perform. The driver executes the
+ * effects of one input in order, before passing in the next input, and reports the result of each asynchronous effect
+ * back to the kernel as an input.
  */
 public sealed interface RaftEffect {
 

@@ -2,7 +2,10 @@ package dev.seedlog.raft;
 
 import java.util.List;
 
-/** An event for {@link RaftKernel#step}. */
+/**
+ * An input to the Raft state machine ({@link RaftKernel#step}), such as a received message, an expired timer or a
+ * completed flush.
+ */
 public sealed interface RaftInput {
 
     /**

@@ -3,9 +3,9 @@ package dev.seedlog.raft;
 import java.util.List;
 
 /**
- * The result of a step.
+ * What the Raft state machine returns after processing one input.
  *
- * @param effects the operations for the driver, in order
+ * @param effects the I/O operations for the caller to perform, in order
  * @param nextDeadlineNanos the time for the next {@link RaftInput.TimerFired}, or {@link #NO_DEADLINE}; replaces the
  *     previous deadline
  */

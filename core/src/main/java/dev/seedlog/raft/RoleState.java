@@ -1,6 +1,9 @@
 package dev.seedlog.raft;
 
-/** The state of the current role. It is replaced when the role changes. */
+/**
+ * The state specific to a replica's current Raft role, such as leader or follower. It is replaced when the role
+ * changes.
+ */
 interface RoleState {
 
     RaftRole role();

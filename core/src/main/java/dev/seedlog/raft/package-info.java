@@ -68,9 +68,9 @@
  * <h2>Replication</h2>
  *
  * <p>A fetch names an offset, and the epoch of the record before it. An epoch has one leader, which writes each offset
- * once. So if the leader's log has that epoch up to that offset, both logs are equal up to there. Otherwise the leader
- * responds with the end of the epoch in its own log, and the follower truncates. {@code Leading} and {@code Following}
- * implement the two sides.
+ * once. If the leader's record before that offset has the same epoch, the two logs are therefore identical up to that
+ * offset. Otherwise the leader responds with the end of the epoch in its own log, and the follower truncates.
+ * {@code Leading} and {@code Following} implement the two sides.
  *
  * <p>The high watermark is the offset that a majority has flushed, provided that the flushed range includes a record of
  * the leader's own epoch (section 5.4.2). Counting copies is not enough for older records:

@@ -5,9 +5,9 @@ import dev.seedlog.env.Shards;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory that a set of {@link Codecs} uses for its current batch. Three allocations can be very large: a
- * copy of the batch, a Snappy block, and the output of a rewrite. When such an allocation exceeds the codecs' own
- * allowance, it needs a reservation of node-wide memory ({@link HeapReservation}).
+ * Limits the memory that a set of compression {@link Codecs} uses for its current record batch. Three allocations can
+ * be very large: a copy of the batch, a Snappy block, and the rewritten (for example, recompressed) batch. When such an
+ * allocation exceeds the codecs' own allowance, it needs a reservation of node-wide memory ({@link HeapReservation}).
  */
 public final class CodecMemory {
     /** A growing buffer is larger than its content, and is copied. */

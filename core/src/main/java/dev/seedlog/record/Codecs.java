@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compressors and decompressors of a shard. They are created when first used, and each works on one batch at a
- * time.
+ * A shard's record batch compressors and decompressors. They are created when first used, and each works on one batch
+ * at a time.
  */
 public final class Codecs implements AutoCloseable {
 

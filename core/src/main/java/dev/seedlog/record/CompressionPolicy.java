@@ -4,7 +4,7 @@ package dev.seedlog.record;
  * The value of a topic's {@code compression.type}.
  *
  * @param keepsProducers whether batches keep the producer's compression type
- * @param target the compression type otherwise; {@link Compression#NONE} if the producer's is kept
+ * @param target the compression type to convert batches to; {@link Compression#NONE} if the producer's type is kept
  */
 public record CompressionPolicy(boolean keepsProducers, Compression target) {
 

@@ -4,10 +4,10 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Examines the bytes of consecutive corrupt batches to decide whether a replacement batch is identical to the original.
- * Matching offsets are not enough: replicas compact independently, so batches at the same offset may contain different
- * records. A valid batch counts as the original only if at least two of three parts match: the base offset, the stored
- * checksum, and the bytes that the checksum covers.
+ * Examines the bytes of consecutive corrupt batches to decide whether a replacement batch from another replica is
+ * identical to the batch that was stored before the corruption. Matching offsets are not enough: replicas compact
+ * independently, so batches at the same offset may contain different records. A valid batch counts as the original only
+ * if at least two of three parts match: the base offset, the stored checksum, and the bytes that the checksum covers.
  */
 public final class CorruptBatches {
 

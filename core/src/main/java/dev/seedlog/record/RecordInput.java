@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decompressed records of a batch as a stream.
  *
- * <p>Decompressed bytes are only copied again where a contiguous range spans two blocks.
+ * <p>Decompressed bytes are copied only when the caller needs a contiguous range that spans two decompressed blocks.
  */
 final class RecordInput {
 

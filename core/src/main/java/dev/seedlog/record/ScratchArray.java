@@ -2,7 +2,7 @@ package dev.seedlog.record;
 
 import java.util.Arrays;
 
-/** A reused array that grows as needed and is released if it has become too large. */
+/** A reusable scratch byte array that grows as needed and is released if it has become too large. */
 final class ScratchArray {
 
     private static final int SMALLEST_BYTES = 4_096;

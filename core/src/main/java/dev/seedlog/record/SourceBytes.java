@@ -8,7 +8,10 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Provides compressed bytes as array ranges, which all codecs accept. Direct memory is copied piece by piece. */
+/**
+ * Supplies compressed input as byte array ranges, the input form that all compression libraries accept. Data in a
+ * direct buffer is copied to an array in chunks.
+ */
 final class SourceBytes {
 
     private final ScratchArray staged = new ScratchArray();

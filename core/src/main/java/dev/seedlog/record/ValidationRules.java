@@ -9,7 +9,7 @@ package dev.seedlog.record;
  * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
  * @param timestampAfterMaxMs {@code message.timestamp.after.max.ms}
  * @param compression {@code compression.type}
- * @param maxDecompressedBytes the limit for the decompressed size of a batch
+ * @param maxDecompressedBytes the maximum decompressed batch size
  * @param maxRecordBytes {@code max.decompressed.message.bytes}
  */
 public record ValidationRules(boolean keysRequired, int maxBatchBytes, TimestampType timestampType,

@@ -26,13 +26,14 @@ import org.slf4j.LoggerFactory;
  * Gets an Apache Kafka controller to elect a leader for a partition whose last eligible replica has lost records (see
  * {@link IncompleteReplicas}).
  *
- * <p>A Kafka controller does not compare logs, and treats an incomplete replica as offline. The replica's broker
- * therefore compares the logs itself. If no other replica has a better log, the broker includes the real log directory
- * in its log end report. A Kafka controller reads only the directory and a Seedlog controller reads only the log end,
- * so the same report works for both.
+ * <p>A Kafka controller does not compare logs, and treats a replica that has lost records as offline, because the
+ * broker reports the loss by assigning the replica to a reserved directory id. The replica's broker therefore compares
+ * the logs itself. If no other replica has a more up-to-date log, the broker reports the replica's real log directory
+ * along with its log end, which makes the replica electable again. A Kafka controller reads only the directory and a
+ * Seedlog controller reads only the log end, so the same report works for both.
  *
- * <p>If another replica has a better log, electing the local replica would truncate that log. Kafka has no request to
- * elect a specific replica, so the partition waits for an operator or a Seedlog controller.
+ * <p>If another replica has a more up-to-date log, electing the local replica would truncate that log. Kafka has no
+ * request to elect a specific replica, so the partition waits for an operator or a Seedlog controller.
  */
 public final class BrokerSideRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSideRecovery.class);

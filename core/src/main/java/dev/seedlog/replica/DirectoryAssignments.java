@@ -22,9 +22,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Reports to the controller the log directory of each replica whose directory differs from the metadata (KIP-858). The
- * controller does not elect a replica whose directory is unknown or offline. Requests are retried until the controller
- * responds.
+ * Tells the controller which log directory holds a replica, whenever the cluster metadata lists a different directory
+ * (KIP-858). The controller does not elect a replica whose directory is unknown or offline. Requests are retried until
+ * the controller responds.
  */
 public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignReplicasToDirsResponse>
         implements DirectoryReports {

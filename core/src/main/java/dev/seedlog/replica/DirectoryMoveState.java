@@ -1,8 +1,8 @@
 package dev.seedlog.replica;
 
 /**
- * The steps of a log directory move, in order. REPLACING returns to ASSIGNING if the replica's directory changes in the
- * metadata again.
+ * The steps of moving a replica to another log directory, in order. REPLACING returns to ASSIGNING if the replica's
+ * directory changes in the metadata again.
  */
 public enum DirectoryMoveState {
     /** Waits for a running compaction to end, then checkpoints the log's compacted offset in the target directory. */

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * with the most recent log.
  *
  * <p>A replica added by a reassignment is {@link DirectoryIds#UNASSIGNED} until its broker reports a directory. Any
- * records that it holds at that point are left over from an earlier assignment, and are repaired in the same way as
- * corrupt records. The directory is reported only after those records are durably quarantined. If the controller elects
- * the replica before then, the replica keeps the records.
+ * records that the replica holds at that point are left over from an earlier assignment. Like corrupt records, they are
+ * quarantined and replaced with the leader's records. The directory is reported only after those records are durably
+ * quarantined. If the controller elects the replica before then, the replica keeps the records.
  *
  * <p>An empty log created because a log directory is missing must not supersede the log on the missing disk. It is not
  * enough that the metadata lists a leader: after a power failure, that leader's disk may be missing too. The broker

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
  * Spreads the creation and deletion of many logs over several event loop iterations. Each operation takes several
  * system calls, so a topic with a thousand partitions would otherwise stall all of the shard's clients.
  *
- * <p>If a request arrives for a queued replica, the log is created immediately unless the {@link TurnBudget} is
- * exhausted, so clients rarely notice the backlog. A deleted topic's log is always removed before a new log with the
- * same name is created.
+ * <p>If a request arrives for a replica whose log is still waiting to be created, the log is created immediately unless
+ * the iteration's work limit ({@link TurnBudget}) has been reached, so clients rarely notice the backlog. A deleted
+ * topic's log is always removed before a new log with the same name is created.
  */
 final class LogBacklog implements TurnBudget.Task {
 

@@ -17,9 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reports each replica's log end to the controller while its partition waits for unclean recovery. The reports are
- * repeated every second, because the controller keeps them only in memory and attempts an election only when a report
- * arrives.
+ * Reports each replica's log end to the controller while its partition waits for unclean recovery, in which the
+ * controller compares the replicas' logs to choose a leader. The reports are repeated every second, because the
+ * controller keeps them only in memory and attempts an election only when a report arrives.
  */
 final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignReplicasToDirsResponse> {
 

@@ -1,7 +1,8 @@
 package dev.seedlog.replica;
 
 /**
- * Tracks the report to the controller that a replica has lost records. Not persisted. See {@link IncompleteReplicas}.
+ * A broker's progress in telling the controller that a replica has lost records. This state is kept only in memory. See
+ * {@link IncompleteReplicas}.
  */
 enum LossReport {
     /** No loss has been detected since the broker started. */

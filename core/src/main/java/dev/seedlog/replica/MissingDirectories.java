@@ -20,10 +20,11 @@ import org.slf4j.LoggerFactory;
  * unmounted disk from a replaced disk. An empty log could reuse the offsets of the missing records, and would supersede
  * those records when the disk returns.
  *
- * <p>An empty log is therefore created only while another replica is the leader. The last leader waits for its disk,
- * which also prevents the election of a stale replica. An operator confirms that the disk is lost by creating the
- * marker file {@link LogFileNames#REPLACED}; {@code seedlog format} also creates it. The marker is deleted as soon as
- * no replica is assigned to a missing directory, so it never applies to a later loss.
+ * <p>An empty log is therefore created only while another replica is the leader. A replica that was the partition's
+ * last leader waits for its disk to return, which also prevents the election of a stale replica. An operator confirms
+ * that the disk is lost by creating the marker file {@link LogFileNames#REPLACED}; {@code seedlog format} also creates
+ * it. The marker is deleted as soon as no replica is assigned to a missing directory, so it never applies to a later
+ * loss.
  */
 final class MissingDirectories {
 

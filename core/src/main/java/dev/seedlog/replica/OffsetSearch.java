@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds an offset by timestamp for ListOffsets. The time index locates the batch, which is then decoded incrementally
- * within the {@link TurnBudget}. An instance runs one search at a time.
+ * within the work limit of each event loop iteration ({@link TurnBudget}). An instance runs one search at a time.
  */
 public final class OffsetSearch {
 

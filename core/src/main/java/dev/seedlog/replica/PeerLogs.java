@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Queries other brokers for the log ends of leaderless partitions. */
+/**
+ * Queries other brokers for the log end offset and last leader epoch of their replicas, so that the replicas of a
+ * leaderless partition can be compared.
+ */
 @FunctionalInterface
 public interface PeerLogs {
     /** A partition that has no leader in an epoch, so that its logs do not change. */

@@ -19,15 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prevents an empty log from replacing a log that was quarantined by mistake.
+ * Prevents an empty log from replacing a log that was quarantined (renamed and taken out of service) by mistake.
  *
  * <p>A broker that starts with an outdated copy of the cluster metadata quarantines the logs of all replicas that were
  * assigned after that copy was made. Once the correct metadata is restored, the affected partitions wait for an
  * operator instead of starting empty.
  *
  * <p>A log is also quarantined if its replica was reassigned while the broker was down. If the broker later gets a new
- * log of that partition, the quarantined log is renamed to {@link QuarantineReason#SUPERSEDED}. Otherwise a loss of the
- * new log would keep the partition offline, and the operator would be told to restore stale records.
+ * log for that partition, the quarantined log is marked as {@link QuarantineReason#SUPERSEDED}. Otherwise, if the new
+ * log were lost, the old log would appear to have been quarantined by mistake. The partition would stay offline, and
+ * the operator would be told to restore stale records.
  */
 final class QuarantinedLogGuard {
     private static final Logger LOG = LoggerFactory.getLogger(QuarantinedLogGuard.class);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Follower:</b> {@link #follower()} serves consumers. A fetcher replicates the log if the partition has a
  *       leader.
  *   <li><b>Elected but waiting:</b> {@link #awaitingLead()} is set until a truncation is durable, tiered storage is
- *       ready, or a corrupt replica has resigned.
+ *       ready, or the controller has handled a corrupt replica's request to resign the leadership.
  *   <li><b>Leader:</b> {@link #leader()} serves producers, consumers and followers.
  * </ul>
  *

@@ -35,16 +35,17 @@ import org.slf4j.LoggerFactory;
  * the range from the leader. The last ISR member keeps leading.
  *
  * <p>The leader of a compacted partition may be corrupt too, and unable to repair a follower. The follower then defers
- * its repair and rejoins the ISR. The leader resigns once, because that follower may be able to repair the leader's
- * log.
+ * its repair and rejoins the ISR. The leader resigns, but only once, so that it can try to repair its own log from that
+ * follower.
  *
  * <p>Invariant: a replica discards valid records only after the leader has shown that it can send them, and the
  * controller has confirmed that the replica is in neither the ISR nor the ELR. Until then the replica could be elected,
  * and a partly corrupt log is better than an empty log.
  *
  * <p>Apache Kafka controllers do not support resignation. Under such a controller, a corrupt leader keeps leading, and
- * a corrupt follower leaves the ISR by falling behind. Since there is no confirmation, a truncated replica is reported
- * as {@linkplain IncompleteReplicas incomplete} instead.
+ * a corrupt follower leaves the ISR by falling behind. Since that controller cannot confirm a resignation, a replica
+ * that truncates its log for a repair is reported as {@linkplain IncompleteReplicas having lost records}, which keeps
+ * it from being elected before it has caught up or the replicas' logs have been compared.
  */
 public final class ReplicaRepairs implements CorruptionListener {
 

@@ -7,8 +7,8 @@ import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
 
 /**
- * Sends requests about replicas to the active controller. Each reply is called exactly once, possibly with an error
- * that leaves the outcome unknown.
+ * Sends requests about replicas to the active controller. Each response callback is invoked exactly once, possibly with
+ * an error that leaves the outcome unknown.
  */
 public interface ReplicaRequests {
 

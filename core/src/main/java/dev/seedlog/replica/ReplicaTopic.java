@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** This broker's partitions of one topic. */
+/** The partition replicas that this broker hosts for one topic. */
 final class ReplicaTopic {
 
     private final String name;

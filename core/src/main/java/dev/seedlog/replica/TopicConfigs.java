@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.replica.leader.TopicSettings;
 
-/** The configurations of topics in the latest metadata. */
+/** Provides topic configurations from the latest cluster metadata. */
 public interface TopicConfigs {
 
     /** The log settings of a topic. */

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Tests whether the object store enforces conditional writes ({@code If-Match} and {@code If-None-Match}). Without
- * conditional writes, a former leader could overwrite the current leader's manifest.
+ * conditional writes, a former leader could overwrite the current leader's manifest, the object that lists a
+ * partition's remote segments.
  */
 final class ConditionalWriteProbe {
     private final TierContext context;

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * topic that is merely absent from the metadata is never removed, because the metadata may have been restored from a
  * backup.
  *
- * <p>Writes from a former leader may arrive late. The marker is therefore kept until the topic has had no objects for a
- * full sweep interval.
+ * <p>Uploads from a former leader may reach the object store after the deletion. The marker is therefore kept until the
+ * topic has had no objects for a full cleanup interval ({@code seedlog.remote.sweep.interval.ms}).
  */
 final class DeletedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);

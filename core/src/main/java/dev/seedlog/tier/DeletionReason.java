@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reasons that allow a remote segment to be deleted from the object store while its topic still exists. Each reason
- * is based on a recorded fact that applies to a bounded range of offsets or leader epochs.
+ * requires stored evidence that the segment is no longer needed, and that evidence covers only a bounded range of
+ * offsets or leader epochs.
  */
 public enum DeletionReason {
     /** Tiered storage was disabled after the leader epoch in which the segment was uploaded. */

@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
  * Deletes a partition's remote segments after tiered storage has been disabled for the topic. Runs on the partition
  * leader.
  *
- * <p>Only segments uploaded in leader epochs before {@link StorageImage#turnOffEpoch} are deleted. Later segments are
- * kept, because their existence means that this broker's metadata is out of date. The deletion is repeated every sweep
- * interval, because writes from a former leader may arrive late.
+ * <p>Only segments uploaded before the leader epoch in which tiered storage was disabled
+ * ({@link StorageImage#turnOffEpoch}) are deleted. Later segments are kept, because their existence means that tiered
+ * storage has been enabled again and this broker's metadata is out of date. The deletion is repeated every
+ * {@code seedlog.remote.sweep.interval.ms}, because uploads from a former leader may arrive late.
  */
 final class DisabledTieringSweep {
     private static final Logger LOG = LoggerFactory.getLogger(DisabledTieringSweep.class);

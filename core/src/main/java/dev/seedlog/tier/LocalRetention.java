@@ -18,12 +18,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Enforces {@code local.retention.ms} and {@code local.retention.bytes} on one replica. An expired local segment is
- * deleted only when its records are safely in the object store: the manifest must list them with the same leader epoch,
- * and an object listing must show that the remote copy has been verified (read back and checksummed).
+ * deleted only when its records are safely in the object store: the partition's manifest (its list of remote segments)
+ * must list them with the same leader epoch, and an object listing must show that the remote copy has been verified
+ * (read back and checksummed).
  *
  * <p>Verification happens just before the first replica deletes its local copy, because that is the last chance to
- * upload a corrupt object again. A follower gives the leader a few task intervals to do the verification, so that the
- * cluster normally reads each object only once.
+ * upload a corrupt object again. A follower gives the leader a few multiples of
+ * {@code remote.log.manager.task.interval.ms} to do the verification, so that the cluster normally reads each object
+ * only once.
  */
 final class LocalRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);

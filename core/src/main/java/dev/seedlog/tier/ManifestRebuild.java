@@ -10,7 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds a partition's manifest from the segments that a {@link SegmentSearch} found in the object store.
+ * Rebuilds a partition's manifest (its list of remote segments) from the segments that a {@link SegmentSearch} found in
+ * the object store.
  *
  * <p>The segments may not cover every offset between the last recorded deletion and the local log start offset. The
  * missing offsets are then treated either as a gap (records that should exist) or as expired (below the log start
@@ -19,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * <li>The object store has failed its {@link ObjectStoreCheck}: a gap, because another object store may hold the
  *     records.
  * <li>A previously known log start offset is already past the missing offsets: expired.
- * <li>This replica has not deleted any local records in reliance on remote copies: expired, because the replica's own
- *     retention removed the records.
+ * <li>This replica has not deleted any local records on the grounds that they had been uploaded: expired, because the
+ *     replica's own retention removed the records.
  * <li>A manifest or a remote segment precedes the missing offsets: a gap.
  * <li>The partition has neither a manifest nor any remote segment: a gap.
  * <li>Otherwise: expired, on the assumption that the lost manifest recorded the deletion.

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Checks that an object store contains the data that this cluster expects, by reading partition manifests one at a
- * time. This identifies the object store until the cluster has written its first fencing token there (see
- * {@link FencingTokenWriter}).
+ * Checks that an object store contains the data that this cluster expects, by reading partition manifests (remote
+ * segment lists) one at a time. A cluster normally recognizes its object store by a fencing token that it has written
+ * there (see {@link FencingTokenWriter}). This check is used until the first token exists.
  */
 final class ManifestSurvey {
     private final TierContext context;

@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
  * restored from a backup, or a cloned cluster could otherwise cause data loss.
  *
  * <p>Until the check passes, no partition data is written to or deleted from the object store, and no local segment is
- * deleted in reliance on a remote copy. Reads do not require the check. The check has four steps:
+ * deleted on the grounds that it has been uploaded. Reads do not require the check. The check has four steps:
  * <ol>
  * <li>The fencing tokens ({@link FencingToken}) in the object store must match the {@link StoreIdentity} in the cluster
  *     metadata. The tokens are listed every minute and {@linkplain #confirm on request}.
- * <li>No other cluster may have claimed the location. This step and the following steps are repeated every sweep
- *     interval.
+ * <li>No other cluster may have claimed the object store location. This step and the following steps are repeated every
+ *     {@code seedlog.remote.sweep.interval.ms}.
  * <li>An object store without fencing tokens must contain the remote records that this broker depends on
  *     ({@link ManifestSurvey}).
  * <li>The object store must enforce conditional writes ({@link ConditionalWriteProbe}).

@@ -14,13 +14,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Garbage-collects one partition's objects in the object store. A sweep deletes expired segments, and orphaned objects
- * left by failed uploads or former leaders. It also detects segments that are in the manifest but whose objects are
- * missing.
+ * Garbage-collects one partition's objects in the object store. Each run deletes expired segments, and orphaned objects
+ * left by failed uploads or former leaders. It also detects segments that are in the partition's manifest (its list of
+ * remote segments) but whose objects are missing.
  *
  * <p>Absence from the manifest is not enough to delete an object: there must also be a {@link DeletionReason}. An
- * unlisted segment is added back to the manifest if it holds quarantined records just below the log start offset, or if
- * it can replace a missing segment.
+ * unlisted segment is added back to the manifest if it can replace a missing segment, or if it holds records just below
+ * the log start offset that were kept because no deletion was ever recorded for them.
  */
 final class ObjectSweep {
     private static final long NOTHING = -1;

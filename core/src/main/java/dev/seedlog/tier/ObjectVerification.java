@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies an uploaded segment by reading it back from the object store, and then writes a marker object that tells all
- * replicas that the segment is verified. A verification occupies one upload slot and reads as much data at a time as
- * one multipart upload part holds. It therefore keeps pace with uploads without needing additional memory.
+ * replicas that the segment is verified. A verification counts toward the limit on concurrent uploads, and each read is
+ * the size of a multipart upload part. It therefore keeps pace with uploads without needing additional memory.
  */
 final class ObjectVerification {
     private final PartitionTier tier;

@@ -45,15 +45,16 @@ import org.jspecify.annotations.Nullable;
  * <li>On every replica, {@link LocalRetention} deletes expired local segments that have a verified remote copy.
  * <li>After an election, {@link LeaderCatchUp} compares the local log with the remote log if the replica may have lost
  *     records. The periodic work is suspended in the meantime.
- * <li>On the leader, {@link TierLeader} maintains the manifest, uploads segments and enforces total retention, while
- *     {@link RemoteReader} serves remote reads.
+ * <li>On the leader, {@link TierLeader} maintains the manifest, uploads segments and enforces retention across both
+ *     tiers, while {@link RemoteReader} serves remote reads.
  * <li>On a follower that needs offsets the leader no longer has locally, {@link RestartSearch} finds the offset at
  *     which to restart the local log.
  * </ul>
  *
  * <p>Invariants:
  * <ul>
- * <li>Only the leader serves remote reads. A read waits while the manifest is not loaded or the offset is in a gap.
+ * <li>Only the leader serves remote reads. A read waits while the manifest is not loaded or the remote segment for the
+ *     offset is missing.
  * <li>Local records are deleted to match the manifest's start offset only after this leader has claimed the manifest
  *     (see {@link ManifestOwner}), and only below the high watermark.
  * <li>A start offset that was merely reported by another leader never causes remote records to be deleted.

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Discovers a partition's remote segments when the manifest is missing, corrupt or out of date. The leader lists the
- * partition's objects and reads the index of each segment that the manifest does not describe. For a new partition, the
- * search takes a single request.
+ * Discovers a partition's remote segments when the manifest that lists them is missing, corrupt or out of date. The
+ * leader lists the partition's objects and reads the index of each segment that the manifest does not describe. For a
+ * new partition, the search takes a single request.
  */
 final class SegmentSearch {
     private final PartitionTier tier;

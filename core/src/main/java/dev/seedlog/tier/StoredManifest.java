@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of reading a partition's manifest from the object store.
+ * The result of reading a partition's manifest (its list of remote segments) from the object store.
  *
  * @param decoded the manifest, or null if it is missing or corrupt
  * @param unchanged the write condition that succeeds only if the object has not changed since this read

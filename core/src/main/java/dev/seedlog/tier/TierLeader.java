@@ -4,8 +4,9 @@ import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
 
 /**
- * Coordinates a partition leader's tiered storage tasks: maintaining the manifest, uploading segments, enforcing
- * retention across both tiers, and deleting unneeded objects. An instance lasts for one leader epoch.
+ * Coordinates a partition leader's tiered storage tasks: maintaining the manifest that lists the remote segments,
+ * uploading segments, enforcing retention across both tiers, and deleting unneeded objects. An instance lasts for one
+ * leader epoch.
  */
 final class TierLeader {
     final int leaderEpoch;

@@ -3,10 +3,11 @@ package dev.seedlog.tier;
 import dev.seedlog.base.Nanos;
 
 /**
- * Distinguishes metadata lag from a cloned cluster when the object store contains a fencing token that is not in this
- * shard's metadata. Usually another broker has just written the token, and the metadata record will arrive shortly. The
- * cluster is considered a clone only if the metadata keeps advancing without that record. This also works in an idle
- * cluster, because controllers append no-op records (KIP-835).
+ * Decides whether an unknown fencing token in the object store indicates metadata lag or a cloned cluster. A cluster
+ * writes each token to both its metadata and the object store, so a token that is missing from this shard's metadata
+ * may come from another copy of the cluster. Usually another broker has just written the token, and the metadata record
+ * will arrive shortly. The cluster is considered a clone only if the metadata keeps advancing without that record. This
+ * also works in an idle cluster, because controllers append no-op records (KIP-835).
  */
 final class UnknownFencingToken {
     private static final long MAX_USUAL_LAG_NANOS = Nanos.ofSeconds(3);

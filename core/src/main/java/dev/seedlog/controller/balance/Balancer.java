@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>Each step writes its records in a single batch and does not depend on earlier steps. A controller failover
- * therefore loses only the plan, and a deleted topic or a manual reassignment needs no special handling.
+ * therefore loses only the in-memory reassignment plan, and a deleted topic or a manual reassignment needs no special
+ * handling.
  *
  * <p>Invariant: the batch that starts a reassignment or sets a throttle also records that the balancer owns it. The
  * balancer never changes reassignments or throttles that it does not own.

@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the balancer's plans and status for clients. Long lists are truncated, but their totals stay accurate. */
+/**
+ * Encodes the partition balancer's reassignment plans and status for clients. Long lists are truncated, but their
+ * totals stay accurate.
+ */
 final class BalancerReports {
     private static final int MAX_PLANNED_MOVES = 10_000;
     private static final int MAX_STALLS = 100;

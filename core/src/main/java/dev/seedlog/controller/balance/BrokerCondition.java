@@ -2,7 +2,7 @@ package dev.seedlog.controller.balance;
 
 import java.util.Locale;
 
-/** A broker's status, which determines how the planner treats it. The first matching constant applies. */
+/** A broker's status, which determines how the reassignment planner treats it. The first matching constant applies. */
 enum BrokerCondition {
     /** The broker has replicas or is being removed, but has no registration. */
     UNREGISTERED,

@@ -26,7 +26,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * A snapshot of the cluster and the balancer's goals for one controller decision, in the form that the planner needs.
+ * A snapshot of the cluster state and the partition balancer's goals, in the form that the reassignment planner needs.
+ * An instance is used for a single controller operation.
  */
 final class ClusterSurvey {
     private final ControllerState controller;

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Removes completed and unreachable goals, and finishes a decommission by unregistering the drained broker. */
+/**
+ * Removes the partition balancer's goals (operator requests stored in the metadata) once they are met or can no longer
+ * be met, and finishes a decommission by unregistering the drained broker.
+ */
 final class GoalCompletion {
     private final ClusterSurvey survey;
     private final DecisionBuilder<MetadataRecord> decision;

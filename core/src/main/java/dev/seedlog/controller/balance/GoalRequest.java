@@ -29,7 +29,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Validates an operator's request to the balancer, and adds or removes the corresponding goal. */
+/**
+ * Validates an operator's request to the partition balancer, such as decommissioning a broker, and adds or removes the
+ * corresponding goal in the cluster metadata.
+ */
 final class GoalRequest {
     private static final int MAX_TOPIC_GOALS = 1_000;
     private static final int MAX_OBSTACLE_NOTES = 10;

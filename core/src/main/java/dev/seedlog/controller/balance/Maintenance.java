@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The leader elections caused by a broker entering or leaving maintenance mode. Later elections automatically avoid
- * brokers in maintenance.
+ * The partition leader elections caused by a broker entering or leaving maintenance mode, in which the broker hands
+ * over its leaderships to other brokers. Later elections automatically avoid brokers in maintenance.
  *
- * @param notes says which partitions a broker in maintenance still leads
+ * @param notes messages that tell the operator which partitions a broker in maintenance still leads
  */
 record Maintenance(List<MetadataRecord> elections, List<String> notes) {
     static final Maintenance UNCHANGED = new Maintenance(List.of(), List.of());

@@ -18,9 +18,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues planning jobs for operator requests and for the balancer itself. A job first waits for the brokers to report
- * their log sizes. The plan is then computed incrementally, so that the controller keeps serving heartbeats. Jobs run
- * one at a time, so each request is validated against the effects of the previous requests.
+ * Queues the jobs that compute partition reassignment plans, both for operator requests and for the balancer itself. A
+ * job first waits for the brokers to report their log sizes. The plan is then computed incrementally, so that the
+ * controller keeps serving heartbeats. Jobs run one at a time, so each request is validated against the effects of the
+ * previous requests.
  */
 final class PlanQueue {
     private static final int MAX_REQUESTS = 16;

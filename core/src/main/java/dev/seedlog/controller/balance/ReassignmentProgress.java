@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Detects reassignments whose new replicas have stopped catching up. The timing restarts after a controller failover.
+ * Detects reassignments whose new replicas have stopped catching up. The time without progress is measured from zero
+ * again after a controller failover.
  */
 final class ReassignmentProgress {
     private final long stallNanos;

@@ -25,12 +25,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, finishes and cancels the balancer's reassignments for one balancer step. These are ordinary Kafka
- * reassignments (KIP-455), so an old replica is removed only after the new replicas are in sync
+ * Starts, finishes and cancels the balancer's reassignments in one iteration of its reconciliation loop. These are
+ * ordinary Kafka reassignments (KIP-455), so an old replica is removed only after the new replicas are in sync
  * ({@code PartitionChangeBuilder}).
  *
- * <p>The balancer owns a reassignment only while the target still matches what the balancer set. It never changes a
- * partition that another client is reassigning.
+ * <p>The balancer owns a reassignment only while the target replica list still matches what the balancer set. It never
+ * changes a partition that another client is reassigning.
  */
 final class Reassignments {
     /** These limits keep the records of a decision within one batch. */

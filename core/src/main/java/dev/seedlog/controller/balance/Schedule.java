@@ -6,7 +6,7 @@ import dev.seedlog.controller.plan.ReassignmentPlan;
 import java.util.List;
 
 /**
- * The part of a plan that has not started yet. It is kept only in memory.
+ * The part of the balancer's reassignment plan that has not started yet. It is kept only in memory.
  *
  * @param waiting the reassignments that have not started, most urgent first
  * @param isComplete whether no reassignment was planned or running, which means that balancing is finished

@@ -1,11 +1,11 @@
 package dev.seedlog.controller.budget;
 
 /**
- * A category of metadata with its own size limit. Separate limits stop users who create topics or tokens from
- * exhausting the capacity that administrators need, for example to add an ACL that blocks those users.
+ * A category of metadata with its own size limit. Separate limits stop users who create topics or delegation tokens
+ * from exhausting the capacity that administrators need, for example to add an ACL that blocks those users.
  *
  * @param kind the kind, which determines the limit
- * @param name the owner or the broker id; empty if the kind has a single account
+ * @param name the delegation token owner or the broker id; empty if the kind has a single account
  */
 public record MetadataAccount(Kind kind, String name) implements Comparable<MetadataAccount> {
     static final MetadataAccount TOPICS = new MetadataAccount(Kind.TOPICS, "");

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Limits the size of the cluster metadata, because every node keeps it in its heap. Each kind of
- * {@link MetadataAccount} has a separate limit.
+ * Limits the size of the cluster metadata, because every node keeps it in its heap. Each category of metadata
+ * ({@link MetadataAccount}) has a separate size limit.
  */
 public final class MetadataBudget {
     private static final int SHARES = 64;

@@ -33,8 +33,9 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes how much a metadata record adds to or frees from each {@link MetadataAccount}. Sizes are estimates of heap
- * usage. They do not depend on leaders, ISRs or registrations, so routine cluster activity never consumes the budget.
+ * Computes how much a metadata record adds to or frees from each size-limited category of metadata
+ * ({@link MetadataAccount}). Sizes are estimates of heap usage. They do not depend on leaders, ISRs or registrations,
+ * so routine cluster activity never consumes the budget.
  */
 final class MetadataCharges {
     private static final int ENTRY_BYTES = 256;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * The usage of each {@link MetadataAccount} in a metadata image.
+ * How much of its size limit each category of metadata ({@link MetadataAccount}) uses in a metadata image.
  *
  * @param byAccount the sizes, without empty accounts
  */

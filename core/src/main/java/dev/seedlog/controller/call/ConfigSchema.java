@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** The configuration keys of topics, brokers, groups and client metrics, with their validation and defaults. */
+/** Defines the topic, broker, group and client metrics configuration keys, with their validation rules and defaults. */
 public interface ConfigSchema {
 
     /**

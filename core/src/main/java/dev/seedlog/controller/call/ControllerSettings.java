@@ -5,7 +5,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 
 /**
- * The settings of the controller.
+ * The controller settings.
  *
  * @param clusterId the cluster id
  * @param nodeId the id of this node

@@ -7,7 +7,7 @@ import dev.seedlog.wire.sasl.DelegationTokenKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of delegation tokens.
+ * The delegation token settings.
  *
  * @param key computes the HMACs of tokens; null if delegation tokens are disabled
  * @param maxLifetimeMs {@code delegation.token.max.lifetime.ms}

@@ -9,7 +9,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** A request whose response has a single error code. */
+/** A controller API whose response has a single error code. */
 public class SimpleControllerCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
 
     private final BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide;

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles BrokerRegistration, versions 0 to 4 (KIP-631). A new broker process starts fenced and gets a new broker
- * epoch, which increases with the offset of its registration. If the same process registers again, its registration is
- * updated.
+ * epoch, which increases with the metadata log offset of its registration record. If the same process registers again,
+ * its registration is updated.
  *
  * <p>A broker that has lost no data since its last epoch stays in its ISRs. In Kafka it leaves every ISR, so when all
  * brokers restart together, each partition has to wait for its last ISR member.

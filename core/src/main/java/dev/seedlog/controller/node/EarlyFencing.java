@@ -17,7 +17,7 @@ import dev.seedlog.metadata.MetadataRecord;
  * session to expire if:
  *
  * <ul>
- *   <li>the broker has since sent a heartbeat, is already fenced, or has restarted;
+ *   <li>the broker has sent a heartbeat since it appeared to be dead, is already fenced, or has restarted;
  *   <li>a broker was already fenced early within the last session timeout, because a network failure can make several
  *       brokers look dead; or
  *   <li>a partition would be left with no leader, or with a leader that may be missing acknowledged records.

@@ -30,9 +30,9 @@ import java.util.TreeSet;
  * Handles AlterPartition, versions 2 and 3 (KIP-497): a leader changes its ISR, or reports that it has recovered from
  * an unclean election.
  *
- * <p>Unlike in Kafka, any replica may send an empty ISR to resign, because its log is corrupt or it is low on disk
- * space. The replica loses the leadership and leaves the ISR, provided that another ISR member can lead. A replica that
- * is not in the ISR is removed from the eligible leader replicas (ELR) instead.
+ * <p>Unlike in Kafka, any replica may send an empty ISR to request its own removal, because its log is corrupt or it is
+ * low on disk space. The replica leaves the ISR and, if it is the leader, loses the leadership, provided that another
+ * ISR member can lead. A replica that is not in the ISR is removed from the eligible leader replicas (ELR) instead.
  */
 public final class AlterPartitionHandler {
 

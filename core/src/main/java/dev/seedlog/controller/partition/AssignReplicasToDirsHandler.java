@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AssignReplicasToDirs, version 0 (KIP-858), in which a broker reports the log directories of its replicas.
- * Seedlog also uses this request to report log ends for {@link UncleanRecovery}. A request without directories may
- * propose the object store's next {@link StoreIdentity}.
+ * Seedlog also uses this request to report log ends so that the controller can compare a leaderless partition's
+ * replicas ({@link UncleanRecovery}). A request without directories may propose the next fencing token that identifies
+ * the cluster's tiered storage object store ({@link StoreIdentity}).
  */
 public final class AssignReplicasToDirsHandler {
 

@@ -26,7 +26,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles ElectLeaders, versions 0 to 2: preferred and unclean leader elections (KIP-460) for some partitions or all.
+ * Handles ElectLeaders, versions 0 to 2: preferred and unclean leader elections (KIP-460) for the listed partitions or
+ * for all partitions.
  */
 public final class ElectLeadersHandler {
 

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Adds a registering broker's {@link UnassignedLogs} as replicas, so that they take part in {@link UncleanRecovery}.
- * Such logs exist when the metadata was recovered from an older copy. No existing replica is removed, because only
- * comparing the logs shows which log is stale.
+ * Adds a registering broker as a replica of partitions that it has on disk but that the metadata does not assign to it
+ * ({@link UnassignedLogs}). These logs are then included when the controller compares logs to choose a leader
+ * ({@link UncleanRecovery}). Such logs exist when the metadata was recovered from an older copy. No existing replica is
+ * removed, because only comparing the logs shows which log is stale.
  */
 public final class LogAdoption {
 

@@ -18,13 +18,13 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the record for a change of a partition, as a pure function. It completes a reassignment whose new replicas are
- * in sync (KIP-455), updates the eligible leader replicas, elects a leader, and increases the leader epoch if followers
- * must notice the change.
+ * Builds a PartitionChangeRecord, as a pure function. It completes a reassignment whose new replicas are in sync
+ * (KIP-455), updates the eligible leader replicas, elects a leader, and increases the leader epoch if followers must
+ * notice the change.
  *
- * <p>The controller cannot see the logs, so it elects leaders by membership. Every ISR member has all acknowledged
- * records. So does a replica whose departure leaves the ISR below {@code min.insync.replicas}, because the high
- * watermark stops advancing at that point. Such replicas are the eligible leader replicas, or ELR (KIP-966). For
+ * <p>The controller cannot see the logs, so it elects leaders based on ISR membership. Every ISR member has all
+ * acknowledged records. So does a replica whose departure leaves the ISR below {@code min.insync.replicas}, because the
+ * high watermark stops advancing at that point. Such replicas are the eligible leader replicas, or ELR (KIP-966). For
  * example, with a minimum of 2:
  *
  * <pre>

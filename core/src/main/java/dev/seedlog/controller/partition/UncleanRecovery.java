@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * if unclean leader election is enabled. It stops waiting after a timeout, unless the best replica so far is known to
  * have lost records.
  *
- * <p>After the metadata quorum has been recovered from a copy, any broker may hold the partition ({@link LogAdoption}).
- * The controller then waits for all registered brokers, and only an operator can cut that wait short.
+ * <p>After the metadata quorum has been recovered from a copy, the replica assignments may be outdated, so any broker
+ * may hold the partition ({@link LogAdoption}). The controller then waits for all registered brokers, and only an
+ * operator can cut that wait short.
  */
 final class UncleanRecovery {
 

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param id the broker id
  * @param rack the rack, or an empty string
- * @param fenced whether it is fenced; then it is only used if there are not enough others
+ * @param fenced whether the broker is fenced; a fenced broker is used only if there are too few unfenced brokers
  */
 record UsableBroker(int id, String rack, boolean fenced) {
 

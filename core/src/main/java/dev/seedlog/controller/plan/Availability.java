@@ -1,6 +1,9 @@
 package dev.seedlog.controller.plan;
 
-/** Determines whether the planner may add replicas to a broker, and whether it must remove them. */
+/**
+ * Determines whether the reassignment planner may add replicas to a broker, and whether it must move the existing
+ * replicas off that broker.
+ */
 public enum Availability {
     /** Replicas may be added and removed. */
     OPEN,

@@ -2,7 +2,7 @@ package dev.seedlog.controller.plan;
 
 import org.agrona.collections.Int2IntHashMap;
 
-/** The planner's model of a broker, with its load after the reassignments planned so far. */
+/** The reassignment planner's model of a broker, with its load after the reassignments planned so far. */
 final class BrokerModel {
     private final BrokerCapacity capacity;
     private final int index;

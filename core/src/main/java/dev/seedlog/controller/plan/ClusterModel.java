@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable model of brokers and partitions that the planner works on. It also counts the work done, so that planning
- * can be paused.
+ * The mutable model of brokers and partitions that the reassignment planner works on. It also counts the computation
+ * performed, so that planning can pause and let the controller handle other requests.
  */
 final class ClusterModel {
     /** Loading a partition takes as long as so many visits. */

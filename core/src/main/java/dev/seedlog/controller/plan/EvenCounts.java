@@ -8,8 +8,9 @@ import java.util.function.ToLongFunction;
 /**
  * Balances the number of replicas or preferred leaders per broker: first within each topic, then across all topics.
  *
- * <p>The second phase never undoes the first. A partition is transferred only if the source broker has more of that
- * topic's partitions than the destination, so the two brokers merely swap their counts for the topic.
+ * <p>The second phase never undoes the first. In the second phase, a replica or preferred leadership is transferred
+ * only if the source broker has more of that topic's partitions than the destination, so the two brokers merely swap
+ * their counts for the topic.
  */
 abstract class EvenCounts {
     /** A shift across a smaller gap would only reverse it. */

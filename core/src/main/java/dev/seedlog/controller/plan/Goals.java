@@ -6,8 +6,8 @@ import dev.seedlog.wire.IntList;
 import java.util.Map;
 
 /**
- * The goals that a plan should meet. Draining the brokers that {@linkplain Availability#isEmptied must be emptied} is
- * always an implicit goal.
+ * The goals that a reassignment plan should meet. Draining the brokers that
+ * {@linkplain Availability#isEmptied must be emptied} is always an implicit goal.
  *
  * @param replicationFactors the wanted replication factors, by topic id
  * @param assignments the replicas that an operator has chosen, preferred leader first

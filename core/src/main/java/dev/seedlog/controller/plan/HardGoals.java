@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the reassignments that take priority over load balancing: operator requests, draining brokers, spreading
- * replicas over racks, and relieving full disks. Each pass starts from the current model, so it can be repeated.
+ * replicas over racks, and relieving full disks. Each planning pass starts from a cluster model that includes the
+ * reassignments planned so far, so a pass can be repeated.
  */
 final class HardGoals {
     private static final int NO_BROKER = -1;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Balances one load metric across the brokers that accept replicas. Load is shifted from the most loaded broker to the
- * least loaded broker that can take it. The pass ends when no pair of brokers with a large enough difference has
- * anything to shift.
+ * Balances one load metric, such as replica count or disk usage, across the brokers that accept replicas. Load is
+ * shifted from the most loaded broker to the least loaded broker that can take it. Balancing ends when no load can be
+ * shifted between any two brokers whose loads differ significantly.
  */
 final class Leveling implements Pass {
     /** Narrows the gap between two brokers by one change. */

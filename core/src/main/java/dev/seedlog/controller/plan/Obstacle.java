@@ -5,10 +5,11 @@ import dev.seedlog.metadata.ReassignmentReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why the plan cannot meet a goal.
+ * Explains why the reassignment planner cannot meet a goal, such as draining a broker.
  *
  * @param partition null if the obstacle concerns a whole broker
- * @param brokerId the broker that a replica should leave, or with REQUESTED go to; -1 with REPLICATION_FACTOR
+ * @param brokerId the broker that a replica should leave. For a REQUESTED goal, this is the destination broker instead;
+ *     for a REPLICATION_FACTOR goal, it is -1
  */
 public record Obstacle(ReassignmentReason goal, @Nullable TopicPartition partition, int brokerId, Cause cause) {
     /** Why a replica cannot be reassigned. */

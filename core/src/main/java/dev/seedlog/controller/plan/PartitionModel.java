@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The planner's model of a partition, with its replicas after the reassignments planned so far. */
+/** The reassignment planner's model of a partition, with its replicas after the reassignments planned so far. */
 final class PartitionModel {
     private final TopicImage topicImage;
     private final int topic;

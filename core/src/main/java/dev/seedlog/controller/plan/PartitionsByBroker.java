@@ -7,7 +7,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Indexes the reassignable partitions by broker, for one {@link Leveling} pass. */
+/**
+ * Indexes the reassignable partitions by broker, for one load balancing pass ({@link Leveling}) of the reassignment
+ * planner.
+ */
 final class PartitionsByBroker {
     /** A search ends after so many suitable partitions. More would cost time and improve little. */
     private static final int MAX_CANDIDATES = 16;

@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A planning phase that can be paused after each step. */
+/**
+ * One phase of computing a partition reassignment plan. A phase runs in small steps, and can be paused after each step.
+ */
 @FunctionalInterface
 interface Pass {
     Pass NONE = () -> false;

@@ -12,7 +12,8 @@ import dev.seedlog.env.Shards;
  * @param backoffMs {@code log.cleaner.backoff.ms}: the pause if no log needs compaction
  * @param keyMapBytes {@code log.cleaner.dedupe.buffer.size}: the memory limit for the compaction key map
  * @param keyMapLoadFactor {@code log.cleaner.io.buffer.load.factor}: the fraction of the key map that may be filled
- * @param maxBytesPerSecond {@code log.cleaner.io.max.bytes.per.second}: the limit for reads and writes
+ * @param maxBytesPerSecond {@code log.cleaner.io.max.bytes.per.second}: the cleaner's combined read and write rate
+ *     limit
  */
 public record CleanerConfig(boolean enabled, long backoffMs, long keyMapBytes, double keyMapLoadFactor,
         double maxBytesPerSecond) {

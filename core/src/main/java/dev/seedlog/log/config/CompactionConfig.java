@@ -3,7 +3,8 @@ package dev.seedlog.log.config;
 /**
  * The compaction settings of a topic.
  *
- * @param minCleanableRatio {@code min.cleanable.dirty.ratio}: the part of the log that must be dirty
+ * @param minCleanableRatio {@code min.cleanable.dirty.ratio}: the fraction of the log that must be dirty before the log
+ *     is compacted
  * @param minLagMs {@code min.compaction.lag.ms}: younger records are not compacted
  * @param maxLagMs {@code max.compaction.lag.ms}: older records are compacted even with a small dirty ratio
  * @param deleteRetentionMs {@code delete.retention.ms}: how long a tombstone is kept after the first compaction that

@@ -19,10 +19,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Maintains {@code .seedlog_ballast}, a filler file that lets a node start even when its disk is full. Another program
- * can use up the reserved free space, yet the node must write to disk before it can delete a topic. A node that starts
- * on a full disk therefore deletes the ballast file, and recreates it once there is enough free space.
+ * can use up the disk space that the node tries to keep free, yet the node must write to disk before it can delete a
+ * topic. A node that starts on a full disk therefore deletes the ballast file, and recreates it once there is enough
+ * free space.
  *
- * <p>A running node never deletes the file, because the other program may still be writing.
+ * <p>A running node never deletes the file, because the other program may still be writing and would consume the freed
+ * space too.
  */
 final class Ballast {
 

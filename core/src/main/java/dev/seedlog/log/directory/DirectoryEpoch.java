@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Maintains {@code .seedlog_epoch}, a counter used to detect that a log directory was restored from a backup. The
- * counter keeps increasing while a broker uses the directory. Without it, a backup taken from a running broker would be
+ * counter keeps increasing while a broker uses the directory, and the controller records it, so a restored directory
+ * has a lower value than the controller expects. Without the counter, a backup taken from a running broker would be
  * indistinguishable from the directory of a crashed broker.
  */
 public final class DirectoryEpoch {

@@ -5,7 +5,10 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import java.util.List;
 
-/** Sends updates from a log's shard to the shard that owns the log directory. Messages are delivered in order. */
+/**
+ * Sends a log's checkpoint offsets, data loss reports and disk failures from the log's shard (event loop) to the shard
+ * that writes the log directory's checkpoint files. Messages are delivered in order.
+ */
 public interface DirectoryOwner {
 
     /** Reports offsets for the next write of the checkpoints. */

@@ -22,16 +22,17 @@ import org.slf4j.LoggerFactory;
  *   <li>The broker shut down cleanly.
  *   <li>The host has not rebooted. Records are written before they are acknowledged, and the page cache preserves the
  *       writes of a crashed process.
- *   <li>All records were flushed before being acknowledged, in every run since the entire directory was last flushed.
+ *   <li>All records were flushed before being acknowledged, by every broker process since the entire directory was last
+ *       flushed.
  * </ul>
  *
- * <p>A failed flush voids the guarantee, because the operating system may later drop the unflushed pages. A failed read
- * or write takes the directory offline but loses no records.
+ * <p>After a failed flush, records may be lost even without a reboot, because the operating system may later drop the
+ * unflushed pages. A failed read or write takes the directory offline but loses no records.
  *
- * <p>The marker identifies a registration by incarnation id rather than broker epoch. It must be durable before the new
- * process writes anything, and the controller has not assigned a broker epoch at that point. Because the process may
- * crash between writing the marker and registering, the marker also stays valid for the previous registration, until
- * the next process learns which registration the controller has.
+ * <p>The marker identifies a registration by incarnation id rather than broker epoch. This is because the marker must
+ * be durable before the new process writes anything, and the controller has not assigned a broker epoch at that point.
+ * Because the process may crash between writing the marker and registering, the marker also stays valid for the
+ * previous registration, until the next process learns which registration the controller has.
  *
  * <p>Limitation: the marker cannot detect that a file system lost its device and was remounted without a reboot.
  */

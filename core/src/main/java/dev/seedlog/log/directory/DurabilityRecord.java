@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The contents of {@code .seedlog_run}. The file lists the broker registrations since which the log directory has lost
- * no data, and states whether that guarantee survives a reboot. Kafka ignores the file.
+ * The contents of {@code .seedlog_run}. The file lets a restarted broker prove that a log directory has lost no data
+ * since the broker last registered with the controller. It lists the registrations that this guarantee covers, and
+ * states whether that guarantee survives a reboot. Kafka ignores the file.
  *
  * @param bootId the host's {@link dev.seedlog.env.Disk#bootId() boot id} for which the guarantee holds; may be empty
  * @param durable whether the guarantee also survives a power failure, because all acknowledged records are flushed
- * @param stoppedAtBrokerEpoch the broker epoch of a clean shutdown since which nothing was lost, or -1
+ * @param stoppedAtBrokerEpoch the broker epoch at a clean shutdown, if no data has been lost since; otherwise -1
  * @param incarnations the incarnation ids of the registrations that the guarantee covers, oldest first
  * @param history the most recent incarnations that used the directory, whether or not they lost data, oldest first
  */

@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a shard's logs in a log directory that is owned by a different shard (event loop). Only the owning shard
- * writes the directory's checkpoints, so this class forwards offsets and disk failures to that shard. This class is
- * unrelated to share groups.
+ * writes the directory's checkpoints, so this class forwards offsets and disk failures to that shard.
  */
 public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
 

@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small file that is repeatedly and atomically rewritten with the current state. Only one write runs at a time.
- * Requests that arrive during a write are coalesced into the next write, which captures the state when it starts.
+ * A checkpoint or similar metadata file that is repeatedly and atomically rewritten with the current state. Only one
+ * write runs at a time. Requests that arrive during a write are coalesced into the next write, which captures the state
+ * when it starts.
  */
 public final class CheckpointFile {
 

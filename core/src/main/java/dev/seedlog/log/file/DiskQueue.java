@@ -10,9 +10,9 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits the number of concurrent flushes or prefetches. Each operation keeps a file open, and thousands of logs may
- * request an operation in the same event loop iteration. Operations beyond the limit wait in FIFO order and need no
- * file descriptor until they start.
+ * Limits the number of concurrent log flushes or prefetches (background reads into the page cache). Each operation
+ * keeps a file open, and thousands of logs may request an operation in the same event loop iteration. Operations beyond
+ * the limit wait in FIFO order and need no file descriptor until they start.
  */
 public final class DiskQueue {
 

@@ -9,8 +9,9 @@ import dev.seedlog.env.DiskFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces a small file atomically, even if the power fails: it writes a temporary file, flushes it, renames it, and
- * flushes the directory. The old content is valid before the rename, and the new content after it.
+ * Replaces a checkpoint or similar metadata file atomically, even if the power fails: it writes a temporary file,
+ * flushes it, renames it, and flushes the directory. The old content is valid before the rename, and the new content
+ * after it.
  */
 public final class FileReplacement {
 

@@ -1,8 +1,8 @@
 package dev.seedlog.log.file;
 
 /**
- * The log directory is offline, because a write, read or flush failed. Clients get KAFKA_STORAGE_ERROR. Only a restart
- * of the node brings the directory back.
+ * Thrown when a log directory is offline because a write, read or flush failed. Clients get KAFKA_STORAGE_ERROR. Only a
+ * restart of the node brings the directory back.
  */
 public final class LogDirectoryOffline extends RuntimeException {
 

@@ -8,7 +8,7 @@ import dev.seedlog.env.OpenMode;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Utilities for files that are small enough to be read or written in a single operation. */
+/** Utilities for files, such as checkpoints, that are small enough to be read or written in a single operation. */
 public final class SmallFiles {
 
     /** The largest size of a small file. Checkpoints, markers and snapshots are far smaller. */

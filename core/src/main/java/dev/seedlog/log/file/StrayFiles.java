@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures quarantined files. Unreadable files are skipped, because an operator may delete them at any time. */
+/**
+ * Measures the disk space used by quarantined files: log data that is no longer served but is kept for the operator.
+ * Unreadable files are skipped, because an operator may delete them at any time.
+ */
 public final class StrayFiles {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(StrayFiles.class);

@@ -4,10 +4,10 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.OpenMode;
 
 /**
- * An empty marker file indicating that a truncation is in progress. It is created before the checkpoints are lowered
- * and removed after the truncated files are flushed. If the process crashes in between, the marker tells recovery why
- * records are missing, and that the files must be flushed before anything is appended. Without the marker, loading a
- * log needs no such flush.
+ * An empty marker file indicating that a log truncation is in progress. It is created before the checkpointed offsets
+ * are lowered and removed after the truncated files are flushed. If the process crashes in between, the marker tells
+ * recovery why records are missing, and that the files must be flushed before anything is appended. Without the marker,
+ * loading a log needs no such flush.
  *
  * <p>After a power failure the marker proves nothing, because neither its creation nor its removal is flushed. Recovery
  * then relies on the segment files to tell whether the truncation happened.

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Discards a replica's corrupt batches at an operator's request, while the broker is stopped. The discarded offsets are
  * recorded as a legitimate gap, so the replica is considered intact again and other replicas can fetch from it.
  *
- * <p>A segment is replaced only after its corrupt bytes have been durably quarantined and the inventory permits the
- * gap. Each segment is replaced atomically, so a crash leaves it either unchanged or fully rewritten.
+ * <p>A segment is replaced only after its corrupt bytes have been durably quarantined and the log's segment inventory
+ * file records the offset gap as legitimate. Each segment is replaced atomically, so a crash leaves it either unchanged
+ * or fully rewritten.
  */
 public final class CorruptBatchDiscarder {
 

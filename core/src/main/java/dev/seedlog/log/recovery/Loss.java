@@ -5,8 +5,9 @@ import dev.seedlog.log.CorruptRanges;
 /**
  * Classifies records that recovery finds missing, to decide whether data loss must be reported. A replica that fails to
  * report a loss could be elected leader, and its followers would then truncate acknowledged records. A replica that
- * reports every torn write would be passed over in elections for no reason. Recovery therefore checks whether each
- * finding can be explained by the way the previous process terminated. The first matching row applies:
+ * reports every torn write would be passed over in elections for no reason. Recovery therefore checks whether each sign
+ * of missing data (a {@code Finding}) can be explained by the way the previous process terminated. The first matching
+ * row applies:
  *
  * <table>
  * <caption>Classification of recovery findings</caption>

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks the file and directory changes made by recovery that must be flushed before the log is used. Also creates the
- * truncation marker if recovery truncates the log.
+ * Tracks the file and directory changes made by recovery that must be flushed before the log is used. If recovery
+ * truncates the log, this class also creates the marker file that identifies an unfinished truncation after another
+ * crash.
  */
 final class RecoveryChanges {
 

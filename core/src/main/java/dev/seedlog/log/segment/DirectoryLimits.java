@@ -7,7 +7,8 @@ import dev.seedlog.env.Shards;
  * The resource limits for one shard's logs in one log directory.
  *
  * @param files the file descriptor limits
- * @param segmentHeapBytes the heap budget for segments; small segments stop rolling once it is exhausted
+ * @param segmentHeapBytes the heap budget for in-memory segment state; once it is exhausted, an active segment is not
+ *     rolled while it is still small
  * @param reserveBytes the amount of disk space to keep free, or {@link DirectorySpace#DERIVED_RESERVE}
  * @param writers the number of shards times the number of log directories, all of which may share one volume
  */

@@ -15,14 +15,15 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Below the reserve, the directory is {@linkplain #isShort low on disk space}. Its replicas hand over leadership
  *       or reject produce requests.
- *   <li>Below half the reserve, only metadata, commits, markers and checkpoints are written ({@link #tryTake}).
- *   <li>Above 1.25 times the reserve, the low-space state ends, and log moves and repair fetches may start
- *       ({@link #hasSpare}).
+ *   <li>Below half the reserve, only cluster metadata, offset commits, transaction markers and checkpoints are written
+ *       ({@link #tryTake}).
+ *   <li>Above 1.25 times the reserve, the low-space state ends, and log directory moves and fetches that repair corrupt
+ *       logs may start ({@link #hasSpare}).
  * </ul>
  *
  * <p>Shards do not share a counter, and several log directories may be on the same volume, so only the file system sees
- * all writes. Each instance may therefore write only a small credit before it measures the free space again. Together,
- * the credits on a node add up to a quarter of the reserve.
+ * all writes. Each instance may therefore write only a small number of bytes, its credit, before it measures the free
+ * space again. Together, the credits on a node add up to a quarter of the reserve.
  */
 public final class DirectorySpace {
 

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 
 /**
  * Counts the files that are kept open by outstanding file regions, mostly for zero-copy fetch responses. Any shard can
- * release a region without notifying this shard. Each call therefore polls a few files round-robin, and the count is an
- * upper bound.
+ * release a region without notifying this shard. Released regions are therefore discovered by polling a few files at a
+ * time, round-robin, so the count is an upper bound.
  */
 final class HeldFiles {
 

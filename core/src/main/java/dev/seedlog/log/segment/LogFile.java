@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A segment or index file that can be closed while idle and is transparently reopened on use. This is needed because
  * thousands of partitions have more files than a process may keep open. The file stays open while any file regions
- * refer to it, because those regions would not detect a truncation made through a different descriptor.
+ * (byte ranges handed out for zero-copy reads) refer to it, because those regions would not detect a truncation made
+ * through a different descriptor.
  */
 final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 

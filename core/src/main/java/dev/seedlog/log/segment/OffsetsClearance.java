@@ -2,8 +2,9 @@ package dev.seedlog.log.segment;
 
 /**
  * Tracks whether a segment with offset gaps has been verified recently enough to be served to followers. If a batch's
- * base offset is corrupted to a value inside a gap, only the offset checksum of the entire segment reveals it. The
- * first follower fetch therefore waits for a full verification, which stays valid as long as followers keep reading.
+ * base offset is corrupted to a value inside a gap, the batch CRC still matches and the offsets are still in order.
+ * Only a checksum over all base offsets in the segment reveals the corruption. The first follower fetch therefore waits
+ * for a full verification, which stays valid as long as followers keep reading.
  */
 public final class OffsetsClearance {
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * files are therefore closed as well: first files that are already flushed, then files with a queued flush, which
  * reopens the file when it runs.
  *
- * <p>Below the limits, a timer advances the clock hand and closes idle files that need no flush. This eventually frees
- * the descriptors and memory used by old segments.
+ * <p>Below both open file limits, a timer advances the clock hand and closes idle files that need no flush. This
+ * eventually frees the descriptors and memory used by old segments.
  *
  * <p>A file stays open while a file region or a running flush refers to it. {@link FileLimits} keeps the number of such
  * files below the hard limit.

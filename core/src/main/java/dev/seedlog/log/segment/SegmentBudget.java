@@ -6,9 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds heap usage by limiting the number of small segments that a shard creates in a log directory. Through its
- * timestamps or the topic settings, a producer can force a roll for every batch, and each segment consumes heap even
- * after a restart.
+ * Bounds heap usage by limiting the number of small segments that a shard creates in a log directory. Record timestamps
+ * or topic settings can force a segment roll for every batch, and each segment consumes heap even after a restart.
  */
 final class SegmentBudget {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentBudget.class);

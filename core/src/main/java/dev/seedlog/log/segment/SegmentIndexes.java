@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Holds a segment's offset index, time index and transaction index, and tracks the segment's largest timestamp. All of
- * these can be rebuilt from the batches. Indexes count as <i>checked</i> if this process built them or they matched a
- * {@link SegmentSummary}.
+ * these can be rebuilt from the batches. Indexes count as <i>checked</i> if this process built them or they matched the
+ * checksums stored in a {@link SegmentSummary}.
  */
 public final class SegmentIndexes {
 

@@ -6,7 +6,7 @@ import dev.seedlog.raft.RecordsPayload;
 /**
  * A Raft payload backed by a buffer slice, holding either received bytes or bytes to append.
  *
- * @param slice a view that is valid until the effect that carries it has been executed
+ * @param slice a view that is valid until the Raft I/O operation that carries it has been executed
  */
 public record SlicePayload(BufferSlice slice) implements RecordsPayload {
 

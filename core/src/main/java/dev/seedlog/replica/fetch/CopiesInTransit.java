@@ -6,11 +6,11 @@ import dev.seedlog.env.Shards;
 
 /**
  * Limits the heap used by records that one shard has copied for a client connected to another shard. The client's
- * memory budget is charged only after all shards have read, and a client can send hundreds of fetches in one event loop
- * iteration, so these copies need a separate limit.
+ * memory budget is charged only after all shards have read their partitions, and a client can send hundreds of fetches
+ * in one event loop iteration, so these copies need a separate limit.
  *
- * <p>A fetch never waits for more data while it holds a copy, so the limit is reached only briefly. A fetch that hits
- * the limit omits the records that it would have had to copy.
+ * <p>A fetch never waits for more data while it holds copied records, so the memory is released quickly and the heap
+ * limit is reached only briefly. A fetch that hits the limit omits the records that it would have had to copy.
  */
 public final class CopiesInTransit {
 

@@ -6,8 +6,8 @@ import dev.seedlog.replica.fetch.ShardFetchResult.Outlook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local proxy for a {@link ShardFetch} that runs on another shard. It holds the latest result, and releases the
- * records of superseded results. It is unrelated to tiered storage.
+ * A local proxy for the part of a Fetch request that runs on another shard ({@link ShardFetch}). It holds the latest
+ * result, and releases the records of superseded results.
  */
 final class CrossShardFetch {
 

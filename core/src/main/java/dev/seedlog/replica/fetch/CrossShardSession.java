@@ -6,11 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local proxy for a session's {@link SessionPart} on another shard. It collects the changes to send to that shard.
+ * A local proxy for the part of a fetch session that another shard tracks ({@link SessionPart}). It collects the
+ * session's partition changes to send to that shard.
  *
- * <p>If all of a shard's partitions are idle, the shard has nothing to report until a partition changes. Its
- * {@link ShardFetch} then stays open after the response, and the session's next fetch reuses it without sending a
- * message. A consumer that reads from six shards therefore wakes only the shards that have new records.
+ * <p>If the client has read everything in a shard's partitions, the shard has nothing to report until a partition
+ * changes. Its {@link ShardFetch} then stays open after the response, and the session's next fetch reuses it without
+ * sending a message. A consumer that reads from six shards therefore wakes only the shards that have new records.
  */
 final class CrossShardSession {
 

@@ -3,10 +3,11 @@ package dev.seedlog.replica.fetch;
 /**
  * The order in which partitions fill a size-limited fetch response.
  *
- * <p>A follower that is catching up rejoins the ISR of one partition after another. With plain round-robin order, each
- * write to an in-sync partition would wait until every lagging partition had been served, which is a gigabyte for 1,000
- * partitions. Every second follower fetch therefore serves the in-sync partitions first. The other fetches use
- * round-robin order, because a lagging partition's oversized batch is sent only if it comes first in the response.
+ * <p>A follower that is catching up rejoins the ISRs one partition at a time, so its fetches mix in-sync and lagging
+ * partitions. With plain round-robin order, each acks=all write to an in-sync partition would wait until every lagging
+ * partition had been served: a gigabyte of data for 1,000 partitions at 1 MiB each. Every second follower fetch
+ * therefore serves the in-sync partitions first. The other fetches use round-robin order, because a lagging partition's
+ * oversized batch is sent only if it comes first in the response.
  */
 public enum FetchOrder {
     /** The partition that has waited longest for records comes first (KIP-227). */

@@ -5,7 +5,8 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition in a Fetch request: by topic id since version 13, by name before.
+ * Identifies a partition in a Fetch request. Version 13 and later use the topic id; earlier versions use the topic
+ * name.
  *
  * @param topicId {@link Uuid#ZERO} in a request with names
  * @param topic null in a request with ids

@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the partitions of this shard, for fetches that arrive here or at other shards. */
+/** Reads records from the partitions that this shard owns, regardless of which shard received the Fetch request. */
 public final class PartitionReader {
 
     /** The maximum size of one read from the object store. Unlike local records, these records use heap memory. */

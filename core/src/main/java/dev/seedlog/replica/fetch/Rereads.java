@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules another read for a waiting fetch when one of its partitions changes. After the first few changes, all
- * changes in an event loop iteration are coalesced into one read. Each read covers all partitions, so the work would
- * otherwise be quadratic in the number of partitions.
+ * changes in an event loop iteration are coalesced into one read. Each read covers all of the fetch's partitions, so
+ * the work would otherwise be quadratic in the number of partitions.
  */
 final class Rereads {
     /** Most fetches are complete after an append and the advance of the high watermark. */

@@ -3,7 +3,10 @@ package dev.seedlog.replica.fetch;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.MemoryBudget;
 
-/** Charges a cached fetch session to the memory budget. If the session is evicted, the client sends one full fetch. */
+/**
+ * Counts a cached fetch session's heap usage against the memory budget. If the session is evicted, the client sends one
+ * full fetch.
+ */
 final class SessionMemory implements MemoryAccount.Owner {
 
     private final FetchSession session;

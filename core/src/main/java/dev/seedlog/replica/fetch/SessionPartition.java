@@ -9,7 +9,10 @@ import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
-/** A partition in a fetch session, with the client's position and the offsets that it has received. */
+/**
+ * A partition in a fetch session, with the client's fetch position and the partition offsets, such as the high
+ * watermark, last sent to the client.
+ */
 public final class SessionPartition {
 
     private static final long UNSENT = -1;

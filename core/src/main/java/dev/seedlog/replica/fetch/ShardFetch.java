@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Reads this shard's partitions for a client that is connected to another shard. An initial result is sent immediately,
- * and a new result follows whenever a partition changes, until there is enough data. Each result contains all active
- * partitions.
+ * and a new result follows whenever a partition changes, until there is enough data. Each result contains all
+ * partitions that the client has not yet read to the end.
  */
 public final class ShardFetch implements Waiter {
 

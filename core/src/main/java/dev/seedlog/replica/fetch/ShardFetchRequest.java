@@ -3,7 +3,8 @@ package dev.seedlog.replica.fetch;
 import java.util.List;
 
 /**
- * Asks another shard to read, and carries the changes to that shard's {@link SessionPart} since the previous request.
+ * Asks another shard to read its partitions for a Fetch request. Carries the changes to that shard's part of the fetch
+ * session ({@link SessionPart}) since the previous request.
  *
  * @param sessionId {@link FetchSession#NOT_KEPT} if the shard should keep no state after this fetch
  * @param isIncremental whether the response omits unchanged partitions

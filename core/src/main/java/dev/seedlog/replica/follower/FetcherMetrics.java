@@ -10,7 +10,7 @@ import dev.seedlog.metric.MetricValue;
 import java.util.Collection;
 import java.util.List;
 
-/** The metrics of replicas that copy another log: followers, and replicas that move to another log directory. */
+/** Fetcher metrics for follower replicas and for replicas that are being moved to another log directory. */
 public final class FetcherMetrics {
 
     private static final String SERVER = "kafka.server";

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Repairs a follower's corrupt log. Decides whether the next fetch re-reads the corrupt range, using
  * {@link RangeRefetch}, or continues from the log end offset. An instance lasts for one leader epoch.
  *
- * <p>A follower that is re-reading a corrupt range stays out of the ISR until its log is intact. However, the leader
- * may be corrupt too, and know of no intact ISR member. For a compacted log, the follower then defers the repair and
- * rejoins the ISR, so that the partition stays writable. An occasional fetch checks whether the leader has been
- * repaired.
+ * <p>A follower that is re-reading a corrupt range stays out of the ISR until its log is intact. However, the leader's
+ * log may be corrupt too, with no ISR member known to have an intact copy. For a compacted log, the follower then
+ * defers the repair and rejoins the ISR, so that the partition stays writable. An occasional fetch checks whether the
+ * leader has been repaired.
  */
 final class FollowerRepair {
 

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds the requests of followers, in the newest versions. */
+/** Builds the requests that a follower sends to its leader, using the latest API versions. */
 final class FollowerRequests {
 
     private final FollowerSettings settings;

@@ -6,7 +6,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 
 /**
- * The settings of followers.
+ * The replica fetcher settings.
  *
  * @param brokerId this broker
  * @param waitMs {@code replica.fetch.wait.max.ms}
@@ -14,7 +14,7 @@ import dev.seedlog.base.config.NodeConfig;
  * @param partitionMaxBytes {@code replica.fetch.max.bytes}
  * @param responseMaxBytes {@code replica.fetch.response.max.bytes}
  * @param backoffNanos {@code replica.fetch.backoff.ms}
- * @param timeoutNanos {@code replica.socket.timeout.ms}, counted after the wait
+ * @param timeoutNanos {@code replica.socket.timeout.ms}, which is added to the fetch's maximum wait time
  */
 public record FollowerSettings(int brokerId, int waitMs, int minBytes, int partitionMaxBytes, int responseMaxBytes,
         long backoffNanos, long timeoutNanos) {

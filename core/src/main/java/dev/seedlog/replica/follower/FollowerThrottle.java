@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Excludes throttled partitions from the fetches while the rate is exceeded (KIP-73). Partitions whose replica is in
- * sync are never excluded, because producers wait for them.
+ * Excludes throttled partitions from a follower's Fetch requests while the replication throttle rate is exceeded
+ * (KIP-73). A partition is never excluded while this follower is in its ISR, because that would delay acks=all
+ * producers.
  */
 final class FollowerThrottle {
 

@@ -7,11 +7,12 @@ import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs the original contents of a corrupt range from the leader's batches.
+ * Reconstructs the original contents of a corrupt range in a follower's log from the leader's batches.
  *
  * <p>Without compaction, batches with the same offset and leader epoch are identical on all replicas (KIP-101). In the
- * compacted part of a log, a batch is used only if the corrupt bytes show that this replica contained it. Other batches
- * are skipped, because this replica has already compacted them away, possibly along with the tombstones for their keys.
+ * compacted part of a log, a batch from the leader is used only if it partly matches the corrupt bytes, which shows
+ * that the follower had the same batch. Other batches are skipped, because this replica has already compacted them
+ * away, possibly along with the tombstones for their keys. Restoring those batches could bring deleted keys back.
  */
 final class OriginalBatches {
 

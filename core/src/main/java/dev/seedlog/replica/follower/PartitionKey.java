@@ -2,7 +2,7 @@ package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.Uuid;
 
-/** A partition in Fetch requests. */
+/** Identifies a partition in a follower's Fetch requests. */
 record PartitionKey(Uuid topicId, int partition) {
 
     static PartitionKey of(FollowedPartition partition) {

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Refetches the first corrupt range of a follower's log, within one leader epoch. The follower fetches from that range
  * instead of from its log end offset, so the leader does not add it to the ISR.
  *
- * <p>Usually the leader has the {@link OriginalBatches}, which overwrite the corrupt bytes. Otherwise the log must be
- * truncated before the corrupt range. The valid records after the range may be the only readable copy, so the follower
- * first verifies that the leader can send all of them, without storing them.
+ * <p>Usually the leader still has the same batches ({@link OriginalBatches}), and the follower uses them to overwrite
+ * the corrupt bytes. Otherwise the log must be truncated before the corrupt range. The valid records after the range
+ * may be the only readable copy, so the follower first verifies that the leader can send all of them, without storing
+ * them.
  */
 final class RangeRefetch {
 

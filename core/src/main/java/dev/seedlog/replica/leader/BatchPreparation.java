@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Validates a produced batch, and rewrites it if the topic requires another form, such as a different compression type.
- * Both steps can pause after a bounded amount of work and continue in a later event loop iteration. The object is
- * reused for the next batch.
+ * Validates a produced batch, and rewrites it if the topic requires a different encoding, such as a different
+ * compression type. Both steps can pause after a bounded amount of work and continue in a later event loop iteration.
+ * The object is reused for the next batch.
  */
 final class BatchPreparation {
     private static final Logger LOG = LoggerFactory.getLogger(BatchPreparation.class);

@@ -1,6 +1,6 @@
 package dev.seedlog.replica.leader;
 
-/** The registrations of other brokers in the latest metadata. */
+/** Looks up other brokers' registrations in the latest cluster metadata. */
 public interface BrokerRegistrations {
 
     /** The current epoch of a broker; -1 if it is not registered. */

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues produced batches that exceed the {@link TurnBudget} of the event loop iteration in which they arrive. Later
- * batches for the same partition queue behind them, to preserve order. Only deferred batches have to be copied out of
- * the receive buffer.
+ * Queues produced batches that cannot be processed within the work limit ({@link TurnBudget}) of the event loop
+ * iteration in which they arrive. Later batches for the same partition queue behind them, to preserve order. Only
+ * deferred batches have to be copied out of the receive buffer.
  */
 public final class DeferredAppends {
     /**

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends AlterPartition requests for a {@link PartitionLeader}, one at a time. A request changes the ISR, or proposes
- * the current ISR again in order to verify the leadership or to complete a reassignment.
+ * the current ISR again in order to confirm that this broker is still the leader or to complete a reassignment.
  */
 final class IsrProposer {
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Appends batches and transaction markers for all partition leaders on a shard, one batch at a time. It checks
- * min.insync.replicas, the producer's transaction state and the producer id limit, and then queues the batch in the
- * log. The append methods are documented in {@link PartitionLeader}.
+ * min.insync.replicas, the producer's transaction state and the limit on the number of tracked producer ids, and then
+ * queues the batch in the log. The append methods are documented in {@link PartitionLeader}.
  */
 public final class LeaderAppender {
 

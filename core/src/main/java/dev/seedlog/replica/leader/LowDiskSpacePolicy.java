@@ -18,13 +18,14 @@ import org.slf4j.LoggerFactory;
  * report that condition in their fetch requests.
  *
  * <p>If at least {@code min.insync.replicas} ISR members have enough space, the other members leave the ISR. A removed
- * follower receives offsets but no records, so it still applies deletions. The leader resigns last, which ensures that
- * its successor has enough space.
+ * follower receives no records, but still learns the leader's log start offset, so it can delete old segments. A leader
+ * that is low on space resigns only after such followers have left the ISR, which ensures that its successor has enough
+ * space.
  *
- * <p>Otherwise the ISR stays unchanged and Produce requests are rejected. Shrinking the ISR would stop the high
- * watermark, which would also block transaction markers and retention. For example, with three replicas and a minimum
- * of two, the first replica to run low leaves the ISR. The second replica to run low stays, and producers must wait
- * until space is freed.
+ * <p>If too few members have enough space, the ISR stays unchanged and Produce requests are rejected. Shrinking the ISR
+ * below the minimum would stop the high watermark from advancing, which would also block transaction markers and
+ * retention. For example, with three replicas and a minimum of two, the first replica to run low leaves the ISR. The
+ * second replica to run low stays, and producers must wait until space is freed.
  */
 public final class LowDiskSpacePolicy {
 

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A DeleteRecords request that waits until all live replicas have advanced their log start offset. A partition is
  * finished when
  * <ul>
- * <li>it was rejected;
- * <li>or the low watermark has reached the offset;
+ * <li>the deletion was rejected;
+ * <li>or the low watermark has reached the requested offset;
  * <li>or the leader epoch has ended;
  * <li>or the request has timed out.
  * </ul>

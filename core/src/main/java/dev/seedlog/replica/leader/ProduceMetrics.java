@@ -11,7 +11,7 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.metrics.TopicMeter;
 
-/** Counts the appends of producers and why they failed. */
+/** Counts producer appends, and counts failed appends by cause. */
 final class ProduceMetrics {
 
     /** The position of the magic byte in every message format. A rejected batch may be shorter than its header. */

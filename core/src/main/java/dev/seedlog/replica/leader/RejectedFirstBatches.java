@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Keeps the order of idempotent producers whose first batch was rejected with a retriable error. A log accepts any
+ * Preserves batch order when an idempotent producer's first batch is rejected with a retriable error. A log accepts any
  * sequence from an unknown producer, so a later in-flight batch could overtake the retry once the error clears.
  */
 final class RejectedFirstBatches {

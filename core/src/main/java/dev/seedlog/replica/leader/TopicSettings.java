@@ -4,7 +4,7 @@ import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.ValidationRules;
 
 /**
- * The settings of a topic that its partition leaders use.
+ * The topic-level settings that a partition leader uses.
  *
  * @param rules the validation rules for produced batches
  * @param compressionLevels the levels for recompression

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a partition's transaction verifications, one per producer, from a transaction's first batch until its marker.
- * The oldest entries are evicted, because no marker arrives if the coordinator was unavailable and the producer stopped
- * retrying.
+ * Tracks the checks with the transaction coordinator that a partition belongs to a producer's transaction (KIP-890).
+ * There is one entry per producer, kept from a transaction's first batch until its marker. The oldest entries are
+ * evicted, because no marker arrives if the coordinator was unavailable and the producer stopped retrying.
  */
 final class TransactionVerifications {
 

@@ -1,6 +1,6 @@
 package dev.seedlog.replica.metrics;
 
-/** The meters of each topic and of all topics, with Kafka's names. */
+/** The traffic rate metrics, which are reported per topic and in total under the same names as in Kafka. */
 public enum TopicMeter {
     /** Records that producers appended. */
     MESSAGES_IN("MessagesInPerSec", "messages", true),

@@ -4,7 +4,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that wait for one partition, in order of arrival. */
+/** The delayed requests, such as fetches, that are waiting for a partition to change, in order of arrival. */
 public final class WaitList {
 
     private final List<Waiter> waiters = new ArrayList<>(0);

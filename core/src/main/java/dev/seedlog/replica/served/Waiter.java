@@ -2,7 +2,7 @@ package dev.seedlog.replica.served;
 
 import dev.seedlog.wire.ErrorCode;
 
-/** A request that waits for one or several partitions. */
+/** A delayed request, such as a fetch, that is waiting for a change in one or more partitions. */
 public interface Waiter {
 
     /** An offset of the partition has changed. */

@@ -7,7 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The topic metadata stored in each manifest, so that the topic can be recreated from the object store.
+ * The topic metadata stored in each partition's remote segment manifest, so that the topic can be recreated from the
+ * object store.
  *
  * @param configs the topic's configuration overrides and its effective retention settings
  */
