@@ -5,8 +5,9 @@ package dev.seedlog.base;
  * heap. On a combined broker and controller, the heap budgets add up to the entire heap. An operator who overrides a
  * budget with a setting is responsible for keeping the total within the heap.
  *
- * <p>The process is assumed to have as much direct memory as heap. Connections may use their entire budgets in either
- * kind of memory, and the {@code DIRECT} budgets divide the remaining direct memory.
+ * <p>The process is assumed to have as much direct memory as heap. Connection buffers can be on or off the heap, so the
+ * connection budgets count in full against both kinds of memory. The {@code DIRECT} budgets divide the remaining direct
+ * memory.
  */
 public enum HeapBudget {
     /** Topics, ACLs, users and tokens. */

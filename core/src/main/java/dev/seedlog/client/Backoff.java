@@ -2,7 +2,7 @@ package dev.seedlog.client;
 
 import dev.seedlog.env.RandomSource;
 
-/** Exponential backoff: each failure doubles the delay, up to a limit, with 20% jitter. */
+/** Exponential backoff: each failure doubles the delay, up to a maximum delay, with 20% jitter. */
 public final class Backoff {
 
     private static final int JITTER_PERCENT = 20;

@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to one broker. It asks for the supported API versions first, and reconnects with a backoff until it is
- * stopped.
+ * A client's connection to one broker. The channel sends ApiVersions after connecting, and keeps reconnecting with a
+ * backoff until it is stopped.
  */
 public final class ClientChannel {
 

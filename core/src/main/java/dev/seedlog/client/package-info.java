@@ -1,6 +1,6 @@
 /**
  * Seedlog's own Kafka clients: a producer, a consumer, a group member and an admin client. They are event-driven state
- * machines built on the {@code env} interfaces, so they can run wherever a shard can, most importantly in the
+ * machines built on the {@code env} interfaces, so they run on the same event loops as broker code, including in the
  * simulator.
  *
  * <p>{@code ClusterClient} keeps one connection to each broker and a separate connection to each coordinator, so that a

@@ -1,6 +1,9 @@
 package dev.seedlog.env;
 
-/** Why a connection was closed. The first five reasons are external; the rest are decisions made by this node. */
+/**
+ * Why a connection was closed. The first five reasons are external; the rest mean that this node chose to close the
+ * connection.
+ */
 public enum CloseReason {
     /** The peer closed the connection. */
     PEER_CLOSED,

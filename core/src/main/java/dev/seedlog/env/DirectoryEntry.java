@@ -1,7 +1,7 @@
 package dev.seedlog.env;
 
 /**
- * An entry of a directory.
+ * An entry in a directory listing.
  *
  * @param name the name within the directory
  * @param directory whether it is a directory

@@ -7,11 +7,11 @@ import dev.seedlog.base.Nanos;
  * A reservation of node-wide memory for processing a record that is too large for its shard's memory budgets.
  * Reservations make the maximum record size depend on the heap size rather than on the number of shards.
  *
- * <p>All reservations come from {@link HeapBudget#LARGE_RECORDS}, limited to the memory that stored state and clients
- * leave unused. An operation needs more memory as it proceeds: a 100 MB frame is copied, decompressed and recompressed.
- * New requests may therefore fill only one third of the limit, and reads of stored batches two thirds. The remainder
- * allows operations in progress to finish. A reservation may exceed its fraction if the total of all other reservations
- * is small.
+ * <p>All reservations come from {@link HeapBudget#LARGE_RECORDS}, and their total is also limited to the heap that
+ * stored state (such as groups and producer ids) and client connections leave unused. An operation needs more memory as
+ * it proceeds: a 100 MB frame is copied, decompressed and recompressed. New requests may therefore fill only one third
+ * of the reservable memory, and batches read from a log only two thirds. The remainder allows operations in progress to
+ * finish. A reservation may exceed its fraction if the total of all other reservations is small.
  *
  * <p>There is no wait queue across shards, so a caller whose reservation is denied retries after {@link #RETRY_NANOS}.
  */

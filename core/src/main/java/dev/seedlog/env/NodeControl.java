@@ -2,7 +2,10 @@ package dev.seedlog.env;
 
 import dev.seedlog.base.HostPort;
 
-/** Lets a shard's program report readiness, shutdown and fatal errors to the process that hosts it. */
+/**
+ * Lets the code on a shard (an event loop thread) report readiness, shutdown and fatal errors to the process that hosts
+ * it.
+ */
 public interface NodeControl {
 
     /** The node accepts clients at this address. */

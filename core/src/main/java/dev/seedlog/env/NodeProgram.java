@@ -1,6 +1,6 @@
 package dev.seedlog.env;
 
-/** Creates the program of each shard. */
+/** Creates the {@link ShardProgram} that runs on each of a node's shards (event loop threads). */
 @FunctionalInterface
 public interface NodeProgram {
 

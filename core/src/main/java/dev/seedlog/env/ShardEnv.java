@@ -1,9 +1,9 @@
 package dev.seedlog.env;
 
 /**
- * A shard's only access to the outside world, and the basis of deterministic simulation testing. Classes in
- * {@code core} take this record, or the parts that they need, and never call the operating system directly. They
- * therefore cannot tell a real node from a simulated node.
+ * The only way for a shard (an event loop thread) to access the outside world, and the basis of deterministic
+ * simulation testing. Classes in {@code core} take this record, or the parts that they need, and never call the
+ * operating system directly. They therefore cannot tell a real node from a simulated node.
  *
  * <p>No operation blocks on the network or on a flush. Results arrive as callbacks on the shard's own thread, in a
  * later {@linkplain ShardProgram event loop iteration}. A shard's callbacks never run concurrently, so the shard's

@@ -1,8 +1,8 @@
 package dev.seedlog.env;
 
 /**
- * A file descriptor that is held in reserve so that no other code can use it up. It is released, at the latest, when
- * the node stops.
+ * A file descriptor that is held in reserve so that no other code can use it up. The descriptor is released on request
+ * or when the node stops.
  */
 public interface SpareDescriptor {
     /** Frees the descriptor immediately. */

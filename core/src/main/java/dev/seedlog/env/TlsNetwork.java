@@ -2,7 +2,7 @@ package dev.seedlog.env;
 
 import dev.seedlog.base.HostPort;
 
-/** A shard's network whose outgoing connections use TLS. */
+/** A network decorator whose outgoing connections use TLS. */
 public final class TlsNetwork extends ForwardingNetwork {
 
     private final Network network;

@@ -17,7 +17,7 @@ import dev.seedlog.wire.message.ResponseHeader;
 import java.util.function.Consumer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Encodes a client's request for the controller, together with the client's identity (Envelope 0, KIP-590). */
+/** Encodes a client's request for the controller, together with the client's identity (Envelope version 0, KIP-590). */
 public final class Envelope {
 
     private static final short PRINCIPAL_VERSION = 0;

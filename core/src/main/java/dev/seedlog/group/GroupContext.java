@@ -2,7 +2,7 @@ package dev.seedlog.group;
 
 import dev.seedlog.machine.StateMachineTimers;
 
-/** The components of one group coordinator that all group types share. */
+/** The components that all group types share within one group coordinator. */
 public record GroupContext(GroupConfig config, GroupEnv env, GroupStore groups, StateMachineTimers<GroupRecord> timers,
         GroupCoordinatorMetrics metrics) {
 }

@@ -4,8 +4,8 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 
 /**
- * The shard services that the group coordinator depends on. There is no clock here, because each command is given the
- * current time.
+ * The shard services that the group coordinator depends on. There is no clock here, because each coordinator operation
+ * is passed the current time.
  *
  * @param random generates member ids
  * @param probes receives rebalance events

@@ -7,8 +7,8 @@
  * package manages committed offsets independently of the group type. Start reading in {@code machine}, which combines
  * these parts into the coordinator's replicated state machine.
  *
- * <p>Timers and members that are still joining are not persisted. They are lost on coordinator failover, which clients
- * expect.
+ * <p>The coordinator persists neither its timers nor the members that are still joining a group. Both are lost on
+ * coordinator failover, which clients expect.
  */
 @NullMarked
 package dev.seedlog.group;

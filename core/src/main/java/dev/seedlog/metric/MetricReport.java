@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A point-in-time snapshot of the metrics of a shard or a node. A shard fills in the report and then hands it over to
- * the thread that serves the monitoring system.
+ * A point-in-time snapshot of shard-level or node-level metrics. A shard (an event loop thread) fills in the report and
+ * then hands it over to the thread that serves the monitoring system.
  */
 public final class MetricReport {
 

@@ -1,8 +1,8 @@
 package dev.seedlog.metric;
 
 /**
- * Limits for the metrics endpoint ({@code seedlog.metrics.port}). Both the metrics server and the node's file
- * descriptor budget depend on these limits.
+ * The connection limit for the metrics endpoint ({@code seedlog.metrics.port}). Both the metrics server and the node's
+ * file descriptor budget depend on this limit.
  */
 public final class MetricsPort {
 

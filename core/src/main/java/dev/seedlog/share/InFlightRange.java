@@ -3,7 +3,7 @@ package dev.seedlog.share;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Consecutive offsets of {@link InFlightRecords} that have the same state. */
+/** A range of consecutive offsets in {@link InFlightRecords} that have the same delivery state. */
 final class InFlightRange {
 
     long firstOffset;

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An {@link Acquisition} locks records for a member and increments their delivery counts. The member then accepts,
  * releases or rejects each record. An expired lock counts as a release. A released record that has reached the delivery
- * limit is archived. The start offset advances past records that are done (acknowledged or archived). The window has a
- * maximum length, which keeps the state small but means that one slow record eventually stalls the partition.
+ * count limit is archived. The start offset advances past records that are done (acknowledged or archived). The window
+ * has a maximum length, which keeps the state small but means that one slow record eventually stalls the partition.
  *
- * <p>Every change except a lock is persisted. A change takes effect in memory immediately and gets a sequence number.
- * The caller persists the {@link #unwritten} changes, one write at a time, and confirms an acknowledgement to the
- * member once the corresponding change is {@link #written}. Changes are never rolled back: if a write is fenced, the
- * caller discards this object and reloads the state. In Kafka, rollbacks have raced with timeouts and with changes to
- * the log start offset (KAFKA-19476).
+ * <p>Every delivery state change except acquiring a lock is persisted. A change takes effect in memory immediately and
+ * gets a sequence number. The caller persists the {@link #unwritten} changes, one write at a time, and confirms an
+ * acknowledgement to the member once the corresponding change is {@link #written}. Changes are never rolled back: if a
+ * write is fenced, the caller discards this object and reloads the state. In Kafka, rollbacks have raced with timeouts
+ * and with changes to the log start offset (KAFKA-19476).
  *
  * <p>Invariants:
  *

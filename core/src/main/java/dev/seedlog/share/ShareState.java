@@ -9,8 +9,8 @@ import java.util.List;
  * @param leaderEpoch the epoch of the last leader that has read the state; it fences earlier leaders
  * @param startOffset all records below this offset are done (acknowledged or archived); unset until a leader applies
  *     {@code share.auto.offset.reset}
- * @param deliveryCompleteCount the number of records from the start offset on that are done too (KIP-1226)
- * @param batches the records from the start offset on that were delivered; a change lists only the ranges that changed
+ * @param deliveryCompleteCount the number of records at or above the start offset that are also done (KIP-1226)
+ * @param batches the delivered records at or above the start offset; a change lists only the ranges that changed
  */
 public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
         List<StateBatch> batches) {

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The share coordinator's state machine. It holds the state of every share partition that maps to one partition of
  * {@code __share_group_state}.
  *
- * <p>That topic is not compacted, because a share partition's state consists of a snapshot plus all later updates.
- * Instead, the coordinator writes a new snapshot for a share partition after a number of updates or a period of time,
- * and the log is deleted below the oldest snapshot that is still needed.
+ * <p>{@code __share_group_state} is not compacted, because a share partition's state consists of a snapshot plus all
+ * later updates. Instead, the coordinator writes a new snapshot for a share partition after a number of updates or a
+ * period of time, and the log is deleted below the oldest snapshot that is still needed.
  *
  * <p>Two epochs fence stale writers. A partition leader sends its leader epoch when it reads the state, after which
  * earlier leaders can no longer write. An offset reset increases the state epoch, so the current leader must read the

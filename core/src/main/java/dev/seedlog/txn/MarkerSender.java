@@ -1,6 +1,6 @@
 package dev.seedlog.txn;
 
-/** Writes commit or abort markers to a transaction's partitions. Each state machine has its own sender. */
+/** Writes commit or abort markers to a transaction's partitions. Each transaction coordinator has its own sender. */
 public interface MarkerSender {
 
     /**

@@ -21,8 +21,9 @@ import dev.seedlog.wire.ErrorCode;
  * *Abort          INVALID_TXN_STATE  INVALID_TXN_STATE  aborts             NONE
  * </pre>
  *
- * <p>An abort bumps the epoch even when no transaction is ongoing, because a delayed request could still add a
- * partition. While markers are being written, the current producer gets CONCURRENT_TRANSACTIONS.
+ * <p>An abort bumps the epoch even when no transaction is ongoing, because a delayed request with the old epoch could
+ * otherwise still add a partition and start a transaction. While markers are being written, the current producer gets
+ * CONCURRENT_TRANSACTIONS.
  */
 final class TransactionEnd {
 

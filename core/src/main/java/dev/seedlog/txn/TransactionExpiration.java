@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Aborts transactions after their timeout, and removes transactional ids that have been idle for too long.
  *
- * <p>Transaction timeouts restart after a coordinator failover. They use the coordinator's monotonic clock, because
- * wall clocks differ between brokers and can jump.
+ * <p>Transaction timeouts use the coordinator's monotonic clock, because wall clocks differ between brokers and can
+ * jump. The timeouts therefore restart after a coordinator failover.
  */
 final class TransactionExpiration {
 

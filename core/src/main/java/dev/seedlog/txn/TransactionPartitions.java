@@ -19,8 +19,8 @@ import java.util.TreeSet;
  * Adds partitions to transactions, and lets partition leaders verify that a partition has been added.
  *
  * <p>A producer may start its next transaction while the markers for the previous transaction are still being written.
- * The coordinator then holds the request for a few milliseconds, because returning CONCURRENT_TRANSACTIONS immediately
- * would cost the producer a retry backoff on every transaction.
+ * The coordinator then holds the AddPartitionsToTxn request for a few milliseconds, because returning
+ * CONCURRENT_TRANSACTIONS immediately would cost the producer a retry backoff on every transaction.
  */
 final class TransactionPartitions {
 

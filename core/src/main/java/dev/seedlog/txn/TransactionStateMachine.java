@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction coordinator's state machine for one partition of {@code __transaction_state}. It holds the state of
- * the partition's transactional ids and provides a command for each transaction API.
+ * the partition's transactional ids and provides an operation for each transaction API.
  */
 public final class TransactionStateMachine implements CoordinatorStateMachine<TransactionRecord> {
 

@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import java.util.Locale;
 
-/** A group of message definitions from the same source, and the Java package for the generated classes. */
+/** Pairs a set of message definitions from one source with the Java package for their generated classes. */
 enum DefinitionSet {
     /** Requests, responses, headers, control records, and what clients say to each other. */
     CLIENTS("message"),

@@ -3,7 +3,7 @@ package dev.seedlog.generator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Generates the members that the record type enums have in common. */
+/** Generates the class members shared by the API enum and the two record type enums. */
 final class TableMembers {
 
     private final JavaText text;

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Generates {@code topicAccessors()} for requests and responses with exactly one list of topics. A topic is a structure
- * with a topic name and exactly one list of partitions. Kafka's definitions name these fields differently from API to
- * API.
+ * Generates {@code topicAccessors()} for requests and responses with exactly one list of topics. The generator
+ * recognizes a topic as a structure with a topic name and exactly one list of partitions. The accessors are needed
+ * because Kafka's definitions name these fields differently from API to API.
  */
 final class TopicAccessorEmitter {
 

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The code generator's entry point. Generates all message classes, and the enums of APIs and record types. */
+/**
+ * The code generator's entry point. Generates all message classes, and the enums that list the APIs and the record
+ * types.
+ */
 public final class WireGenerator {
 
     private final OutputDirectory output;

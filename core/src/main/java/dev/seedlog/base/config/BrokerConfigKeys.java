@@ -1,6 +1,6 @@
 package dev.seedlog.base.config;
 
-/** The implemented broker configurations. The resource {@code keys.tsv} documents them. */
+/** The broker configuration keys that Seedlog implements. The resource {@code keys.tsv} documents them. */
 public final class BrokerConfigKeys {
 
     public static final ConfigKey ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MAX_MS =

@@ -2,7 +2,10 @@ package dev.seedlog.base.config;
 
 import java.util.List;
 
-/** An invalid configuration. Each problem names the key, the value, the accepted values and the source. */
+/**
+ * Thrown when a configuration is invalid. Each reported problem gives the key, the invalid value, the accepted values
+ * and where the value was set.
+ */
 public final class ConfigException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,7 +1,7 @@
 package dev.seedlog.base.config;
 
 /**
- * A broker key that provides the default of a topic key.
+ * A broker config that provides the default value for a topic config.
  *
  * @param name the broker key
  * @param factor the factor from the broker key's unit to the topic key's: 3,600,000 from hours to milliseconds

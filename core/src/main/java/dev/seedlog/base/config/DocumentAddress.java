@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url an address with the scheme file, http or https
  * @param tls the trust store and key store for https; null for the JDK's defaults
- * @param connectTimeoutMs {@code sasl.authentication.connect.timeout.ms}; 0 for none
- * @param readTimeoutMs {@code sasl.authentication.read.timeout.ms}; 0 for none
+ * @param connectTimeoutMs {@code sasl.login.connect.timeout.ms}; 0 for none
+ * @param readTimeoutMs {@code sasl.login.read.timeout.ms}; 0 for none
  */
 public record DocumentAddress(String url, @Nullable TlsConfig tls, int connectTimeoutMs, int readTimeoutMs) {
 

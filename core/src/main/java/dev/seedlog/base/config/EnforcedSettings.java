@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * Rejects settings that are meant to restrict clients but would have no effect, because ignoring such a setting would
- * allow what the operator meant to forbid. Other ineffective settings only produce a warning, because Kafka starts with
- * them.
+ * allow what the operator meant to forbid. Other ineffective settings only produce a warning, because Kafka also
+ * accepts them at startup.
  */
 public final class EnforcedSettings {
 

@@ -14,10 +14,11 @@ import java.util.TreeSet;
 
 /**
  * Reads configurations from environment variables: {@code KAFKA_NUM_PARTITIONS} or {@code KAFKA_CFG_NUM_PARTITIONS}
- * sets {@code num.partitions}. One underscore means a dot, two an underscore, three a dash.
+ * sets {@code num.partitions}. In a variable name, one underscore stands for a dot, two for an underscore, and three
+ * for a dash.
  *
  * <p>Other variables may have the same prefix, such as {@code KAFKA_PORT=tcp://10.0.0.1:9092} in a container next to a
- * service named kafka. So variables without a matching key are ignored with a warning.
+ * service named kafka. Variables that match no configuration key are therefore ignored with a warning.
  *
  * @param entries the entries by key name; {@code KAFKA_CFG_} has precedence over {@code KAFKA_}
  * @param ignored the names of ignored variables, sorted, excluding the variables that start scripts read

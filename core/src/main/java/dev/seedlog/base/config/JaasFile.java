@@ -2,7 +2,7 @@ package dev.seedlog.base.config;
 
 import java.util.List;
 
-/** The JAAS configuration file named by the system property {@code java.security.auth.authentication.config}. */
+/** The JAAS configuration file named by the system property {@code java.security.auth.login.config}. */
 @FunctionalInterface
 public interface JaasFile {
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed name of a configuration that overrides a broker key for one listener: {@code listener.name.NAME.KEY}, or
+ * The parsed name of a setting that overrides a broker config for one listener: {@code listener.name.NAME.KEY}, or
  * {@code listener.name.NAME.MECHANISM.KEY} for one SASL mechanism.
  *
  * @param listener the name of the listener as written; as in Kafka, only lower case has an effect

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value of {@code share.auto.offset.reset}: where a share group starts in a partition that it has never read.
  *
- * @param durationMs the age of the first record, for BY_DURATION
+ * @param durationMs for BY_DURATION, how far back in time the group starts reading
  */
 public record OffsetReset(Strategy strategy, long durationMs) {
 

@@ -1,6 +1,6 @@
 package dev.seedlog.base.config;
 
-/** The roles of a node (KIP-500). */
+/** The roles that a node can have in {@code process.roles} (KIP-500). */
 public enum ProcessRole {
     /** Serves partitions, groups and transactions. */
     BROKER,

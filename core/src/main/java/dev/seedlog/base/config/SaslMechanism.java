@@ -2,7 +2,9 @@ package dev.seedlog.base.config;
 
 import java.util.Optional;
 
-/** The supported SASL mechanisms, with the name of Kafka's login module in {@code sasl.jaas.config}. */
+/**
+ * The supported SASL mechanisms, each with the Kafka login module name that is used for it in {@code sasl.jaas.config}.
+ */
 public enum SaslMechanism {
 
     /** A password in plain text (RFC 4616). */

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param clientId {@code sasl.oauthbearer.client.credentials.client.id}; null for a file
  * @param clientSecret {@code sasl.oauthbearer.client.credentials.client.secret}; null for a file
  * @param scope {@code sasl.oauthbearer.scope}; null for none
- * @param retryBackoffMs {@code sasl.authentication.retry.backoff.ms}
- * @param retryBackoffMaxMs {@code sasl.authentication.retry.backoff.max.ms}
+ * @param retryBackoffMs {@code sasl.login.retry.backoff.ms}
+ * @param retryBackoffMaxMs {@code sasl.login.retry.backoff.max.ms}
  */
 public record TokenEndpoint(DocumentAddress address, @Nullable String clientId, @Nullable String clientSecret,
         @Nullable String scope,

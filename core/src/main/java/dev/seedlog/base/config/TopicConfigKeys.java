@@ -1,6 +1,6 @@
 package dev.seedlog.base.config;
 
-/** The implemented topic configurations. The resource {@code keys.tsv} documents them. */
+/** The topic configuration keys that Seedlog implements. The resource {@code keys.tsv} documents them. */
 public final class TopicConfigKeys {
 
     public static final ConfigKey CLEANUP_POLICY = key("cleanup.policy");

@@ -1,4 +1,4 @@
-/** Reads and writes the small JSON files in the data directories, using jackson-core. */
+/** Reads and writes the JSON files that a node keeps in its data directories, using jackson-core. */
 @NullMarked
 package dev.seedlog.base.json;
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Admin calls for Seedlog's partition balancer. Each call is sent as a tagged field in a reassignment request that
- * lists no partitions. A controller without the balancer therefore changes nothing, and the call fails with
- * UNSUPPORTED_VERSION. All calls are safe to retry.
+ * lists no partitions. A controller without the balancer ignores the field and sees an empty request, so nothing
+ * changes, and the call fails with UNSUPPORTED_VERSION. All calls are safe to retry.
  */
 public final class BalancerCalls {
     /** A plan waits for the sizes of all brokers, and for other plans. */

@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The admin calls that describe the brokers of a cluster (KIP-700). */
+/** Admin calls that describe a cluster's brokers (KIP-700). */
 public final class ClusterCalls {
 
     /** The first version that can include fenced brokers (KIP-1073). */

@@ -46,7 +46,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Admin calls about classic, consumer and streams groups. */
+/** Admin calls for classic, consumer and streams groups. */
 public final class GroupCalls {
 
     /** The last version of OffsetCommit and OffsetFetch that names topics. Later ones have topic ids. */

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Admin calls about the metadata quorum (KIP-595, KIP-853). */
+/** Admin calls for the metadata quorum (KIP-595, KIP-853). */
 public final class QuorumCalls {
 
     private static final String TOPIC = "__cluster_metadata";

@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Admin calls about the records of a partition. */
+/** Admin calls that operate on a partition's records. */
 public final class RecordCalls {
 
     /** Requests the log end offset. */

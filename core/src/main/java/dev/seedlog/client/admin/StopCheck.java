@@ -19,12 +19,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether a node can be stopped safely, by querying the cluster for the node's {@link StopCost}. The check uses
- * only Apache Kafka APIs. It takes no lock, so two concurrent checks may each approve a stop.
+ * Checks whether a node can be stopped safely, by querying the cluster to find how stopping the node would affect
+ * availability ({@link StopCost}). The check uses only Apache Kafka APIs. It takes no lock, so two concurrent checks
+ * may approve stopping two different nodes.
  *
  * <p>Cluster metadata alone is not enough, because a node that has just crashed still appears to be alive. The check
- * therefore waits to see a fresh fetch from each voter, and sends a request to each broker. Metadata also omits topics
- * that the user is not authorized to describe. The check fails if it finds such a topic in the node's log directories.
+ * therefore waits to see a fresh fetch from each metadata quorum voter, and sends a request to each broker. Metadata
+ * also omits topics that the user is not authorized to describe. The check fails if it finds such a topic in the node's
+ * log directories, because it cannot tell whether that topic would stay available.
  */
 public final class StopCheck {
 

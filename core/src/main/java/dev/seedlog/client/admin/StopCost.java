@@ -20,10 +20,10 @@ import java.util.function.IntPredicate;
  * The availability that the cluster would lose if a given node stopped now. {@link StopCheck} gathers the inputs.
  *
  * <p>A partition needs {@code min.insync.replicas} replicas in its ISR, and the metadata quorum needs a majority of its
- * voters. A stop that leaves fewer than that costs availability. The stop should be postponed only if another replica
- * is lagging, because only then would waiting help. For example, with three replicas and a minimum ISR of two, stopping
- * node 1 must wait while node 3 catches up. A topic with a single replica goes offline whenever its broker restarts, so
- * it is reported but does not block the stop (strimzi-kafka-operator#2964).
+ * voters. Stopping a node reduces availability if it leaves fewer replicas or voters than that. The stop should be
+ * postponed only if another replica is lagging, because only then would waiting help. For example, with three replicas
+ * and a minimum ISR of two, stopping node 1 must wait while node 3 catches up. A topic with a single replica goes
+ * offline whenever its broker restarts, so it is reported but does not block the stop (strimzi-kafka-operator#2964).
  *
  * @param partitions the partitions that the stop leaves with too few replicas in sync
  * @param quorum present if the stop leaves the quorum without a majority

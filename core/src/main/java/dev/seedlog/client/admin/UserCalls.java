@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Admin calls about the SCRAM credentials of users (KIP-554). */
+/** Admin calls that manage users' SCRAM credentials (KIP-554). */
 public final class UserCalls {
 
     private UserCalls() {

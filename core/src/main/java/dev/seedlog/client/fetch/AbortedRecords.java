@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the fetched batches that belong to aborted transactions. An aborted transaction extends from its first
- * offset to its producer's next marker, so batches must be checked in offset order.
+ * offset to its producer's next transaction marker, so batches must be checked in offset order.
  */
 final class AbortedRecords {
 

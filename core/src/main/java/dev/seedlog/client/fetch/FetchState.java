@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
 
-/** The state of one fetched partition. */
+/** The consumer's fetch state for one partition. */
 final class FetchState {
 
     /** Fetch from the leader. */

@@ -10,7 +10,7 @@ package dev.seedlog.client.fetch;
  * @param sessions whether to use incremental fetch sessions (KIP-227)
  * @param retryBackoffNanos the delay after an error
  * @param readCommitted {@code isolation.level=read_committed}
- * @param rack {@code client.rack}, to fetch from a near replica (KIP-392); empty to fetch from leaders only
+ * @param rack {@code client.rack}, to fetch from a nearby replica (KIP-392); empty to fetch from leaders only
  */
 public record FetcherSettings(int maxWaitMs, int minBytes, int maxBytes, int partitionMaxBytes, boolean sessions,
         long retryBackoffNanos, boolean readCommitted, String rack) {

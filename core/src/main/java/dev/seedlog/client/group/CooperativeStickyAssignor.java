@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assigns partitions evenly and moves as few as possible. A member's partition count exceeds another member's by at
  * most one, unless the other member does not subscribe to any of those partitions. A partition that has to move is not
- * assigned in this round (KIP-429): its owner revokes it and joins again, and the next round assigns it.
+ * assigned in the current rebalance (KIP-429): its owner revokes it and rejoins, and the next rebalance assigns it.
  */
 final class CooperativeStickyAssignor implements GroupAssignor {
 

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * the queue are in flight, so retries preserve ordering.
  *
  * <p>An idempotent producer keeps only one batch in flight until the current leader has acknowledged a batch with the
- * current producer id and epoch, and returns to that limit after a failed attempt. This is because a leader with no
- * state for a producer accepts any starting sequence number (KIP-360): if the first batch were lost on its way to a new
- * leader, the second batch would be appended without it. An acknowledgement from a previous leader is not enough,
- * because the current leader may have an empty log.
+ * current producer id and epoch, and returns to one in-flight batch after a failed attempt. This is because a leader
+ * with no state for a producer accepts any starting sequence number (KIP-360): if the first batch were lost on its way
+ * to a new leader, the second batch would be appended without it. An acknowledgement from a previous leader is not
+ * enough, because the current leader may have an empty log and thus no producer state.
  *
  * <p>A batch is never sent {@code maxInFlight} or more positions ahead of the oldest unacknowledged batch, even if the
  * batches in between have been acknowledged. A leader remembers only a producer's last five batches, and must still be

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an offset range from each partition, or a given number of records, and then closes. It can run standalone or in
- * a consumer group. In a group, it commits offsets for exactly the records that the listener has flushed.
+ * a consumer group. In a group, it commits offsets for exactly the records that its {@link RangeListener} has flushed
+ * to the output.
  */
 public final class RangeConsumer implements ClosingConsumer {
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Specifies which records a {@link RangeConsumer} reads.
  *
  * @param starts the first offset of each partition. In a group, a committed offset takes precedence
- * @param ends the offset after the last record of each partition; empty to read without an end
- * @param maxRecords the limit for all partitions together
+ * @param ends the offset after the last record of each partition; empty to read indefinitely
+ * @param maxRecords the maximum number of records to read across all partitions
  * @param followsTopics whether partitions that are added to the topics are read, too
  * @param group null to read all partitions without a group
  * @param stallNanos the time without a response after which a partition or the group counts as stalled

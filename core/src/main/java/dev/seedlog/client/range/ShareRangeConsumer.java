@@ -20,9 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a given number of records in a share group, and then closes. It accepts exactly the records that the listener
- * has flushed. Acquiring a record uses up one of its delivery attempts, so the consumer never acquires more records
- * than requested, and it still delivers the records from a fetch that is in flight when it closes.
+ * Reads a given number of records in a share group, and then closes. It acknowledges with ACCEPT exactly the records
+ * that its {@link RangeListener} has flushed to the output. Acquiring a record uses up one of its delivery attempts, so
+ * the consumer never acquires more records than requested, and it still delivers the records from a fetch that is in
+ * flight when it closes.
  */
 public final class ShareRangeConsumer implements ClosingConsumer {
 

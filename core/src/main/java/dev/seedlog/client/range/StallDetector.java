@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports, once per stall, when a consumer stops making progress on a partition or with its group. The detector counts
- * timer ticks instead of elapsed time, so that time spent blocked in the consumer's listener is not mistaken for a
- * stall.
+ * Reports, once per stall, when a consumer stops making progress in reading a partition or in communicating with its
+ * group coordinator. The detector counts timer ticks instead of elapsed time, so that time spent blocked in the
+ * consumer's listener is not mistaken for a stall.
  */
 final class StallDetector {
 

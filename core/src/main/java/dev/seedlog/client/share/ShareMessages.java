@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Builds the ShareFetch and ShareAcknowledge messages of a member. */
+/** Builds a share consumer's ShareFetch and ShareAcknowledge requests. */
 record ShareMessages(ShareConsumerSettings settings, String memberId) {
 
     /** The first version of both APIs with acquire modes and renewals. */

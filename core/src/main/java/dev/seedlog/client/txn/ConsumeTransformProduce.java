@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * the new owner reads the offsets, or the group coordinator rejects its offsets as belonging to an old generation.
  *
  * <p>With the KIP-848 protocol, a member can lose a partition and regain it within the same epoch. The open transaction
- * may then commit after the consumer has already fetched the committed offset, so in that case the consumer seeks again
- * after the commit.
+ * may then commit after the consumer has already fetched the committed offset, which leaves the consumer at a stale
+ * position. In that case, the consumer seeks again after the commit.
  */
 public final class ConsumeTransformProduce {
 

@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a batch or an offset commit fails, the transaction can only be aborted. If the producer has been fenced, it
  * finds out from the coordinator's response to the abort. An abort does not wait for in-flight batches, because brokers
- * reject batches that arrive late. With protocol V1, the producer must then bump its epoch, because it no longer knows
- * the next sequence number (KIP-360).
+ * reject batches that arrive late. With transaction protocol V1, the producer must bump its epoch after such an abort,
+ * because it no longer knows the next sequence number (KIP-360).
  */
 public final class TransactionalProducer {
 

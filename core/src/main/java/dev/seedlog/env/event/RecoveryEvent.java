@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Log recovery found a problem or finished. */
+/** An event reporting that log recovery has found a problem or has finished. */
 public sealed interface RecoveryEvent extends PartitionEvent {
 
     /** A log was loaded after recovery verified its last segments. */

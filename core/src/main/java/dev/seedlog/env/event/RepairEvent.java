@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import java.util.List;
 import org.slf4j.Logger;
 
-/** A replica detected corruption or is repairing it. */
+/** An event reporting that a replica has detected log corruption or is repairing it. */
 public sealed interface RepairEvent extends PartitionEvent {
 
     /** A segment contains corrupt batches. */

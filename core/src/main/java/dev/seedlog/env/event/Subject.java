@@ -4,7 +4,8 @@ import dev.seedlog.base.TopicPartition;
 import java.util.Locale;
 
 /**
- * The entity, such as a partition or a group, that an event or a violation found by the simulator refers to.
+ * Identifies the entity, such as a partition or a group, that an event concerns. The simulator also uses subjects in
+ * the violations that it reports.
  *
  * @param kind the type of entity
  * @param name the entity's name, such as {@code orders-0}; empty for all entities of that type

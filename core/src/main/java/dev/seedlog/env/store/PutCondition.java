@@ -1,7 +1,8 @@
 package dev.seedlog.env.store;
 
 /**
- * The precondition of a conditional put: the state that the object must be in for the write to succeed.
+ * The precondition for a conditional write to the object store: the state that the object must be in for the write to
+ * succeed.
  *
  * @param version the expected version, for {@link Kind#IF_VERSION}; otherwise empty
  */

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * The state of a classic protocol group, including its members and generation. Commands modify a {@link #copy}, never
- * the stored group.
+ * The state of a classic protocol group, including its members and generation. Coordinator operations modify a
+ * {@link #copy}, never the stored group.
  */
 final class ClassicGroup implements Group {
 

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * Once all members have rejoined, or the longest rebalance timeout has expired, a new generation starts with the
  * members that joined. The group leader computes the assignment, and each member retrieves its part with SyncGroup.
  *
- * <p>The methods modify a working copy (draft) of the group, and add their records, timers and responses to the
- * decision being built.
+ * <p>The methods modify a working copy (draft) of the group, and collect the resulting log records, timer changes and
+ * responses in a {@code Decision}, which takes effect only if the records are appended to {@code __consumer_offsets}.
  */
 final class Rebalance {
 

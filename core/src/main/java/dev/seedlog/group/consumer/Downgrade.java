@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a consumer group to a classic group when only classic protocol members remain. The conversion is written
- * separately from the change that triggered it, so a failed conversion cannot prevent a dead member from being removed.
- * If the conversion's records do not fit in one batch, the group remains a consumer group.
+ * Converts a consumer group to a classic group when only classic protocol members remain. The conversion is written to
+ * the log separately from the change that triggered it, such as removing a dead member, so a failed conversion cannot
+ * block that change. If the conversion's records do not fit in one batch, the group remains a consumer group.
  *
  * <p>The new classic group starts with a rebalance, unless the only change was a static member (KIP-345) switching
  * protocols.

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the topics matched by regular expression subscriptions up to date. A subscriber's heartbeat starts a scan of
  * topic names, using that member's permissions. Timers continue a long scan, but only a heartbeat stores the result.
- * This ensures that all state growth is checked against the memory budget, which timers bypass.
+ * Storing the result grows the group's state, and the coordinator checks its memory budget for requests but not for
+ * timers.
  */
 final class RegexResolver {
 

@@ -13,8 +13,8 @@ import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how much group and offset state a {@link GroupStateMachine} decision would add, and rejects the decision if
- * that exceeds the memory budget.
+ * Enforces the group coordinator's memory budget. Estimates how much group and offset state a {@link GroupStateMachine}
+ * operation would add, and rejects the operation if the new state would not fit.
  *
  * @param ofOffsets the group type to create when an offset is committed for a group that does not exist
  */

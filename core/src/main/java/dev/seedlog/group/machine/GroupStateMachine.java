@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The group coordinator's state machine, holding the groups and committed offsets in one partition of
- * {@code __consumer_offsets}. It provides a command for each API that is common to all group types. Use {@link #of} to
- * reach the type-specific APIs.
+ * {@code __consumer_offsets}. It provides an operation for each API that is common to all group types. Use {@link #of}
+ * to reach the type-specific APIs.
  */
 public final class GroupStateMachine implements CoordinatorStateMachine<GroupRecord> {
 

@@ -5,8 +5,8 @@ import java.util.BitSet;
 
 /**
  * Collects the partitions that a member reports as owned in a request. If the request lists partitions that the member
- * does not own, only the first is kept, which is enough to fence the member. The result therefore stays small
- * regardless of the request size.
+ * does not own, only the first such partition is kept, which is enough to fence the member. The result therefore stays
+ * small regardless of the request size.
  */
 public final class Claims<K extends Comparable<K>> {
 

@@ -24,11 +24,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A pending update to a {@link ModernGroup}. Each method modifies a copy of the group and collects the records and
- * timers for that change. Nothing takes effect until {@link #finish} is called and the records are appended.
+ * timers for that change. Nothing takes effect until {@link #finish} is called and the records are appended to
+ * {@code __consumer_offsets}.
  *
- * <p>A large target assignment spans several batches, and the later batches can be lost in a failover. To make this
- * detectable, the new group epoch is written first, and the target assignment epoch is written after the members'
- * targets. After a partial write, the next coordinator sees a stale target assignment and recomputes it.
+ * <p>A large target assignment spans several record batches, and the later batches can be lost in a failover. To make
+ * this detectable, the new group epoch is written first, and the target assignment epoch is written after the members'
+ * targets. After a partial write, the next coordinator sees that the target assignment epoch is behind the group epoch,
+ * and recomputes the assignment.
  */
 public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetadata> {
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The state common to consumer, share and streams groups. A stored group is never modified: commands and log replay
- * work on a copy. The maps are persistent data structures, so copying takes constant time.
+ * The state common to consumer, share and streams groups. A stored group is never modified: coordinator operations and
+ * log replay work on a copy. The maps are persistent data structures, so copying takes constant time.
  *
  * @param <K> the type that identifies a topic in assignments
  * @param <M> the member metadata type

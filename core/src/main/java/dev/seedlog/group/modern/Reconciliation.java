@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     <td>STABLE</td><td>target epoch</td><td>gets the entire target</td></tr>
  * </table>
  *
- * <p>The first row applies even if a newer target assignment gives the partition back to the member (KAFKA-16147).
+ * <p>A member must complete a requested revocation (the first row) even if a newer target assignment gives the
+ * partition back to the member (KAFKA-16147).
  */
 public final class Reconciliation {
 

@@ -4,13 +4,13 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 
 /**
- * The committed offset of a group for a partition.
+ * A group's committed offset for one partition.
  *
  * @param offset the offset of the next record to read
  * @param leaderEpoch the leader epoch of the record before it, or -1
  * @param metadata the client's metadata
  * @param commitTimestampMs the time of the commit
- * @param expireTimestampMs the client's expiry, or -1 for the broker's retention
+ * @param expireTimestampMs the expiration time set by the client, or -1 to use the broker's offset retention
  * @param topicId the topic id at the time of the commit; zero if unknown
  */
 public record CommittedOffset(long offset, int leaderEpoch, String metadata, long commitTimestampMs,

@@ -34,8 +34,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes groups and committed offsets on request, when their retention period expires, or when the offsets' topic is
- * deleted.
+ * Deletes groups and committed offsets, either on request or when their retention period expires. Also deletes the
+ * committed offsets of deleted topics.
  */
 public final class GroupExpiration {
 

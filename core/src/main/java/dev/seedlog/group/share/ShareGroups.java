@@ -31,8 +31,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages a group coordinator's share groups. A command that returns a {@link StateChange} has only recorded the intent
- * to make that change. The caller must send the change to the share coordinators and report the result to {@link #end}.
+ * Manages a group coordinator's share groups. An operation that returns a {@link StateChange} has only recorded the
+ * intent to initialize or delete share partition state. The caller must send the change to the share coordinators and
+ * report the result to {@link #end}.
  */
 public final class ShareGroups implements Groups {
 

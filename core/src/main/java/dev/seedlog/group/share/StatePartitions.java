@@ -12,9 +12,10 @@ import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 
 /**
- * Tracks which of a share group's partitions have, or may have, state in the share coordinator. The two coordinators
- * cannot be updated atomically, so the group coordinator first records its intent, then sends the request, and finally
- * records the result. If a failover interrupts this sequence, the next heartbeat or deletion repeats the request.
+ * Tracks which of a share group's partitions have, or may have, state in the share coordinator. The group coordinator
+ * and the share coordinator cannot be updated atomically, so the group coordinator first records its intent, then sends
+ * the request, and finally records the result. If a failover interrupts this sequence, the next heartbeat or deletion
+ * repeats the request.
  *
  * @param initializing partitions whose state may or may not exist yet
  * @param initialized partitions whose state exists, and which can therefore be assigned to members

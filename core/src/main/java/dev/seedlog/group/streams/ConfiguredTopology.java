@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology resolved against the current topic metadata, which determines its tasks and missing internal topics.
+ * A topology resolved against the current topic metadata, which determines the topology's tasks and which internal
+ * topics are missing.
  *
  * @param metadataHash the hash of that topic metadata
  * @param status the reason why no tasks can be assigned; null if the topology is ready

@@ -4,7 +4,10 @@ import dev.seedlog.group.modern.Assignment;
 import java.util.List;
 import java.util.Locale;
 
-/** A subtopology id combined with a task role. Streams groups use it in place of the topic in an {@link Assignment}. */
+/**
+ * A subtopology id combined with a task role, such as active or standby. Streams groups use it in place of the topic in
+ * an {@link Assignment}.
+ */
 record TaskKey(Role role, String subtopology) implements Comparable<TaskKey> {
 
     /** The role in which a task is assigned to a member. */

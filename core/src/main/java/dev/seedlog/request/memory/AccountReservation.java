@@ -8,9 +8,10 @@ import dev.seedlog.env.Timers;
 /**
  * A reservation of node-wide heap memory that covers the large allocations of a {@link MemoryAccount}.
  *
- * <p>Other shards may be waiting for this memory but cannot evict its holder, so the account is always evicted after a
- * minute without send or receive progress. While other reservations are being denied, the account may stall for only
- * ten seconds in total. This evicts a very slow client before the requests waiting for its memory time out.
+ * <p>Other shards may be waiting for this memory but cannot evict its holder, so the holding account is always evicted
+ * (forced to free its memory) after a minute without send or receive progress. While other reservations are being
+ * denied for lack of memory, the account may stall for only ten seconds in total. This evicts a very slow client before
+ * the requests waiting for its memory time out.
  */
 final class AccountReservation {
     private static final long CHECK_NANOS = Nanos.ofSeconds(1);

@@ -3,8 +3,8 @@ package dev.seedlog.request.memory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}. A closed account
- * ignores charges.
+ * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}. Memory charged to
+ * an account after it is closed is not counted.
  */
 public final class MemoryAccount {
 

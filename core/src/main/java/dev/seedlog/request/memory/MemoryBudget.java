@@ -18,21 +18,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory that clients can consume on a shard, using backpressure first and eviction as a last resort. Each
- * connection, fetch session or cache records its usage in a {@link MemoryAccount}.
+ * connection, fetch session or cache records its usage in a {@link MemoryAccount}. Evicting an account frees its
+ * memory, for example by closing the connection.
  *
  * <ul>
  * <li>The budget is <em>short</em> when seven eighths of it are in use. Incoming request frames then wait for memory,
  *     and each connection is limited to one request at a time. Clients only notice a delay, because requests and
  *     responses that are actively being transferred soon release their memory.
  * <li>Waiting does not help when the memory is stalled, that is, held by data that is not being sent or received. If a
- *     frame is waiting and more than half of the memory is stalled, the users with the most memory are evicted. The
- *     same happens if the waiting frames themselves hold nearly all of the memory.
- * <li>The size of a decoded request or a response is not known until it has been built, so usage can exceed the limit.
+ *     frame is waiting and more than half of the memory is stalled, accounts are evicted, starting with the users that
+ *     hold the most memory. The same happens if the waiting frames themselves hold nearly all of the memory.
+ * <li>The size of a decoded request or a response is not known until it has been built, so usage can exceed the budget.
  *     The budget is then <em>exhausted</em>, and accounts are evicted before the next request is handled.
  * </ul>
  *
- * <p>Connections from other cluster nodes can use a reserve above the limit, so that clients cannot block replication
- * or the metadata quorum.
+ * <p>Connections from other cluster nodes can use reserve memory beyond the budget's normal size, so that clients
+ * cannot block replication or the metadata quorum.
  *
  * <p>A single allocation larger than a quarter of the budget is reserved from the node's heap as a {@link
  * HeapReservation}, and does not count against this budget.

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** A snapshot of per-account memory usage, from which a {@link MemoryBudget} chooses the accounts to evict. */
+/**
+ * A snapshot of per-account memory usage, from which a {@link MemoryBudget} chooses the connections, fetch sessions or
+ * caches to evict.
+ */
 final class MemorySurvey {
 
     private static final int MOVING_PART = 32;

@@ -4,9 +4,9 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory of responses that have been built but not yet handed to their connections, since eviction cannot
- * free that memory. Without this limit, a shard would build responses to all pipelined requests before the client was
- * charged for the first response.
+ * Limits the memory of responses that have been built but not yet handed to their connections, since evicting a client
+ * cannot free that memory. Without this limit, a shard would build responses to all pipelined requests before the first
+ * response was counted against the client's memory usage.
  */
 public final class ResponseBacklog {
 

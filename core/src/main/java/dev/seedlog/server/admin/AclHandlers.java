@@ -12,7 +12,8 @@ import java.util.Collections;
 
 /**
  * Handles DescribeAcls, CreateAcls and DeleteAcls, versions 1 to 3, on a node without an authorizer: the response is
- * SECURITY_DISABLED. Tools such as MirrorMaker 2 then continue without ACLs; without these APIs they would fail.
+ * SECURITY_DISABLED. Tools such as MirrorMaker 2 then continue without ACLs; those tools would fail if the APIs were
+ * not supported at all.
  */
 final class AclHandlers {
 

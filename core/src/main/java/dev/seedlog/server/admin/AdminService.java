@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Serves the APIs that read metadata or forward changes to the controller, on the first shard of a broker. */
+/**
+ * Serves the APIs that read metadata or forward changes to the controller, on a broker's first shard (event loop
+ * thread).
+ */
 public final class AdminService implements BrokerService {
 
     private final AdminApis adminApis;

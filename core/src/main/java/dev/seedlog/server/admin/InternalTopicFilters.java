@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 
 /**
  * Restricts how clients may create and expand {@linkplain InternalTopics internal topics}. An administrator may create
- * an internal topic ahead of time. By default, no client may add partitions. Doing so would remap keys to different
- * coordinators, and would give the new partitions part of the coordinator memory budget while the old partitions still
- * hold their state.
+ * an internal topic ahead of time. By default, no client may add partitions. Adding partitions would remap group ids
+ * and transactional ids to different coordinators. It would also give the new partitions part of the coordinator memory
+ * budget while the old partitions are still using that memory.
  */
 final class InternalTopicFilters {
 

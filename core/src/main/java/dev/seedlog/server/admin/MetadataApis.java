@@ -20,7 +20,9 @@ import dev.seedlog.wire.message.ListConfigResourcesResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import java.util.List;
 
-/** Registers the broker-only APIs that read cluster metadata. The first shard handles them. */
+/**
+ * Registers the broker-only APIs that read cluster metadata. The broker's first shard (event loop thread) handles them.
+ */
 final class MetadataApis {
 
     private MetadataApis() {

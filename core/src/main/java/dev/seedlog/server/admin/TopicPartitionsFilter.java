@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authorizes DescribeTopicPartitions, which requires DESCRIBE on each topic. A request for all topics is rewritten to
- * list only the topics that the client may describe, so that neither the partition limit nor the cursor reveals other
- * topics.
+ * list only the topics that the client may describe, so that neither the per-response partition limit nor the
+ * pagination cursor reveals unauthorized topics.
  */
 public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPartitionsRequest> {
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The limits for client connections.
+ * The count, request size and time limits for client connections.
  *
  * @param largestRequestBytes {@code socket.request.max.bytes}
  * @param maxConnections {@code max.connections}

@@ -2,7 +2,7 @@ package dev.seedlog.server.config;
 
 import java.util.List;
 
-/** Keys that DescribeConfigs only returns if they are set, as in Kafka. */
+/** Internal configs, which DescribeConfigs returns only if they are explicitly set, as in Kafka. */
 final class InternalKeys {
 
     private static final List<String> NAMES = List.of(

@@ -21,8 +21,9 @@ import java.util.Objects;
 import org.pcollections.TreePMap;
 
 /**
- * Validates config changes to tiered topics, and to the broker defaults that they inherit (KIP-405, KIP-950). A rule is
- * checked only if the change affects it, so an existing inconsistency does not block unrelated changes.
+ * Validates config changes to tiered topics, and to the broker defaults that they inherit (KIP-405, KIP-950). A
+ * validation rule is checked only if the change affects it, so an existing inconsistency does not block unrelated
+ * changes.
  *
  * <p>{@code remote.log.delete.on.disable} is used only here, as the user's confirmation that tiered storage may be
  * disabled for a topic.

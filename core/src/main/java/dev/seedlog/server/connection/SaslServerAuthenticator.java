@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs SASL authentication for one client connection. Invalid credentials always get the same response after the same
- * delay, which slows down password guessing and reveals nothing. A session can have a limited lifetime, in which case
- * the client must re-authenticate before it expires (KIP-368).
+ * delay, which slows down password guessing and does not reveal why authentication failed. A session can have a limited
+ * lifetime, in which case the client must re-authenticate before it expires (KIP-368).
  */
 final class SaslServerAuthenticator implements SaslAuthenticator {
 

@@ -9,9 +9,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a shard's "strangers": connections that have not authenticated yet or, on a listener without SASL, have not
- * sent a request yet. When a connection limit is reached, a stranger is closed for each new connection. This keeps idle
- * sockets from locking out other nodes or legitimate users.
+ * Tracks a shard's unidentified connections ("strangers"), which have not authenticated yet or, on a listener without
+ * SASL, have not sent a request yet. When a connection count limit is reached, an unidentified connection is closed to
+ * admit each new connection. This keeps idle sockets from locking out other nodes or legitimate users.
  */
 final class UnidentifiedConnections {
     /** The number of oldest strangers among which one is chosen, so that a choice takes constant time. */

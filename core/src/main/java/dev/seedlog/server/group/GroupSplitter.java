@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Splits a request that lists several groups across the shards that run those groups' coordinators. */
+/**
+ * Splits a multi-group request into one part per shard (event loop thread), according to which shard runs each group's
+ * coordinator.
+ */
 final class GroupSplitter<Q extends WireMessage, G, A extends WireMessage, R> extends CoordinatorSplitter<Q, G, A, R> {
 
     private final Function<Q, List<G>> groups;

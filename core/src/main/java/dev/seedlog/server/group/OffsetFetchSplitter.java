@@ -9,7 +9,10 @@ import dev.seedlog.wire.message.OffsetFetchResponse;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import java.util.List;
 
-/** Splits OffsetFetch over shards. Requests before version 8 have a single group. */
+/**
+ * Splits an OffsetFetch request across the shards (event loop threads) that run the groups' coordinators. Requests
+ * before version 8 have a single group.
+ */
 final class OffsetFetchSplitter
         extends CoordinatorSplitter<OffsetFetchRequest, OffsetFetchRequestGroup,
                 OffsetFetchResponse, OffsetFetchResponseGroup> {

@@ -26,7 +26,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends the {@link StateChange}s of share groups to the share coordinators, and records their results. */
+/**
+ * Sends requests to initialize or delete share partition state ({@link StateChange}) to the share coordinators, and
+ * records the results in the group coordinator.
+ */
 final class ShareStateChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareStateChanges.class);

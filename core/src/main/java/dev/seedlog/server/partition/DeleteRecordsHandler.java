@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DeleteRecords, versions 0 to 2 (KIP-107): advances the log start offset, at most to the high watermark. The
- * response waits until all live replicas have done so.
+ * response waits until all live replicas have advanced their log start offsets.
  */
 public final class DeleteRecordsHandler {
 

@@ -30,9 +30,10 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 adds the file system's total and free space (KIP-827),
  * and version 5 reports whether a directory is cordoned (KIP-1066).
  *
- * <p>Through Seedlog-specific tagged fields, a request can also ask for the size of quarantined data
- * ({@link QuarantineField}), failed authentications to other nodes ({@link AuthenticationFailuresField}), the object
- * store status ({@link StoreStatus}), and whether a directory is low on disk space ({@link LowOnSpaceField}).
+ * <p>Through Seedlog-specific tagged fields, a request can also ask how much data the broker has quarantined instead of
+ * deleting ({@link QuarantineField}), where the broker failed to authenticate to other nodes
+ * ({@link AuthenticationFailuresField}), what the object store's status is ({@link StoreStatus}), and whether a
+ * directory is low on disk space ({@link LowOnSpaceField}).
  */
 public final class DescribeLogDirsHandler {
 

@@ -6,8 +6,8 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 
 /**
- * Retries a request that is waiting for the object store, with increasing backoff, until a deadline. Waiting for
- * partition changes instead would retry the request on every append.
+ * Retries a request that is waiting for the object store, with increasing backoff, until a deadline. A timer triggers
+ * the retries, because waking the request whenever the partition changes would retry it on every append.
  */
 final class ObjectStoreRetry {
     private static final long MIN_DELAY_NANOS = Nanos.ofMillis(2);

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Splits Produce across shards. Other shards get a reference to the received records instead of a copy. */
+/**
+ * Splits a Produce request across the shards (event loop threads) that own the partitions. Other shards get a reference
+ * to the received records instead of a copy.
+ */
 final class ProduceSplitter
         extends TopicSplitter<ProduceRequest, TopicProduceData, PartitionProduceData,
                 ProduceResponse, TopicProduceResponse, PartitionProduceResponse> {

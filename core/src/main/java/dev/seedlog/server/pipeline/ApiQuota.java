@@ -5,7 +5,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.function.Predicate;
 
 /**
- * The quota that the requests of an API count towards.
+ * The quota that an API's requests count towards.
  *
  * @param kind the quota
  * @param exempt tests whether a request is exempt from the quota because it comes from another node

@@ -9,9 +9,9 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies connections from other cluster nodes, which are allowed to use the memory budget's reserve. A connection
- * counts as a node once it sends a request that requires CLUSTER_ACTION, so this stage must run after
- * {@link AuthorizationStage}.
+ * Identifies connections from other cluster nodes, which are allowed to use a memory reserve that ordinary clients
+ * cannot use. A connection counts as coming from a node once it sends an authorized request that requires
+ * CLUSTER_ACTION, so this stage must run after {@link AuthorizationStage}.
  */
 public final class NodeRequestStage implements RequestStage {
 

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Enforces client quotas. When a client exceeds a quota, the response carries a throttle time and the connection is
  * muted for that long (KIP-219). Requests from clients without quotas pass straight through.
  *
- * <p>Muting does not stop a client that keeps opening new connections. When a client is far over its quota, its fetches
- * therefore return no records, as in Kafka, and its produce requests are delayed. Produce requests are not rejected,
- * because later requests could then overtake the rejected request.
+ * <p>Muting a connection does not throttle a client that keeps opening new connections. When a client is far over its
+ * quota, its fetches therefore return no records, as in Kafka, and its produce requests are delayed. Produce requests
+ * are not rejected, because later requests could then overtake the rejected request.
  */
 public final class QuotaStage implements RequestStage {
 

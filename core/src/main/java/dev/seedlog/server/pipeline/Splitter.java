@@ -7,7 +7,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the requests of an API over shards, and merges the responses. It is stateless and shared by all shards.
+ * Splits an API's requests across shards (event loop threads), and merges the responses. It is stateless and shared by
+ * all shards.
  *
  * @param <Q> the request's type
  * @param <A> the response's type

@@ -7,7 +7,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
 import dev.seedlog.metric.RecentRate;
 
-/** The usage of a quota by all clients that share it. */
+/** The combined usage of all clients that share one quota. */
 final class QuotaUsage {
 
     private final UsageId id;

@@ -26,7 +26,7 @@ import org.pcollections.TreePMap;
 
 /**
  * Tracks client quotas and their usage on a shard (KIP-13, KIP-124, KIP-219). Each connection caches its quota lookup
- * until the quotas change. Shards report their usage to each other several times per second.
+ * until the quotas change. Shards report their clients' quota usage to each other several times per second.
  */
 public final class ShardQuotas implements ClientQuotas {
 

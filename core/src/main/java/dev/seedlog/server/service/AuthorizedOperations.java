@@ -2,7 +2,7 @@ package dev.seedlog.server.service;
 
 /**
  * Builds the authorized operations field of a response, which is a bit set of Kafka's AclOperation codes. Without an
- * authorizer, all operations are set.
+ * authorizer, all operations are reported as authorized.
  */
 public final class AuthorizedOperations {
 

@@ -6,7 +6,9 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.Function;
 
-/** Sends the result of a state machine command to the client as the response. */
+/**
+ * Sends the result of an operation on a replicated state machine, such as a coordinator, to the client as the response.
+ */
 public final class CommandReplies {
 
     private CommandReplies() {

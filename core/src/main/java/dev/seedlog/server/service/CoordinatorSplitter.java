@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a request that lists several groups or transactional ids across the shards that run their coordinators. The
- * merged response has one result per group or transactional id, in request order.
+ * Splits a request for several groups or transactional ids into one part per shard (event loop thread), according to
+ * which shard runs each coordinator. The merged response has one result per group or transactional id, in request
+ * order.
  *
  * @param <Q> the request's type
  * @param <K> the type of a group or transactional id in the request

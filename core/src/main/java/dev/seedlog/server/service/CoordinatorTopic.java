@@ -3,7 +3,7 @@ package dev.seedlog.server.service;
 import java.util.List;
 
 /**
- * The internal topic of a coordinator.
+ * The internal topic in which one type of coordinator stores its state.
  *
  * @param name the name of the topic
  * @param keyType the key type with which FindCoordinator asks for these coordinators

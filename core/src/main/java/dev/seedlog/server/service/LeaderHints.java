@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the current leaders to include in error responses (KIP-951), which saves clients a metadata request. The
- * hints come from this broker's metadata, so the client compares a hint's leader epoch with the epoch that it already
- * knows.
+ * hints come from this broker's metadata, which may be stale, so the client compares a hint's leader epoch with the
+ * epoch that it already knows.
  */
 public final class LeaderHints {
 

@@ -12,7 +12,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Splits requests with topics and partitions over shards, and merges the responses in the order of the request.
+ * Splits a multi-partition request across the shards (event loop threads) that own the partitions, and merges the
+ * responses in request order.
  *
  * @param <Q> the request's type
  * @param <T> a topic in the request

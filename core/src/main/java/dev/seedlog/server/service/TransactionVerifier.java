@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies with the transaction coordinators that partitions belong to open transactions (KIP-890). For clients that do
- * not add partitions themselves, the same request adds them.
+ * not send AddPartitionsToTxn themselves, the broker's request also adds the partitions to the transaction.
  */
 public final class TransactionVerifier {
 

@@ -10,7 +10,10 @@ import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Routes the requests of a shard's clients to the owning shards, according to the API table. */
+/**
+ * Routes each client request to the shards (event loop threads) that must handle it, as defined in the
+ * {@code ApiTable}.
+ */
 public final class ApiRouting implements RequestStage {
 
     /** The shard with the controller and the quorum. */

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Sends and handles messages about fetches that involve several shards. */
+/**
+ * Sends and handles the internal messages for Fetch requests whose partitions are on several shards (event loop
+ * threads).
+ */
 public final class ShardFetches implements OtherShards {
 
     private final ShardMailbox mailbox;

@@ -9,10 +9,10 @@ import java.util.List;
  * Exchanges messages between this shard and the other shards. Messages for a shard are collected during an event loop
  * iteration and sent as one batch when the iteration ends.
  *
- * <p>Acknowledgements are piggybacked on the next batch in the opposite direction, and are sent separately only when
- * many batches are unacknowledged. As a result, long-running requests do not occupy mailbox slots, and a shard is
- * rarely woken just for an acknowledgement. If the destination mailbox is full, messages are queued in order and
- * {@link #congested()} tells this shard to stop reading requests.
+ * <p>The receiving shard acknowledges message batches. Acknowledgements are piggybacked on the next batch in the
+ * opposite direction, and are sent separately only when many batches are unacknowledged. As a result, long-running
+ * requests do not occupy mailbox slots, and a shard is rarely woken just for an acknowledgement. If the destination
+ * mailbox is full, messages are queued in order and {@link #congested()} tells this shard to stop reading requests.
  */
 public final class ShardMailbox {
 

@@ -3,7 +3,10 @@ package dev.seedlog.server.shard;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.server.connection.ConnectionManager;
 
-/** Connects cross-shard request handling to a shard's event loop, and pauses client reads while a mailbox is full. */
+/**
+ * Connects cross-shard request handling to a shard's event loop, and pauses client reads while the message queue to
+ * another shard is full.
+ */
 public final class ShardWork {
 
     private final ShardMailbox mailbox;

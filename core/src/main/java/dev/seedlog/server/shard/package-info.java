@@ -3,8 +3,8 @@
  *
  * <p><b>Ownership.</b> The first shard owns the node-wide components: the log directories, the metadata quorum, the
  * controller, the broker registration and the listeners. Partitions are distributed across all shards by topic name and
- * partition number. A shard owns its partitions' logs and leader state, the coordinators for its internal topic
- * partitions, and its own connections and fetch sessions.
+ * partition number. Each shard owns the logs and leader state of its partitions, and runs the coordinators for its
+ * internal topic partitions. Each shard also has its own connections and fetch sessions.
  *
  * <p><b>Messages.</b> {@code ShardMailbox} combines everything that one shard sends to another during an event loop
  * iteration into a single batch, which is acknowledged by the next batch in the opposite direction. Delivery between

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Acquires the next records of a share partition. Reads the log in the same way as a regular Fetch, offers the batches
  * to an {@link Acquisition}, and returns the file region that contains the acquired records.
  *
- * <p>A skipped offset is never delivered, so a corrupt batch header must not cause offsets to be skipped. An offset gap
- * after a batch is therefore trusted only in a compacted log, and a transaction marker is trusted only if its checksum
- * is valid.
+ * <p>An offset that the share partition skips is never delivered to the group, so a corrupt batch header must not cause
+ * offsets to be skipped. An offset gap after a batch is therefore trusted only in a compacted log, and a transaction
+ * marker is trusted only if its checksum is valid.
  */
 final class BatchAcquirer {
 

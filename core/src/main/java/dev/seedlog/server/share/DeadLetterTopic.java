@@ -13,9 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead-letter topic that a share group has configured. The broker writes to the topic with its own permissions, so
- * two safeguards apply: the topic name must start with the broker's {@code errors.deadletterqueue.topic.name.prefix},
- * and the topic must opt in with {@code errors.deadletterqueue.group.enable}.
+ * The dead-letter topic that a share group has configured. The broker writes to the topic with its own permissions, not
+ * a client's, so two safeguards apply: the topic name must start with the broker's
+ * {@code errors.deadletterqueue.topic.name.prefix}, and the topic must opt in with
+ * {@code errors.deadletterqueue.group.enable}.
  */
 record DeadLetterTopic(String name, Config broker, BrokerShard shard) {
 

@@ -26,12 +26,13 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Writes one batch of failed records to the share group's dead-letter topic (KIP-1191). The records are first persisted
- * in the ARCHIVING state, so a new leader repeats an unfinished write, and the topic receives each record at least
- * once.
+ * Writes one batch of records that were rejected or delivered too many times to the share group's dead-letter topic
+ * (KIP-1191). The records are first persisted in the ARCHIVING state, so a new leader repeats an unfinished write, and
+ * the topic receives each record at least once.
  *
  * <p>Transient errors, such as a failover, are retried indefinitely. After any other error, the records are archived
- * without being written to the dead-letter topic, and the group continues. The records remain in the source topic.
+ * without being written to the dead-letter topic, and the share group continues consuming. The records remain in the
+ * source topic.
  */
 final class DeadLetterWrite {
 

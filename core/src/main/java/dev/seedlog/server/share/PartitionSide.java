@@ -17,7 +17,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the messages that share sessions send to this shard to acquire and acknowledge its partitions' records. */
+/** Acquires and acknowledges records in this shard's partitions, in response to messages from share sessions. */
 final class PartitionSide {
 
     private final PartitionLookup lookup;

@@ -12,8 +12,8 @@ import java.util.stream.LongStream;
  * therefore queries one shard at a time, passing on the remaining response capacity. It queries only shards that may
  * have records, and rotates the starting shard from one request to the next.
  *
- * <p>The fetch completes when it has records and no remaining shard has any, when all partitions have an error, or
- * after max_wait_ms.
+ * <p>The fetch completes when it has records and no remaining shard has more records, when all partitions have an
+ * error, or after max_wait_ms.
  */
 final class PendingShareFetch {
 

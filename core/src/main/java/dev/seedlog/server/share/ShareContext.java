@@ -8,7 +8,7 @@ import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.ShareStateClient;
 
 /**
- * The services of a shard that its share partitions depend on.
+ * The shard-level services that share partitions depend on.
  *
  * @param warnings rate-limits the log lines that clients can trigger
  */

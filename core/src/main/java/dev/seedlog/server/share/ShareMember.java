@@ -4,7 +4,7 @@ import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.share.SharePartitionKey;
 
-/** The sender of a ShareFetch or ShareAcknowledge. */
+/** The share group member that sent a ShareFetch or ShareAcknowledge request. */
 record ShareMember(String groupId, String memberId, ClientInfo client) {
 
     /**

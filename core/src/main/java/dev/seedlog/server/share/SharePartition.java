@@ -31,8 +31,9 @@ import org.slf4j.LoggerFactory;
  * the log and the share coordinator. An instance lasts for at most one leader epoch, and stays loaded while a session
  * includes the partition or while there are locks or unwritten changes.
  *
- * <p>Unloading is always safe, because it loses only locks and changes that have not been confirmed to any member. The
- * partition is therefore unloaded when the leader epoch changes, when a write is fenced, and when memory is low.
+ * <p>Unloading a share partition from memory is always safe. Only two things are lost: the acquisition locks, and any
+ * state changes that have not been confirmed to a member. The partition is therefore unloaded when the leader epoch
+ * changes, when the share coordinator fences a state write, and when memory is low.
  *
  * <p>An operator may have reset the group's offsets while an idle session kept this object loaded. A new session
  * therefore gets no records until the share coordinator has confirmed that the state is still current.

@@ -20,7 +20,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves share groups on one shard: the sessions of the shard's connections and the partitions that it leads. */
+/**
+ * Serves share groups on one shard (event loop thread). Manages the share sessions opened on the shard's connections,
+ * and the share partitions that the shard leads.
+ */
 public final class ShareService implements BrokerService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareService.class);

@@ -18,7 +18,10 @@ import java.util.function.LongFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the share sessions of this shard's connections, and their pending calls to the partitions' shards. */
+/**
+ * Tracks the share sessions opened on this shard's connections, and each session's pending calls to the shards that
+ * host its partitions.
+ */
 final class ShareSessions {
 
     private final ShareContext context;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Persists a share partition's changes through the share coordinator. Only one request is in flight at a time, so
  * writes cannot be reordered, and all changes made during one write are batched into the next write.
  *
- * <p>A failed write is retried together with all later changes. The waiting acknowledgements get an error, although
- * they may still take effect. The share partition is unloaded only if the write is fenced, or is rejected with
- * INVALID_REQUEST or UNKNOWN_TOPIC_OR_PARTITION.
+ * <p>A failed write is retried together with all later changes. Acknowledgements that were waiting for the failed write
+ * get an error, although the retry may still persist them. The share partition is unloaded only if the write is fenced,
+ * or is rejected with INVALID_REQUEST or UNKNOWN_TOPIC_OR_PARTITION.
  */
 final class StateWriter {
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the latest metrics pushed by each client. Their number and total size are capped, because clients control what
- * they push and every scrape returns all of it.
+ * Holds the latest metrics pushed by each client. The number and total size of these metrics are capped, because
+ * clients control what they push and every scrape returns all of it.
  */
 final class ShownMetrics {
 

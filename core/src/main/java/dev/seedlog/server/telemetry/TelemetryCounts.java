@@ -8,7 +8,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Telemetry request metrics, using Kafka's metric names. Kafka reports some of these metrics per client instance.
- * Seedlog reports only totals, because instance ids are chosen by clients.
+ * Seedlog reports only totals, because instance ids are chosen by clients, which could otherwise create any number of
+ * metrics.
  */
 final class TelemetryCounts {
 

@@ -17,7 +17,8 @@ import dev.seedlog.wire.message.PushTelemetryResponse;
  * itself receives them.
  *
  * <p>Clients are asked for cumulative values instead of deltas, because that is what Prometheus expects. A push that
- * exceeds the size limit only after decompression gets TELEMETRY_TOO_LARGE, whereas Kafka returns INVALID_RECORD.
+ * exceeds the maximum push size only after decompression gets TELEMETRY_TOO_LARGE, whereas Kafka returns
+ * INVALID_RECORD.
  */
 public final class TelemetryService implements BrokerService {
 

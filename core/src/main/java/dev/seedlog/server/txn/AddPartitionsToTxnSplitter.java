@@ -9,7 +9,10 @@ import dev.seedlog.wire.message.AddPartitionsToTxnResponse;
 import dev.seedlog.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnResult;
 import java.util.List;
 
-/** Splits AddPartitionsToTxn over shards. Requests before version 4 have a single transaction. */
+/**
+ * Splits an AddPartitionsToTxn request across the shards (event loop threads) that run the transactions' coordinators.
+ * Requests before version 4 have a single transaction.
+ */
 final class AddPartitionsToTxnSplitter
         extends CoordinatorSplitter<AddPartitionsToTxnRequest, AddPartitionsToTxnTransaction,
                 AddPartitionsToTxnResponse, AddPartitionsToTxnResult> {

@@ -7,7 +7,9 @@ import dev.seedlog.wire.message.DescribeTransactionsResponse;
 import dev.seedlog.wire.message.DescribeTransactionsResponse.TransactionState;
 import java.util.List;
 
-/** Splits DescribeTransactions over shards. */
+/**
+ * Splits a DescribeTransactions request across the shards (event loop threads) that run the transactions' coordinators.
+ */
 final class DescribeTransactionsSplitter
         extends CoordinatorSplitter<DescribeTransactionsRequest, String, DescribeTransactionsResponse,
                 TransactionState> {

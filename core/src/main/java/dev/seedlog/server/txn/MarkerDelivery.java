@@ -25,9 +25,10 @@ import java.util.TreeMap;
  * Writes the markers of prepared transactions to their partitions, which is the second phase of a commit or abort. Once
  * the last marker is written, the coordinator completes the transaction.
  *
- * <p>The outcome is committed to the transaction log before any marker is sent, so this phase can be delayed but cannot
- * fail. Each marker is retried until it is written or its topic is deleted. Progress is not persisted: after a
- * failover, the new coordinator finds the prepared transaction in its log and resends all markers.
+ * <p>The transaction's outcome (commit or abort) is committed to the transaction log before any marker is sent, so
+ * marker delivery can be delayed but cannot fail. Each marker is retried until it is written or its topic is deleted.
+ * Progress is not persisted: after a failover, the new coordinator finds the prepared transaction in its log and
+ * resends all markers.
  *
  * <p>Each marker carries the coordinator epoch. A partition that has seen a higher coordinator epoch rejects the
  * marker, because a deposed coordinator could otherwise end the producer's next transaction.

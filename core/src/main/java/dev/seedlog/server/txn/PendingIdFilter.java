@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * Filters a ListTransactions response by the request's transactional id pattern. Any client can send an expensive
- * pattern, so matching is spread over event loop iterations, within the {@link TurnBudget}.
+ * pattern, so matching is spread over event loop iterations, with a limit on the work per iteration
+ * ({@link TurnBudget}).
  */
 final class PendingIdFilter implements TurnBudget.Task {
 

@@ -17,7 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Splits WriteTxnMarkers over shards. The merged response has one entry for each producer. */
+/**
+ * Splits a WriteTxnMarkers request across the shards (event loop threads) that own the partitions. The merged response
+ * has one entry for each producer.
+ */
 final class WriteTxnMarkersSplitter
         extends TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
                 WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {

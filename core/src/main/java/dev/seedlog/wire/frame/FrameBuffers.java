@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * two and reused.
  *
  * <p>When used as a {@link FrameMemory}, the pool allocates memory for the entire frame up front, which suits responses
- * to this node's own requests. Once the memory limit is reached, frames wait in FIFO order for buffers to be released.
- * Frames that fit the smallest buffer size never wait, because the number of connections bounds their total memory.
+ * to this node's own requests. Once the pool's memory limit is reached, frames wait in FIFO order for buffers to be
+ * released. Frames that fit the smallest buffer size never wait, because the number of connections bounds their total
+ * memory.
  */
 public final class FrameBuffers implements FrameMemory {
 

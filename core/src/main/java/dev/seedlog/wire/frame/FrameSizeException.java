@@ -1,6 +1,6 @@
 package dev.seedlog.wire.frame;
 
-/** A frame has an invalid size. The connection must be closed. */
+/** Thrown when a frame has an invalid size. The connection must be closed. */
 public final class FrameSizeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

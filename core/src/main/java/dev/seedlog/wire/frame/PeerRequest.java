@@ -5,7 +5,7 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to another node, whose version is not chosen yet.
+ * A request to another node for which the API version has not been chosen yet.
  *
  * @param api the API
  * @param maxVersion the version to use if the peer supports it

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the passwords of delegation tokens (KIP-48): a password is the HMAC of the token's id. All nodes have the
- * same key, so the metadata log contains no passwords.
+ * Computes delegation token passwords (KIP-48). A password is the HMAC of the token id. All nodes have the same secret
+ * key and can compute the passwords, so the metadata log does not store them.
  */
 public final class DelegationTokenKey {
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Kafka protocol types from a buffer. Every length and count is checked against the remaining bytes before memory
- * is allocated, so memory use is at most proportional to the frame size. A frame can still need more than 100 times its
- * size, so the reader also estimates memory use and can enforce a limit.
+ * is allocated, so memory use is at most proportional to the frame size. The decoded message can still need more than
+ * 100 times the frame size, so the reader also estimates heap usage and can enforce a memory limit.
  *
  * <p>Every method throws {@link WireFormatException} with the field's name if the bytes are invalid. Numbers are
  * big-endian. In {@code flexible} versions (KIP-482), lengths are varints of length + 1, and 0 means null.

@@ -5,8 +5,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members with the fewest partitions. May miss a member whose partition count decreased after this object was
- * created.
+ * Finds the members with the fewest partitions. The search may miss a member whose partition count decreased after this
+ * object was created.
  */
 final class LeastLoaded {
     private final GroupIndex group;

@@ -1,6 +1,9 @@
 package dev.seedlog.group.consumer.assignor;
 
-/** Limits a search by step count instead of elapsed time, so that the result does not depend on the host's speed. */
+/**
+ * Limits an assignor's search for a better assignment by step count instead of elapsed time, so that the result does
+ * not depend on the host's speed.
+ */
 final class WorkBudget {
     private long remaining;
 

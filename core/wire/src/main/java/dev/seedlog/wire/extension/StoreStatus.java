@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  *
  * @param url the object store URL; empty if the broker has no object store
  * @param problem why the broker cannot write to the object store; empty if it can
- * @param adoptionCode the value of {@code seedlog.remote.storage.adopt} that resolves the problem; empty if there is
- *     none
+ * @param adoptionCode the one-time code for {@code seedlog.remote.storage.adopt} that makes the cluster accept an
+ *     object store that does not match the cluster metadata; empty if there is none
  * @param partitionProblems the errors of the first few failing partitions, each prefixed with the partition name and a
  *     colon
  */
