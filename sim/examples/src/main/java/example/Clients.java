@@ -9,13 +9,16 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Creates Kafka's clients for strings, with the settings that the examples share. */
+/** Creates Kafka clients with String keys and values, using the settings that the examples share. */
 public final class Clients {
 
     private Clients() {
     }
 
-    /** A consumer that has subscribed to a topic. Its short session lets the group replace it soon after a crash. */
+    /**
+     * Creates a consumer that is subscribed to a topic. The short session timeout lets the group replace the consumer
+     * quickly after a crash.
+     */
     public static KafkaConsumer<String, String> consumer(String servers, String topic, Map<String, ?> settings) {
         Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", servers, "auto.offset.reset", "earliest",
                 "isolation.level", "read_committed", "session.timeout.ms", 6_000, "heartbeat.interval.ms", 2_000));
@@ -25,7 +28,7 @@ public final class Clients {
         return consumer;
     }
 
-    /** A member of a share group that has subscribed to a topic. It must acknowledge each record. */
+    /** Creates a share consumer that is subscribed to a topic. The caller must acknowledge each record. */
     public static KafkaShareConsumer<String, String> shareConsumer(String servers, String group, String topic) {
         Map<String, Object> config =
                 Map.of("bootstrap.servers", servers, "group.id", group, "share.acknowledgement.mode", "explicit");
@@ -34,7 +37,7 @@ public final class Clients {
         return consumer;
     }
 
-    /** A producer. By Kafka's defaults, it is idempotent and waits for all in-sync replicas. */
+    /** Creates a producer. With the default settings, the producer is idempotent and waits for all in-sync replicas. */
     public static KafkaProducer<String, String> producer(String servers, Map<String, ?> settings) {
         Map<String, Object> config = new HashMap<>(settings);
         config.put("bootstrap.servers", servers);

@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 /**
  * The function that an operation performs ({@code :f} in Jepsen), such as a send or a poll. Clients use the constants
- * in this class; a nemesis may use other functions.
+ * in this class; a nemesis (fault injector) may use other functions.
  *
  * @param name the name without the colon
  */

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The partition settings that determine which guarantees the checkers verify. Recorded in the history as a nemesis
- * entry before the partition is used.
+ * (non-client) entry before the partition is used.
  *
  * @param key the number that identifies the partition in the history
  * @param topicId the topic ID; if a topic is recreated with the same name, the new partitions get different keys

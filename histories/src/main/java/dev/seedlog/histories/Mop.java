@@ -3,7 +3,7 @@ package dev.seedlog.histories;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A micro-operation: one step of an operation. */
+/** A micro-operation: one step of a client operation in a history, such as a single send within a transaction. */
 public sealed interface Mop {
 
     /**

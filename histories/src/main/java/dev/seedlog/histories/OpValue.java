@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The argument or the result of an operation. */
+/** The argument or result of a client operation in a history. */
 public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, OpValue.Numbers, OpValue.NumberSet,
         OpValue.Mops, OpValue.Bounds, OpValue.Membership, OpValue.Offsets, OpValue.Free, KeyProfile, ProducerProfile,
         Seen, ShareValue {

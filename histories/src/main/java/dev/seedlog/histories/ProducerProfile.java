@@ -1,8 +1,8 @@
 package dev.seedlog.histories;
 
 /**
- * The producer settings that determine which guarantees the checkers verify. Recorded in the history as a nemesis entry
- * before the producer session is used.
+ * The producer settings that determine which guarantees the checkers verify. Recorded in the history as a nemesis
+ * (non-client) entry before the producer session is used.
  *
  * @param producer the producer session number; see {@link Extras#PRODUCER}
  * @param acks -1 for all, 0 or 1

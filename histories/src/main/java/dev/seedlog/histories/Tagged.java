@@ -1,7 +1,7 @@
 package dev.seedlog.histories;
 
 /**
- * A tagged value or a symbol that this reader does not interpret.
+ * An EDN tagged value or symbol that the history reader does not interpret.
  *
  * @param tag the tag; empty for a symbol
  * @param value the value as it is written

@@ -1,6 +1,8 @@
 package dev.seedlog.real;
 
-/** Measures the fraction of time that an event loop is idle, between reports that are at least one second apart. */
+/**
+ * Measures the fraction of time that an event loop is idle, between metrics reports that are at least one second apart.
+ */
 final class IdleRatio {
 
     private static final long SHORTEST_NANOS = 1_000_000_000;

@@ -3,7 +3,7 @@ package dev.seedlog.real;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A barrier that pauses a node. Each shard blocks here between event loop iterations until the node is resumed. */
+/** A barrier that pauses a node. Each shard (event loop) blocks here between iterations until the node is resumed. */
 final class NodePause {
 
     private final CountDownLatch runningShards;

@@ -9,7 +9,7 @@ import dev.seedlog.real.network.NetworkServices;
  *
  * @param lanes threads for flushes and prefetches
  * @param openFiles the open files
- * @param network host names, documents, listeners, certificates and object stores
+ * @param network the services for DNS lookups, reading URLs, listeners, TLS certificates and object stores
  */
 record NodeServices(DiskLanes lanes, OpenFiles openFiles, NetworkServices network) {
 

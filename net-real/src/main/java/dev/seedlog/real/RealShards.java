@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
- * Passes messages between one shard and the node's other shards. Each ordered pair of shards has a single queue
- * (mailbox) for both requests and replies, which preserves their order.
+ * Passes messages between one shard (event loop) and the node's other shards. Each ordered pair of shards has a single
+ * queue (mailbox) for both requests and replies, which preserves their order.
  *
  * <p>A shard may have at most {@code slots} outstanding requests to any other shard. A queue therefore holds at most
  * {@code slots} requests and {@code slots} replies, and never overflows.

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules a shard's simulated disk operations. Operations from the current event loop iteration are recorded in an
- * undo journal. Flushes and prefetches start at the end of the iteration, and their results arrive in later iterations.
+ * undo journal, so that a simulated crash can discard some of them. Flushes and prefetches start at the end of the
+ * iteration, and their results arrive in later iterations.
  */
 final class DiskIo {
 

@@ -3,7 +3,7 @@ package dev.seedlog.simworld;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Queues one kind of input until a shard's next event loop iteration. */
+/** Queues one kind of input for a simulated shard until the shard's next event loop iteration. */
 final class InputQueue {
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();

@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-/** Observes the memory budgets of all nodes. */
+/** Observes how the simulated nodes' memory usage compares with their memory budgets. */
 @FunctionalInterface
 public interface MemoryObserver {
 

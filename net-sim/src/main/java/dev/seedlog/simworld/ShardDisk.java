@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives one shard access to its host's simulated disk. */
+/** Gives one shard (event loop) access to its host's simulated disk. */
 final class ShardDisk implements Disk {
 
     private final DiskIo io;

@@ -13,7 +13,7 @@ import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives one shard access to the simulated network. */
+/** Gives one shard (event loop) access to the simulated network. */
 final class ShardNetwork implements Network {
 
     private static final List<String> ANY_OR_LOOPBACK = List.of("", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1");

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives one shard access to a location in the simulated object store. Data is copied only when a write takes effect, so
- * a program that modifies its buffer too early writes a corrupt object.
+ * a program that modifies its buffer before then writes a corrupt object.
  */
 final class ShardObjectStore implements ObjectStore {
     private final SimObjectStore store;

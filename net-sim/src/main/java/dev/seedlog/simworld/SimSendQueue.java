@@ -12,7 +12,7 @@ import java.util.Deque;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes and file regions that a connection has queued. */
+/** The send queue of a simulated connection, which holds bytes and file regions. */
 final class SimSendQueue {
 
     private static final byte[] NOTHING = new byte[0];

@@ -2,7 +2,10 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
 
-/** Decides which unflushed sectors of a file a power failure keeps, drops or tears. */
+/**
+ * Decides what happens to each unflushed sector of a file in a simulated power failure: the sector is kept, dropped or
+ * torn (only partly updated).
+ */
 final class TornSectors {
 
     private final RandomSource random;

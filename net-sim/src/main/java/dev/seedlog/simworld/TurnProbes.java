@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Defers reports of new leaders and high watermarks until the end of the event loop iteration, when the iteration's
- * disk writes have been made. If the process dies midway, the reports are dropped, because not all of the iteration's
- * results were written or sent.
+ * Defers a simulated node's reports to the test oracle about new leaders and high watermarks until the end of the event
+ * loop iteration, when the iteration's disk writes have been made. If the process dies midway, the reports are dropped,
+ * because not all of the iteration's results were written or sent.
  */
 final class TurnProbes implements Probes {
 

@@ -12,13 +12,16 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The settings and the scenario of applications that read the topic "orders" in the group "shipping". */
+/** The shared settings and test scenario for applications that consume the "orders" topic in the "shipping" group. */
 public final class Orders {
 
     private Orders() {
     }
 
-    /** Settings for strings and manual commits. The short session lets the group replace a crashed member soon. */
+    /**
+     * Settings for String keys and values and manual offset commits. The short session timeout lets the group replace a
+     * crashed member quickly.
+     */
     public static Map<String, Object> consumerConfig(String servers) {
         return new HashMap<>(Map.of("bootstrap.servers", servers, "group.id", "shipping",
                 "auto.offset.reset", "earliest", "enable.auto.commit", "false",
@@ -37,7 +40,10 @@ public final class Orders {
                 "--spring.kafka.consumer.properties.session.timeout.ms=6000");
     }
 
-    /** Returns when the service has consumed 20 orders, through a crash before its first commit and random faults. */
+    /**
+     * Returns when the service has consumed 20 orders, despite random faults and a crash before its first offset
+     * commit.
+     */
     public static void consumeUnderFaults(Simulation sim, SimulatedProcess service) {
         service.crashAt(Moment.BEFORE_COMMIT);
         sim.feed(20, ofSeconds(15), i -> new ProducerRecord<>("orders", "customer-" + i % 5, "order-" + i));

@@ -70,7 +70,7 @@ class LedgerTest {
                 "--spring.kafka.consumer.auto-offset-reset=earliest",
                 "--spring.kafka.consumer.properties.session.timeout.ms=6000");
         var first = sim.process("ledger-1", main);
-        // H2 commits each DDL statement, so a migration must meet neither a crash nor another migration.
+        // H2 commits each DDL statement, so a migration must not overlap with a crash or another migration.
         sim.runFor(ofSeconds(2));
         var second = sim.process("ledger-2", main);
         first.crashAt(Moment.BEFORE_DATABASE_COMMIT);

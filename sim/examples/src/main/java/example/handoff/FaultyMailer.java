@@ -8,13 +8,16 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Welcomes each new user. A pool of threads sends the mails. */
+/**
+ * Consumes signup records and sends each new user a welcome email from a thread pool. This version is deliberately
+ * buggy: auto-commit can commit a record's offset before the email is sent.
+ */
 class FaultyMailer {
 
     private static final Logger LOG = LoggerFactory.getLogger(FaultyMailer.class);
 
     static void run(String servers, MailServer mail) throws Exception {
-        // The bug: auto-commit covers all polled records, also those that the pool has not finished.
+        // The bug: auto-commit covers all polled records, including records that the thread pool has not finished.
         var settings = Map.of("group.id", "mailer", "enable.auto.commit", true);
         ExecutorService pool = Executors.newFixedThreadPool(4);
         try (var consumer = Clients.consumer(servers, "signups", settings)) {

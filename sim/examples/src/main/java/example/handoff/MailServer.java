@@ -1,6 +1,6 @@
 package example.handoff;
 
-/** A slow service that sends mail. */
+/** A slow service that sends email. */
 interface MailServer {
 
     void sendWelcome(String user) throws InterruptedException;

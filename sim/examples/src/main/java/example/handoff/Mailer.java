@@ -11,7 +11,10 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Welcomes each new user. A pool of threads sends the mails. */
+/**
+ * Consumes signup records and sends each new user a welcome email from a thread pool. Offsets are committed only after
+ * the emails have been sent.
+ */
 class Mailer {
 
     private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
@@ -25,7 +28,7 @@ class Mailer {
                 for (var signup : consumer.poll(Duration.ofSeconds(1))) {
                     tasks.add(pool.submit(() -> welcome(mail, signup.value())));
                 }
-                // The fix: the commit waits for the pool.
+                // The fix: commit offsets only after the thread pool has finished.
                 for (Future<?> task : tasks) {
                     task.get();
                 }

@@ -5,7 +5,10 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.stereotype.Component;
 
-/** Sends a receipt for each payment. The container commits a payment after the listener has returned. */
+/**
+ * Produces a receipt for each payment record. This version is deliberately buggy: it returns before the broker
+ * acknowledges the receipt, so Spring's listener container can commit the payment's offset too early.
+ */
 @Component
 @Profile("faulty")
 class FaultyReceiptListener {

@@ -3,7 +3,7 @@ package example.listener;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** A Spring Boot application with one listener. The profile {@code faulty} selects the buggy listener. */
+/** A Spring Boot application with one Kafka listener. The {@code faulty} Spring profile selects the buggy listener. */
 @SpringBootApplication
 public class ReceiptApplication {
 

@@ -5,7 +5,10 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.stereotype.Component;
 
-/** Sends a receipt for each payment. The container commits a payment after the listener has returned. */
+/**
+ * Produces a receipt for each payment record. The listener waits for the broker to acknowledge the receipt, because
+ * Spring's listener container commits the payment's offset after the listener returns.
+ */
 @Component
 @Profile("!faulty")
 class ReceiptListener {

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Stores an order for each cart, and then announces it. */
+/**
+ * Stores an order in the database for each cart record, and then publishes the order to Kafka. This version is
+ * deliberately buggy: after a crash between the two steps, the order is never published.
+ */
 class FaultyCheckout {
 
     static void run(String servers, String url) throws Exception {
@@ -17,7 +20,7 @@ class FaultyCheckout {
                 for (var cart : consumer.poll(Duration.ofSeconds(1))) {
                     if (orders.addIfNew(cart.value())) {
                         orders.commit();
-                        // The bug: after a crash here, the order is no longer new and is never announced.
+                        // The bug: after a crash here, the order already exists, so it is never published.
                         producer.send(new ProducerRecord<>("orders", cart.value())).get();
                     }
                 }

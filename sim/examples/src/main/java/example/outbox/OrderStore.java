@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tables {@code orders} and {@code outbox}. Changes need a {@link #commit}. */
+/** Provides access to the {@code orders} and {@code outbox} database tables. Changes take effect on {@link #commit}. */
 class OrderStore implements AutoCloseable {
 
     private final Connection connection;

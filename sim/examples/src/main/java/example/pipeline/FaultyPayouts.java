@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Turns each approved claim into a payout. An exception crashes the process, which then restarts. */
+/**
+ * Produces a payout record for each approved claim. An exception crashes the process, which then restarts. This version
+ * is deliberately buggy: it uses no transaction, so a crash before the offset commit duplicates payouts.
+ */
 class FaultyPayouts {
 
     static void run(String servers, String instance) throws Exception {

@@ -8,7 +8,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Turns each approved claim into a payout. An exception crashes the process, which then restarts. */
+/**
+ * Produces a payout record for each approved claim, and commits the payouts and the consumed offsets in one Kafka
+ * transaction. An exception crashes the process, which then restarts.
+ */
 class Payouts {
 
     static void run(String servers, String instance) throws Exception {

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
-/** Prints the labels in a queue. Any number of workers can share a partition. */
+/**
+ * A share group consumer that prints a shipping label for each record. This version is deliberately buggy: it releases
+ * the record after every printer failure, so a short outage exhausts the record's delivery attempts.
+ */
 class FaultyLabelWorker {
 
     static void run(String servers, Printer printer) throws InterruptedException {
@@ -16,8 +19,8 @@ class FaultyLabelWorker {
                         printer.print(label.value());
                         consumer.acknowledge(label, AcknowledgeType.ACCEPT);
                     } catch (IOException e) {
-                        // The bug: the record returns immediately, so a short outage uses up all of its five
-                        // deliveries.
+                        // The bug: a released record is redelivered immediately, so a short outage uses up all five
+                        // delivery attempts.
                         consumer.acknowledge(label, AcknowledgeType.RELEASE);
                     }
                 }

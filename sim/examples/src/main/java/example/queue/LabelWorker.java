@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
-/** Prints the labels in a queue. Any number of workers can share a partition. */
+/**
+ * A share group consumer that prints a shipping label for each record. Any number of workers can consume the same
+ * partition.
+ */
 class LabelWorker {
 
     static void run(String servers, Printer printer) throws InterruptedException {
@@ -19,7 +22,7 @@ class LabelWorker {
         }
     }
 
-    /** The fix: an outage is not the record's fault, so the worker keeps its lock and tries again. */
+    /** The fix: during a printer outage, the worker keeps the record's acquisition lock and retries. */
     private static void print(Printer printer, String label) throws InterruptedException {
         while (true) {
             try {

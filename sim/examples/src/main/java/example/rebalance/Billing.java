@@ -6,7 +6,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes an invoice for each order, and skips the orders that are delivered again. */
+/**
+ * Writes an invoice to the database for each order record. An atomic insert prevents a redelivered order from being
+ * billed twice.
+ */
 class Billing {
 
     private static final Logger LOG = LoggerFactory.getLogger(Billing.class);
@@ -16,7 +19,7 @@ class Billing {
         try (var consumer = Clients.consumer(servers, "orders", settings)) {
             while (true) {
                 for (var order : consumer.poll(Duration.ofSeconds(1))) {
-                    // The fix: the database decides, because an evicted consumer still processes its last poll.
+                    // The fix: insert atomically, because an evicted consumer still processes its last poll.
                     if (invoices.insertIfAbsent(order.value())) {
                         LOG.info("billed {}", order.value());
                     }

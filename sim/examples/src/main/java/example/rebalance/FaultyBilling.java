@@ -6,7 +6,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes an invoice for each order, and skips the orders that are delivered again. */
+/**
+ * Writes an invoice to the database for each order record, unless the invoice already exists. This version is
+ * deliberately buggy: if a rebalance occurs between the check and the insert, two consumers can bill the same order.
+ */
 class FaultyBilling {
 
     private static final Logger LOG = LoggerFactory.getLogger(FaultyBilling.class);

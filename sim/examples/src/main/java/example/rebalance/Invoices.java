@@ -1,12 +1,12 @@
 package example.rebalance;
 
-/** A table in a database that all instances share. */
+/** The database table of invoices, shared by all instances of the billing service. */
 interface Invoices {
 
     boolean exists(String order);
 
     void insert(String order) throws InterruptedException;
 
-    /** Inserts a missing row atomically, as {@code ON CONFLICT DO NOTHING} does. Returns whether it was missing. */
+    /** Atomically inserts a row if absent, like {@code ON CONFLICT DO NOTHING}. Returns whether it was inserted. */
     boolean insertIfAbsent(String order) throws InterruptedException;
 }

@@ -7,7 +7,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes price changes from an outbox, and deletes each outbox entry once the broker acknowledges it. */
+/**
+ * Publishes price changes from an outbox, and deletes each outbox entry once the broker acknowledges it. This version
+ * is deliberately buggy: it retries failed sends itself, which can reorder a product's price changes.
+ */
 class FaultyPriceRelay {
 
     private static final Logger LOG = LoggerFactory.getLogger(FaultyPriceRelay.class);
@@ -31,7 +34,7 @@ class FaultyPriceRelay {
             if (error == null) {
                 outbox.delete(change);
             } else {
-                // The bug: the retry queues behind the later changes of this product.
+                // The bug: the retry is queued behind later price changes for the same product.
                 LOG.warn("retrying {}", change.price(), error);
                 send(producer, outbox, change);
             }

@@ -2,14 +2,14 @@ package example.retry;
 
 import java.util.List;
 
-/** A table of the changes that a shop has yet to publish. */
+/** A database table of the price changes that a shop has not yet published to Kafka. */
 interface Outbox {
 
-    /** A row. Ids ascend from 1. */
+    /** An outbox row. Ids increase from 1. */
     record Change(int id, String product, String price) {
     }
 
-    /** The rows with higher ids, in their order. */
+    /** Returns the rows after the given id, in id order. */
     List<Change> after(int id);
 
     void delete(Change change);

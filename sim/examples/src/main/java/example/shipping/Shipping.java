@@ -9,7 +9,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ships each order, and then commits it. A crash between the two ships the order again. */
+/** Ships each order, and then commits its offset. After a crash between the two steps, the order is shipped again. */
 public final class Shipping {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shipping.class);

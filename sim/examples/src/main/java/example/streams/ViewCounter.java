@@ -15,7 +15,7 @@ public class ViewCounter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewCounter.class);
 
-    /** Starts an instance with the settings of its deployment. */
+    /** Starts a Kafka Streams instance with the given deployment-specific settings. */
     public static void start(Map<String, ?> settings) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("views")

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The brokers use the codecs that come with kafka-clients, and the project's logging provider. */
+/**
+ * The embedded brokers use the application's logging provider and the compression codecs that come with kafka-clients.
+ */
 @EmbeddedSeedlog(partitions = 1)
 @Timeout(30)
 class ClientLibrariesTest {

@@ -7,7 +7,7 @@ import dev.seedlog.testkit.SeedlogCluster;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 
-/** A test starts a cluster with TLS and SASL by itself. */
+/** Starts an embedded cluster with TLS and SASL programmatically. */
 class SecureClusterTest {
 
     @Test

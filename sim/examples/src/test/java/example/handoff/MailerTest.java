@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** Auto-commit with a hand-off to another thread loses records in a crash. */
+/** A consumer that uses auto-commit and hands records to another thread loses records in a crash. */
 class MailerTest {
 
     private final List<String> users = IntStream.range(0, 30).mapToObj(i -> "user-" + i).toList();

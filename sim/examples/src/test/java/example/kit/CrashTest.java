@@ -8,7 +8,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Tag;
 
-/** A crash releases locks and runs no other finally block, also when JaCoCo has put its probes into these blocks. */
+/**
+ * A simulated crash runs only the finally blocks that release locks, even when JaCoCo has instrumented those blocks.
+ */
 @Tag("kit")
 class CrashTest {
 

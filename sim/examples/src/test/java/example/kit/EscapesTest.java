@@ -10,7 +10,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Some settings of Kafka Streams and Spring Boot leave the simulation. One sentence names the remedy. */
+/**
+ * Some Kafka Streams and Spring Boot settings refer to files or servers outside the simulation. The test then fails,
+ * and the first line of the failure message says how to fix the setting.
+ */
 @Tag("simulated")
 @Tag("kit")
 class EscapesTest {

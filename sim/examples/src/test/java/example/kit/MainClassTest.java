@@ -9,7 +9,10 @@ import example.listener.ReceiptApplication;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** Spring Boot starts with classes of its own in each life, and finds the cluster at its default address. */
+/**
+ * A Spring Boot application gets freshly loaded classes on every restart, and reaches the simulated cluster at the
+ * default bootstrap address.
+ */
 @Tag("kit")
 class MainClassTest {
 

@@ -13,7 +13,10 @@ import dev.seedlog.testkit.Simulation;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Mockito works beside the agent, although both rewrite classes. The outer test runs first, and starts Mockito. */
+/**
+ * Mockito works alongside the simulator's Java agent, although both rewrite classes. The outer test runs first, and
+ * starts Mockito.
+ */
 @Tag("kit")
 class MockitoTest {
 

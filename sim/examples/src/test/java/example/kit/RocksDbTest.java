@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteOptions;
 
-/** A crash does to RocksDB what the end of a real process does. */
+/** A simulated crash affects RocksDB like a real process crash: writes that are only in the memtable are lost. */
 @Tag("simulated")
 @Tag("kit")
 class RocksDbTest {

@@ -12,13 +12,16 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.springframework.boot.SpringApplication;
 
-/** A stop closes the Spring context of that life of that process, and no other. */
+/**
+ * Stopping a simulated process closes only its current Spring context, not the contexts of other processes or the
+ * contexts left by earlier crashes.
+ */
 @Tag("kit")
 class StopTest {
 
     private final List<String> closed = new ArrayList<>();
 
-    /** A bean that notices the end of its context. */
+    /** A bean that runs a callback when its application context closes. */
     static class Resource {
 
         private Runnable onClose;

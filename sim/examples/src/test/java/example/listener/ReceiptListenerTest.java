@@ -7,7 +7,7 @@ import dev.seedlog.testkit.Simulation;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** A Spring listener that does not wait for its KafkaTemplate loses output. */
+/** A Spring listener that does not wait for its KafkaTemplate sends to complete can lose output records. */
 class ReceiptListenerTest {
 
     @SimulatedTest(seeds = 10, topics = {"payments", "receipts"})

@@ -7,7 +7,9 @@ import dev.seedlog.testkit.Simulation;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** A service that writes to its database and then to Kafka loses records, and one with an outbox does not. */
+/**
+ * A service that writes to its database and then to Kafka can lose records. A transactional outbox prevents the loss.
+ */
 class CheckoutTest {
 
     /** A variant of the application. */

@@ -7,7 +7,7 @@ import dev.seedlog.testkit.Simulation;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** A pipeline without a transaction duplicates its output, and the same pipeline with one does not. */
+/** A consume-transform-produce pipeline can duplicate its output unless it uses a transaction. */
 class PayoutsTest {
 
     /** A variant of the application. */

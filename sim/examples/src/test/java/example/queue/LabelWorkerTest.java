@@ -18,7 +18,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 
-/** A worker that releases a record after each failure loses it in a short outage. */
+/**
+ * A share consumer that releases a record after each failure exhausts the record's delivery attempts during a short
+ * outage, so the record is never processed.
+ */
 class LabelWorkerTest {
 
     private final List<String> labels = IntStream.range(0, 50).mapToObj(i -> "label-" + i).toList();

@@ -9,7 +9,10 @@ import dev.seedlog.testkit.Simulation;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** A consumer that has lost its partition in a rebalance writes a record that the new owner has written, too. */
+/**
+ * A consumer that has lost its partition in a rebalance writes an invoice that the partition's new owner has also
+ * written.
+ */
 class BillingTest {
 
     private final FakeInvoices invoices = new FakeInvoices();

@@ -3,7 +3,7 @@ package example.rebalance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table in memory. Its writes take time, because a fault can hit a thread only while it waits. */
+/** An in-memory invoice table. Writes take time, because a fault can affect a thread only while it is blocked. */
 class FakeInvoices implements Invoices {
 
     private static final int WRITE_MS = 100;

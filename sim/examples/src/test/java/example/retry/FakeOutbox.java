@@ -3,7 +3,7 @@ package example.retry;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A table in memory. */
+/** An in-memory outbox table. */
 class FakeOutbox implements Outbox {
 
     private final TreeMap<Integer, Change> rows = new TreeMap<>();

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** A retry by the application reorders the records of a key, even with an idempotent producer. */
+/** Application-level retries can reorder records with the same key, even with an idempotent producer. */
 class PriceRelayTest {
 
     private final List<String> prices = IntStream.range(0, 30).mapToObj(i -> "price-" + i).toList();

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 
-/** The examples of the README and of the guide. */
+/** The examples quoted in the README and the testing guide. */
 class ShippingTest {
 
     @Tag("faulty")

@@ -18,7 +18,10 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 
-/** A cluster belongs to one application context, and ends with it. The cluster's properties replace the project's. */
+/**
+ * An embedded cluster belongs to one Spring application context, and is closed with that context. The cluster's
+ * properties override the application's properties.
+ */
 @SpringBootTest(properties = {"spring.kafka.consumer.bootstrap-servers=production.invalid:9092",
     "spring.kafka.producer.security.protocol=SSL"})
 @EmbeddedSeedlog(topics = "orders", security = Security.SASL_SSL)

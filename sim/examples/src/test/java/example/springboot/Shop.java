@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.kafka.annotation.KafkaListener;
 
-/** An application that collects orders. It knows nothing of Seedlog. */
+/** An application that collects orders. It does not depend on Seedlog. */
 @SpringBootApplication
 class Shop {
 
@@ -17,7 +17,7 @@ class Shop {
         orders.add(order);
     }
 
-    /** Waits for the next order; null after a minute. */
+    /** Waits for the next order, and returns null if none arrives within a minute. */
     String nextOrder() throws InterruptedException {
         return orders.poll(1, TimeUnit.MINUTES);
     }

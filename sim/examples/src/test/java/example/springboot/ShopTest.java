@@ -8,7 +8,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.core.KafkaTemplate;
 
-/** Spring Boot's template and listener connect to an embedded cluster. */
+/** Spring Boot's KafkaTemplate and Kafka listener connect to an embedded cluster. */
 @SpringBootTest
 @EmbeddedSeedlog(topics = "orders")
 class ShopTest {

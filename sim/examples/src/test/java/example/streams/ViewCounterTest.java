@@ -14,7 +14,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.StreamsConfig;
 import org.junit.jupiter.api.Tag;
 
-/** With Kafka Streams' default guarantee, a restored count includes records that are then processed again. */
+/**
+ * With the default at-least-once guarantee, Kafka Streams can count a view twice: the restored count already includes
+ * records that are then reprocessed.
+ */
 class ViewCounterTest {
 
     private static final Map<String, Object> CLASSIC = Map.of("session.timeout.ms", 6_000);

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
-/** Spring Boot's web server takes requests from the test and from a process. */
+/** Spring Boot's web server accepts requests from the test and from a simulated process. */
 class WebServerTest {
 
     @EnableAutoConfiguration

@@ -21,7 +21,7 @@ import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
 /**
- * Parses the values of a file with edn-java, one at a time, because a history may not fit in memory.
+ * Parses the values in an EDN history file with edn-java, one at a time, because a history may not fit in memory.
  *
  * <p>Vectors and lists become {@link List}, and maps and sets keep their order. Keywords become {@link Keyword}, and
  * symbols and tagged values become {@link Tagged}.

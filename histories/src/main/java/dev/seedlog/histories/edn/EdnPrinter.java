@@ -12,7 +12,7 @@ import us.bpsm.edn.protocols.Protocol;
 
 /**
  * Prints a value with edn-java, on one line. Collections keep their order and are spaced as Clojure prints them, so
- * that one search pattern fits Jepsen's histories and ours. Every list is printed as a vector.
+ * that the same search pattern matches both Jepsen and Seedlog history files. Every list is printed as a vector.
  */
 final class EdnPrinter {
 

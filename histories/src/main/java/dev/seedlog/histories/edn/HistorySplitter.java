@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Splits a history into files for external checkers: {@code partitions.edn} for Jepsen's Kafka workload,
  * {@code lists.edn} for Elle, and {@code register-NAME.edn}, {@code set.edn} and {@code queue.edn} for Knossos, which
  * needs a file for each register. Entries are renumbered consecutively in each file. Nemesis entries go to the first
- * file, except the begin and end marks. Consumer group operations are omitted. Each share group becomes a queue in
- * {@code queue-NAME.edn} ({@link QueueExport}).
+ * file, except the entries that mark the beginning and end of the history. Consumer group operations are omitted. Each
+ * share group becomes a queue in {@code queue-NAME.edn} ({@link QueueExport}).
  *
  * <p>A read without a key may refer to either the register or the set, and only its result shows which. Until the
  * result is known, the read and all later entries are buffered.

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the parsed maps of a history to entries. */
+/** Converts the EDN maps parsed from a history file into history entries. */
 final class OpDecoder {
 
     private static final Keyword PROCESS = new Keyword("process");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the types of parsed values. */
+/** Validates the types of the EDN values parsed from a history file. */
 final class Shape {
 
     private static final int MAX_SHOWN = 80;

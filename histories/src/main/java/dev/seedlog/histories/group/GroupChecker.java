@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>After the first :group-join, which indicates the consumer protocol, each member has its own epoch.
- * {@link EpochOwnership} then replaces the first three checks, and offsets only have to increase from one proven owner
- * to the next.
+ * {@link EpochOwnership} then replaces the first three checks, and offsets only have to increase across successive
+ * partition owners whose ownership is proven by a successful commit.
  *
  * <p>A member reports its partitions with :group-assign and releases them with :group-revoke. Generations restart after
  * a group is deleted. Once a run exceeds the fault budget (the faults that acknowledged records must survive), a

@@ -1,6 +1,9 @@
 package dev.seedlog.histories.partitionlog;
 
-/** A value that is known to be at an offset, because it was acknowledged or read. */
+/**
+ * A record value that is known to be at a given offset, because the send was acknowledged or a consumer read the
+ * record.
+ */
 final class Fact {
 
     final long offset;

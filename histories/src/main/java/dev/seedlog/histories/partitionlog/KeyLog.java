@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The known content and guarantees of a partition. */
+/**
+ * Tracks what an operation history reveals about one partition's records, and which guarantees apply to the partition.
+ */
 final class KeyLog {
 
     /** Without a profile, there may be transactions and any number of replicas, but no cleanup, as in Jepsen. */

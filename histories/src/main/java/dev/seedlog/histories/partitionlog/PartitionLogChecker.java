@@ -35,8 +35,8 @@ import java.util.TreeMap;
  *
  * <p>A send with an unknown outcome establishes no fact, so its value may or may not appear.
  *
- * <p>A run that exceeds the fault budget may lose acknowledged records. In that case each response is checked in
- * isolation, and only the final reads are checked as a log.
+ * <p>A run that exceeds the fault budget (the faults that the cluster must tolerate) may lose acknowledged records. In
+ * that case each response is checked in isolation, and only the final reads are checked as a log.
  *
  * <p>The order of the entries serves as the clock. The recorder writes an invocation before the request is sent and a
  * completion after the response arrives. If one operation completes before another starts in the history, the same was

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Searches depth first for a linearization of the operations on a register. It steps from one completion to the next:
- * an operation must take effect before it completes, and other open operations may take effect before that. It tries
- * the completing operation first, and operations that never complete last. A search state consists of the current
- * completion, the register value, and the set of open operations that have taken effect. No state is visited twice.
+ * Searches depth first for a linearization of the operations on a register. The search steps from one completion to the
+ * next: an operation must take effect before it completes, and other pending operations may take effect before that.
+ * The search tries the completing operation first, and operations that never complete last. A search state consists of
+ * the current completion, the register value, and the set of pending operations that have taken effect. No state is
+ * visited twice.
  */
 final class LinearizationSearch {
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checks the deliveries and acknowledgements of one record. Responses may arrive out of order, so the delivery counts
- * give the order of the acquisitions.
+ * Checks the deliveries and acknowledgements of one record in a share group. Responses may arrive out of order, so the
+ * delivery counts give the order of the acquisitions.
  */
 record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Everything that a history reveals about a share partition, with queries that several checks share. The {@code may...}
  * methods return true unless the history rules the possibility out.
  *
- * @param times the times of some entries, by index
+ * @param times the timestamps of selected history entries, keyed by entry index
  */
 record Evidence(SharePartitionHistory partition, KnownRecords log, Reloads reloads, NavigableMap<Long, Long> times,
         ClockDrift drift, Violations violations) {

@@ -35,7 +35,7 @@ import java.util.function.IntFunction;
  * </ul>
  *
  * <p>Later entries can explain earlier entries, so the checks run at the end of the history. Operations that occur
- * after the run has exceeded the fault budget are ignored.
+ * after the run has exceeded the fault budget (the faults that the cluster must tolerate) are ignored.
  */
 public final class ShareChecker implements OpSink {
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A {@code :txn} or {@code :send} counts as a transaction if its partitions allow transactions. If the history has
- * no partition profiles, a {@code :send} counts as a transaction if it has several records, as in Jepsen's workload.
- * The checker stores nothing until the first transaction starts, so it adds no overhead to histories without
+ * no recorded partition settings, a {@code :send} counts as a transaction if it has several records, as in Jepsen's
+ * workload. The checker stores nothing until the first transaction starts, so it adds no overhead to histories without
  * transactions.
  */
 public final class TransactionChecker implements OpSink {

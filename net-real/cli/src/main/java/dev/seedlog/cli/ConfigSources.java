@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of a node from all sources.
  *
- * @param entries in ascending precedence: file or built-in defaults, environment, command line
+ * @param entries in ascending precedence: the configuration file (or the built-in defaults), then environment
+ *     variables, then the command line
  * @param warnings warnings about ignored settings
  */
 record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Formats the directories of a node before its first start. */
+/** Formats a node's log directories before the node first starts. */
 @Command(name = "format", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Formats the directories of a node before its first start.", "",
             "Run this command with the same cluster id on each controller that bootstraps a cluster: every controller"

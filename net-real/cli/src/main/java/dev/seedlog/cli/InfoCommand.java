@@ -21,7 +21,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Describes a node's directories. The output format matches {@code kafka-storage info}, because scripts parse it. */
+/**
+ * Describes a node's log directories. The output format matches {@code kafka-storage info}, because scripts parse it.
+ */
 @Command(name = "info", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Shows whether the directories of a node are formatted, and for which cluster.", "",
             "The command is read-only, and can be used while the node is running.", ""},

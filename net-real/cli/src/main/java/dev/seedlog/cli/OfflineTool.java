@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs a program that works on the directories of a stopped node. */
+/** Runs an offline tool on a stopped node's log directories. */
 final class OfflineTool {
 
     private static final long TIMEOUT_MS = 600_000;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints a new id, as {@code kafka-storage random-uuid} does. */
+/** Prints a random UUID, as {@code kafka-storage random-uuid} does. */
 @Command(name = "random-uuid", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = "Prints a new id for a cluster, or for the directory of an initial controller.")
 @Examples("seedlog random-uuid")

@@ -19,7 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Rebuilds a lost metadata quorum from the best surviving copy. */
+/**
+ * Implements {@code seedlog recover}, which rebuilds a metadata quorum that has lost a majority of its disks. By
+ * default, the command uses the newest surviving copy of the metadata log.
+ */
 @Command(name = "recover", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Rebuilds a metadata quorum that has lost a majority of its disks.", "",
             "Every controller and broker has a copy of the metadata. This command compares the local copy with the"

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The root of all commands. It prints errors and sets the exit status. */
+/** The top-level {@code seedlog} command, which prints errors and sets the exit status for all subcommands. */
 @Command(name = "seedlog", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = "An event streaming platform that speaks the Apache Kafka protocol.",
         footer = {"'seedlog COMMAND --help' describes a command.", "",

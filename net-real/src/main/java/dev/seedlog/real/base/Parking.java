@@ -5,7 +5,8 @@ import java.nio.channels.Selector;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Tracks whether a shard sleeps in its selector, so that only the first message wakes it with a system call.
+ * Tracks whether a shard (event loop) is sleeping in its NIO selector, so that only the first message wakes it with a
+ * system call.
  *
  * <p>The shard first announces that it will sleep, then checks for work again. A sender first adds the work, then
  * checks whether the shard sleeps. So either the shard finds the work or the sender sees that the shard needs waking.

@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The helper threads for flushes and prefetches. All flushes of a file use the same thread (lane), so they complete in
- * order. Prefetches use separate threads and do not wait for flushes.
+ * The helper threads that flush files and prefetch file data into the page cache. All flushes of a file use the same
+ * thread (lane), so they complete in order. Prefetches use separate threads and do not wait for flushes.
  *
  * <p>The threads start on first use. They are never interrupted, because that would close the file.
  */

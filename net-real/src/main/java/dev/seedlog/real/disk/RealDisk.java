@@ -34,7 +34,7 @@ import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Gives one shard access to the real file system. */
+/** Gives one shard (event loop) access to the real file system. */
 public final class RealDisk implements Disk {
 
     private final DiskLanes lanes;

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import org.agrona.MutableDirectBuffer;
 
-/** An open file, for use by the shard that opened it. */
+/** An open file, for use by the shard (event loop) that opened it. */
 final class RealDiskFile implements DiskFile {
 
     private final SharedFile file;

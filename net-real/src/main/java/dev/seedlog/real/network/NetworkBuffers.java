@@ -4,7 +4,7 @@ import dev.seedlog.real.base.NioViews;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The buffers that the connections of a shard share. */
+/** The network buffers shared by all connections on one shard (event loop). */
 public final class NetworkBuffers {
 
     private static final int DISCARD_BYTES = 16 * 1024;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP connection. The socket is normally read at most once per event loop iteration, and written once when the
- * iteration ends. Events that occur outside the network phase, such as a failed write, are reported in the next network
- * phase.
+ * iteration ends. Events that occur outside the event loop's network phase, such as a failed write, are reported in the
+ * next network phase.
  */
 class RealConnection implements Connection, SelectableConnection {
 

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Gives one shard access to the real network. Creates the shard's listeners and connections. */
+/** Gives one shard (event loop) access to the real network. Creates the shard's listeners and connections. */
 public final class RealNetwork implements Network {
 
     private final ShardSockets sockets;

@@ -6,7 +6,10 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A direct buffer that holds output for several connections. The buffer is reused once all its parts are sent. */
+/**
+ * A direct buffer that holds output for several connections. The buffer is reused once all of that output has been
+ * sent.
+ */
 final class SendChunk {
 
     private final ByteBuffer memory;

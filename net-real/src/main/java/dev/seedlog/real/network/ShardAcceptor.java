@@ -7,7 +7,7 @@ import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
-/** Lets a shard serve some of the connections that another shard's listener accepts. */
+/** Lets a shard (event loop) serve some of the connections that another shard's listener accepts. */
 final class ShardAcceptor implements Listener, SharedListener.Share {
 
     private final SharedListener shared;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** Translates the JDK's TLS exceptions into explanations that name the relevant setting. */
+/** Translates the JDK's TLS exceptions into error messages that name the relevant setting. */
 final class TlsErrors {
 
     private TlsErrors() {

@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object stores of a node, and the threads that call them. Reads, uploads and other writes have separate threads,
- * so that slow requests of one kind do not delay the others. Threads only exist while there are requests.
+ * Holds a node's object store clients and the threads that run their blocking requests. Reads, uploads and other writes
+ * have separate threads, so that slow requests of one kind do not delay the others. Threads only exist while there are
+ * requests.
  */
 public final class ObjectStores {
     private static final String FILE_SCHEME = "file://";

@@ -21,7 +21,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** Reads certificates and private keys from PEM texts (RFC 7468). Text around the blocks is ignored. */
+/** Reads certificates and private keys from PEM-encoded text (RFC 7468). Text around the blocks is ignored. */
 final class Pem {
 
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");

@@ -15,12 +15,14 @@ import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 
 /**
- * With asynchronous acknowledgements, a listener of spring-kafka 4.0.7 can stop fetching for good after a rebalance
- * (its issue 4687). Release 4.0.8 has the fix.
+ * With asynchronous acknowledgements, a spring-kafka 4.0.7 listener can permanently stop fetching after a rebalance
+ * (spring-kafka issue 4687). Release 4.0.8 has the fix.
  */
 class AsyncAcksTest {
 
-    /** Each order takes up to eight seconds in a pool, so a rebalance meets pending acknowledgements. */
+    /**
+     * Each order takes up to eight seconds in a thread pool, so acknowledgements are still pending during a rebalance.
+     */
     private static void listen(String servers) {
         var workers = Executors.newScheduledThreadPool(2);
         var random = new Random();

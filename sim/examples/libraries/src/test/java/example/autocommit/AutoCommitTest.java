@@ -16,8 +16,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * With auto-commit, kafka-clients 3.2.1 returns more records after its last commit before a rebalance. So even a clean
- * restart repeats them (KAFKA-14196). Release 3.2.3 has the fix.
+ * With auto-commit, kafka-clients 3.2.1 returns more records after its last commit before a rebalance. Those records
+ * are therefore redelivered even after a clean restart (KAFKA-14196). Release 3.2.3 has the fix.
  */
 class AutoCommitTest {
 

@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.ByteBufferSerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Plain clients write shipments in Avro's single-object encoding, compressed with zstd. */
+/** Plain Kafka clients write shipments in Avro's single-object encoding, compressed with zstd. */
 class AvroTest {
 
     static class Shipping {

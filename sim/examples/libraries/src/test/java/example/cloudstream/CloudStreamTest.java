@@ -8,7 +8,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-/** A function of Spring Cloud Stream, whose binder waits until all replicas have its output. */
+/** Tests a Spring Cloud Stream function whose Kafka binder waits until the output is fully replicated. */
 class CloudStreamTest {
 
     @SpringBootApplication

@@ -19,7 +19,7 @@ import org.apache.pekko.kafka.Subscriptions;
 import org.apache.pekko.kafka.javadsl.Consumer;
 import org.apache.pekko.kafka.javadsl.Producer;
 
-/** A stream of Pekko Connectors commits each order after its shipment was acknowledged. */
+/** A Pekko Connectors stream commits each order's offset after the broker has acknowledged the shipment record. */
 class PekkoTest {
 
     static class Shipping {

@@ -17,7 +17,9 @@ import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** A listener passes each order with WebClient to its own WebFlux server, which it finds by host name. */
+/**
+ * A Kafka listener uses WebClient to send each order to the application's own WebFlux server, addressed by host name.
+ */
 class WebFluxTest {
 
     @SpringBootApplication

@@ -1,6 +1,6 @@
 package dev.seedlog.simjvm;
 
-/** Passes exceptions through code that cannot declare them. */
+/** Propagates checked exceptions through code that cannot declare them. */
 final class Exceptions {
 
     private Exceptions() {

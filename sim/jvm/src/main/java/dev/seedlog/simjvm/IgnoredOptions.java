@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a socket. They can be set and read, but have no effect on the simulated network. */
+/** The options of a simulated socket. They can be set and read, but have no effect on the simulated network. */
 final class IgnoredOptions {
 
     private static final int BUFFER_BYTES = 65_536;

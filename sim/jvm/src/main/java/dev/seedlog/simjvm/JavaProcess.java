@@ -37,8 +37,8 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * One incarnation of a simulated Java process, from start to termination. The process runs as a single-shard program,
- * and its threads run at the end of each event loop iteration.
+ * One incarnation of a simulated Java process, from start to termination. The process runs on a single simulated event
+ * loop (shard), and its threads run at the end of each event loop iteration.
  */
 final class JavaProcess implements ShardProgram, HookedProcess {
 

@@ -12,9 +12,9 @@ import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
 
 /**
- * Provides sockets on the simulated network. Kafka's own Selector runs on them unchanged. Libraries cache the provider
- * in static fields, so each call creates a socket for whichever simulated process is calling. Threads outside the
- * simulation get real sockets.
+ * Provides sockets on the simulated network. The Kafka clients' {@code Selector} class runs on them unchanged.
+ * Libraries cache the provider in static fields, so each call creates a socket for whichever simulated process is
+ * calling. Threads outside the simulation get real sockets.
  */
 final class SimulatedSelectorProvider extends SelectorProvider {
 

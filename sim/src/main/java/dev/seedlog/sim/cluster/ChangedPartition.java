@@ -7,7 +7,7 @@ import dev.seedlog.metadata.TopicImage;
 import java.util.function.Consumer;
 
 /**
- * A partition that differs between two metadata images. There may be several changes between them.
+ * A partition that differs between two metadata images. The images may be several metadata changes apart.
  *
  * @param topic the topic in the later image
  * @param number the partition number

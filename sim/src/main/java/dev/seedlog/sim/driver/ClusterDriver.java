@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>Kafka's own clients need a {@linkplain #real real} cluster. On a simulated cluster, a
+ * <p>Apache Kafka clients need a {@linkplain #real real} cluster. On a simulated cluster, a
  * {@link dev.seedlog.sim.scenario.Scenario} produces and consumes records.
  *
  * <p>Tests do not need to sleep. Blocking methods let the cluster run, and time out with a {@link ClusterFailure} after

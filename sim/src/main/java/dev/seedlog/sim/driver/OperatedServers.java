@@ -6,7 +6,10 @@ import dev.seedlog.sim.fault.Nemesis;
 import dev.seedlog.sim.workload.client.OperatedNodes;
 import dev.seedlog.simworld.SimWorld;
 
-/** Lets a workload's simulated operators read the committed metadata and restart nodes through the nemesis. */
+/**
+ * Lets a workload's simulated operators read the committed metadata and restart nodes through the nemesis (fault
+ * injector).
+ */
 record OperatedServers(SimWorld world, ServerCluster servers, Nemesis nemesis) implements OperatedNodes {
 
     @Override

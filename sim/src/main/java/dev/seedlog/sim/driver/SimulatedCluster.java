@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster whose time, network and disks are simulated. The nodes run their production code on the test's thread, and
- * only while the test waits. A minute of virtual time takes a fraction of a second, and equal seeds give equal runs.
+ * only while the test waits. A minute of virtual time takes a fraction of a second, and the same seed always produces
+ * the same run.
  *
  * <p>An oracle monitors the cluster throughout and {@linkplain #close verifies it on close}. A test that destroys data
  * on purpose must declare that with {@link #allowDataLoss}, {@link #allowDeleteRecords}, {@link #allowUnavailable} or

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>A blocking method lets the cluster run, and throws an {@link AssertionError} after a minute of the cluster's time.
- * Responses are copies and stay valid. Only the test's thread may use the client.
+ * <p>A blocking method lets the cluster run, and throws an {@link AssertionError} after one minute (of virtual time, if
+ * the cluster is simulated). Responses are copies and stay valid. Only the test's thread may use the client.
  */
 public final class WireClient implements AutoCloseable {
 

@@ -7,7 +7,7 @@ import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.simworld.SimNode;
 import java.util.Map;
 
-/** Kills clients and starts them again without their state. */
+/** Kills simulated clients and restarts them with their in-memory state lost. */
 final class ClientKills {
 
     private final FaultSite site;

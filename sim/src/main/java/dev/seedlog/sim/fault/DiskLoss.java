@@ -12,8 +12,8 @@ import java.util.List;
  * Simulates disk loss by stopping a node and replacing some or all of its log directories with empty directories.
  *
  * <p>A quorum voter loses its metadata directory only if the quorum is dynamic and the other voters form a majority.
- * The simulated operator then removes the voter ({@link KnownVoters}). A static voter keeps its metadata directory,
- * because it could otherwise vote twice in one epoch.
+ * The simulated operator then removes the voter ({@link KnownVoters}). A voter in a static quorum keeps its metadata
+ * directory, because it could otherwise vote twice in one epoch.
  *
  * <p>The {@link FaultBudget} decides whether a disk may be lost.
  */

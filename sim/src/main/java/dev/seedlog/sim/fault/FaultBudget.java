@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * before a fault is injected. Records acknowledged with acks=all must survive any run that follows these rules:
  * <ul>
  * <li>If brokers flush before they acknowledge, any host may lose power.
- * <li>A broker may lose unflushed records or its disk if each of its partitions has another replica that is in the ISR
- * or ELR and in an online directory, min.insync.replicas is at least 2, and eligible leader replicas are enabled
+ * <li>A broker may lose unflushed records or its disk under three conditions: each of its partitions has another ISR or
+ * ELR replica in an online directory; min.insync.replicas is at least 2; and eligible leader replicas are enabled
  * (KIP-966). Without ELR, an ISR that shrinks while the broker is down could end up containing only the replica that
  * lost its records.
  * <li>Until that broker has registered again, no other broker may lose power, fail a flush, or have its log corrupted.

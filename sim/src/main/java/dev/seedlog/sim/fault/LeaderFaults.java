@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults into a partition's leader and then into the next leader, because replica logs are most likely to go
- * wrong during leader changes.
+ * Injects faults into a partition's leader and then into the next leader, because replica logs are most likely to
+ * diverge during leader changes.
  */
 final class LeaderFaults {
 

@@ -33,12 +33,13 @@ import org.jspecify.annotations.Nullable;
  * then, the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not
  * crash.
  *
- * <p>A log's other files can be rebuilt from the segments, so a {@link FileFault} may be injected into them at any
- * time.
+ * <p>The files in a log other than its segments, such as indexes, can be rebuilt from the segments, so a
+ * {@link FileFault} may be injected into them at any time.
  *
  * <p>This class never corrupts a batch's base offset or leader epoch, because consumers, including Kafka's, trust those
- * fields. The systematic file fault sweep covers them instead. For the same reason, a misdirected write overwrites only
- * record data, and leaves a gap only at the start of a batch, where the missing length field reveals the gap.
+ * fields. A separate test, which systematically applies every fault type to every file type, covers those fields
+ * instead. For the same reason, a misdirected write overwrites only record data, and leaves a gap only at the start of
+ * a batch, where the missing length field reveals the gap.
  */
 public final class LogCorruption {
 

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a {@link Plan} into a simulated cluster and later heals them. Each fault has its own seed (its
- * variant) for all random details, so those details do not depend on other faults or on the plan's noise seed.
+ * variant) for all random details, so those details do not depend on other faults or on the plan's noise seed, which
+ * controls network and disk timing.
  */
 public final class Nemesis {
     /** A fault waits this long for a role that no node has, such as the leader during an election. */

@@ -26,11 +26,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrupts or deletes tiered storage objects. The target is either a partition's manifest, which the leader must
- * rebuild, or an object that the leader can upload again from its local log.
+ * Corrupts or deletes tiered storage objects. The target is either a partition's manifest (its list of remote
+ * segments), which the leader must rebuild, or an object that the leader can upload again from its local log.
  *
- * <p>The leader may fail before the upload, so the object is restored if the manifest still lists it when the fault
- * ends. Each partition has at most one corrupt object at a time, because a manifest rebuild skips corrupt segments.
+ * <p>The leader may fail before it uploads the object again, so the simulator restores the object if the manifest still
+ * lists it when the fault ends. Each partition has at most one corrupt object at a time, because a manifest rebuild
+ * skips corrupt segments.
  */
 final class ObjectCorruption {
 

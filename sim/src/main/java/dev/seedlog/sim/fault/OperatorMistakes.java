@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * Generates operator errors on a stopped broker's disk: emptying, removing or restoring a partition directory;
  * deleting, emptying or truncating a segment; or restoring an entire log directory from a backup.
  *
- * <p>Only errors that the cluster can detect are injected. A killed broker leaves no evidence of its last few seconds,
- * so segments are deleted and partitions are restored only after a clean shutdown. A log directory is restored only if
- * the backup predates the broker's registration or the directory's stored epoch, and contains no quorum votes. Runs
- * that exceed the fault budget lose only entire logs, because the checkers do not accept gaps in a log.
+ * <p>Only errors that the cluster can detect are injected. A killed broker cannot tell that the writes from its last
+ * few seconds are missing, so segments are deleted and partition directories are restored only after a clean shutdown.
+ * A log directory is restored only from a backup that contains no quorum votes and is detectably stale: the backup must
+ * predate either the broker's registration or the directory epoch stored in the cluster metadata. Runs that exceed the
+ * fault budget lose only entire logs, because the checkers do not accept gaps in a log.
  */
 final class OperatorMistakes {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Kills, stops and pauses a node's process. */
+/** Kills, stops and pauses a simulated broker or controller process. */
 final class ProcessFaults {
 
     private static final long PATIENCE_NANOS = 2_000 * FaultSite.MILLI;

@@ -10,8 +10,9 @@ import dev.seedlog.sim.workload.history.Scope;
 import java.util.regex.Pattern;
 
 /**
- * Checks that a node does not write user records into the second half of its reserved disk space. Up to a quarter of
- * the reserve is tolerated, because the node needs time to notice that another program has filled the disk.
+ * Checks that a node stops appending user records once its free disk space falls below half of the configured disk
+ * reserve. Additional appends of up to a quarter of the reserve are tolerated, because the node needs time to notice
+ * that another program has filled the disk.
  */
 final class ReserveWatch {
 

@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Provides the individual steps of compound faults, which target nodes by role. Every step respects the fault budget:
- * if the budget forbids a power failure or disk loss, the process is killed instead.
+ * Provides the individual steps of compound faults, which target nodes by role. Every step respects the fault budget
+ * (the faults that the cluster must tolerate): if the budget forbids a power failure or disk loss, the process is
+ * killed instead.
  */
 final class TargetedFaults {
 

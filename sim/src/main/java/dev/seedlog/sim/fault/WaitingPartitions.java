@@ -17,21 +17,23 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Simulates the operator of a mixed cluster. Under an Apache Kafka controller, two situations need the manual steps in
- * {@code specs/guides/migrate.md}. The operator acts only on a broker's warning, so a partition that is stuck for
- * another reason still fails the run.
+ * Simulates the operator of a mixed Seedlog and Kafka cluster. Under an Apache Kafka controller, two situations need
+ * the manual steps in {@code specs/guides/migrate.md}. The operator acts only on a broker's warning, so a partition
+ * that is stuck for another reason still fails the run.
  *
  * <ul>
  * <li>A leader with a corrupt log cannot resign. The operator restarts that broker.
- * <li>The last eligible replica is incomplete, and another replica has a better log ({@link BrokerSideRecovery}). The
- *     operator restarts the active controller as a Seedlog node. This happens only beyond the fault budget.
- *     Within the budget, such a partition is an availability defect and must fail the run.
+ * <li>The last eligible replica is incomplete (it has lost records), and another replica has a more up-to-date log
+ *     ({@link BrokerSideRecovery}). The operator restarts the active controller as a Seedlog node. This happens only in
+ *     runs that exceed the fault budget (the faults that the cluster must tolerate). Within the budget, such a
+ *     partition is an availability defect and must fail the run.
  * </ul>
  *
- * <p>The operator also corrects a side effect of the Kafka imitation. Unlike Kafka, an imitating broker reports
- * incomplete replicas. A Seedlog controller then waits for log ends, which only a Seedlog broker can send. If all
- * brokers imitate Kafka, the operator restarts the incomplete replica's broker as a Seedlog node. In a real cluster,
- * that broker would still run Seedlog, because {@code seedlog migrate check --back} rejects its rollback.
+ * <p>The operator also corrects a side effect of simulating Kafka with Seedlog nodes that imitate it. Unlike Kafka, an
+ * imitating broker reports replicas that have lost records as incomplete. Before electing a leader, a Seedlog
+ * controller then waits to compare the replicas' log end offsets, which only a Seedlog broker can send. If all brokers
+ * imitate Kafka, the operator restarts the incomplete replica's broker as a Seedlog node. In a real cluster, that
+ * broker would still run Seedlog, because {@code seedlog migrate check --back} rejects its rollback.
  */
 final class WaitingPartitions {
 

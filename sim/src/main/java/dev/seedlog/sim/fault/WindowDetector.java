@@ -17,7 +17,10 @@ import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.WorldObserver;
 import java.util.Map;
 
-/** Monitors disk writes and node events to detect when a node enters a {@link Window}. */
+/**
+ * Monitors disk writes and node events to detect when a node enters a {@link Window}: a short interval in which a state
+ * change is not yet durable or committed.
+ */
 final class WindowDetector implements IoObserver, WorldObserver {
 
     private static final Map<String, Window> APPENDS = Map.of(InternalTopics.CONSUMER_OFFSETS, Window.GROUP_APPEND,

@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Injects faults when a node enters a {@link Window}, in which a decision is not yet durable or committed. Crashing the
- * node immediately would hide bugs in which a response is sent too early. Most faults therefore hold the window open
- * first: the node keeps running, but cannot flush or replicate.
+ * Injects faults when a node enters a {@link Window}, a short interval in which a state change, such as a vote or a
+ * coordinator record, is not yet durable or committed. Crashing the node immediately would hide bugs in which a
+ * response is sent too early. Most faults therefore hold the window open first: the node keeps running, but cannot
+ * flush or replicate.
  */
 final class WindowFaults implements WindowDetector.Listener {
 

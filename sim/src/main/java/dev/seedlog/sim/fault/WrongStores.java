@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 /**
  * Simulates connecting to the wrong object store. Restarts one or all brokers with the configured URL pointing to an
  * empty object store or an outdated copy, then switches back to the correct object store while the brokers are running.
- * The copy always predates the latest fencing token, because brokers could not detect a more recent copy.
+ * The copy always predates the latest fencing token that the cluster wrote to the object store, because brokers
+ * recognize an outdated copy only by its token.
  */
 final class WrongStores implements StoreObserver {
     private final FaultSite site;

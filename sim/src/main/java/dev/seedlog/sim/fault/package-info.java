@@ -1,6 +1,6 @@
 /**
- * Fault injection for simulated clusters. Injects and heals the faults of a plan, within the limits of the fault
- * budget. Start with {@code Nemesis}.
+ * Fault injection for simulated clusters. Injects and heals the faults listed in a simulation plan, within the fault
+ * budget (the faults that the cluster must tolerate). Start with {@code Nemesis}.
  */
 @NullMarked
 package dev.seedlog.sim.fault;

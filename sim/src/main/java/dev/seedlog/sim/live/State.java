@@ -3,7 +3,7 @@ package dev.seedlog.sim.live;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The states of a run on a real cluster, in order. */
+/** The phases of a workload run against a real cluster, in order. */
 enum State {
     /** Clients run their workload, with faults. */
     WORKING,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that, after all faults have ended, the clients finish in bounded time and every partition can be read to its
- * end. These are the final reads in the operation history.
+ * end. Those reads are recorded as the final reads in the operation history.
  */
 final class ConvergenceCheck {
 

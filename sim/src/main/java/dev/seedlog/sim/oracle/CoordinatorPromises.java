@@ -34,8 +34,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Extracts {@link Promise}s, which are claims that a committed record must back, from the messages of group and
- * transaction coordinators.
+ * Extracts {@link Promise}s from the messages that group and transaction coordinators send. A promise is a claim, such
+ * as a successful offset commit, that must be backed by a committed record.
  *
  * @param metadata used to look up topic names
  * @param found receives each promise

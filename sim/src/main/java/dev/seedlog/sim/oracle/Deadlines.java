@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Time is measured on the responsible node's monotonic clock, and only while that node is able to act
- * ({@link Leaderships}). The countdown restarts after a process pause or a leader change. A slow disk or network only
- * delays the {@link Duty.Evidence}, so neither needs extra tolerance.
+ * ({@link Leaderships}). The countdown restarts after a process pause or a leader change. A slow disk or network delays
+ * only the visible result of the action ({@link Duty.Evidence}), so neither needs extra tolerance.
  */
 final class Deadlines {
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks eligible leader replicas (KIP-966). A replica that has every acknowledged record must stay in the ISR or ELR
- * as long as fewer than min.insync.replicas other replicas are there. Corrupt replicas are exempt, because they are
- * missing records.
+ * as long as those sets contain fewer than min.insync.replicas other replicas in total. Corrupt replicas are exempt,
+ * because they are missing records.
  */
 record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Integer, TopicPartition> isCorrupt) {
 

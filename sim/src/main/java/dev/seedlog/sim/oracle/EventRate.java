@@ -20,8 +20,9 @@ import java.util.Set;
  * simulation events or messages than its workload can account for. Messages are counted separately from events, because
  * the messages sent in one event loop iteration arrive as a single event.
  *
- * <p>The limits are generous, because clients retry rejected requests after a backoff. Events caused by the
- * {@code chunks} fault are not counted, because their number grows with the message size.
+ * <p>The event and message limits are generous, because clients retry rejected requests after a backoff. Events caused
+ * by the {@code chunks} fault, which delivers messages in small pieces, are not counted, because their number grows
+ * with the message size.
  */
 public final class EventRate {
 

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which leader is currently responsible for enforcing a log's timeouts. A leader qualifies only if its
- * process is running, is not shutting down, has no offline log directory, and agrees with the committed metadata about
- * the leadership.
+ * Determines which node currently leads a partition or the metadata log, and must therefore enforce the associated
+ * timeouts, such as session timeouts. A leader qualifies only if its process is running, is not shutting down, has no
+ * offline log directory, and agrees with the committed metadata about the leadership.
  */
 final class Leaderships implements QuorumObserver {
 

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that each partition's transaction markers match the coordinator's decisions, in the same order. When a broker
- * has reached its producer id limit, a marker may be written without a producer id. Such a marker matches any one
- * expected marker with the same outcome.
+ * Checks that each partition's transaction markers match the transaction coordinator's commit and abort decisions, in
+ * the same order. When a broker has reached its limit on tracked producer ids, a marker may be written without a
+ * producer id. Such a marker matches any one expected marker with the same outcome.
  */
 final class MarkerCheck {
 

@@ -10,9 +10,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that it is safe to delete a quarantined file whose records the broker believes it has fetched again. Every
- * byte of the file must belong to a committed batch that the log also contains, with the same offsets, leader epoch and
- * checksum. The log's copy must be flushed, so that it survives a power failure.
+ * Checks that it is safe to delete a quarantined file (a file that the broker removed from a log but kept on disk) once
+ * the broker believes it has fetched the file's records again. Every byte of the file must belong to a committed batch
+ * that the log also contains, with the same offsets, leader epoch and checksum. The log's copy must be flushed, so that
+ * it survives a power failure.
  */
 final class QuarantineCheck {
 

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 
 /**
  * Compares the on-disk replicas of every partition after the clients have stopped writing. A follower must have all of
- * the leader's committed records and no record that the leader does not have, even if the run exceeded the fault
- * budget. Every replica's indexes must match its log, and no broker may have two logs for the same partition.
+ * the leader's committed records and no record that the leader does not have, even if the run injected more faults than
+ * the cluster must tolerate. Every replica's indexes must match its log, and no broker may have two logs for the same
+ * partition.
  *
  * @param ends the end offsets of the clients' partitions
  */

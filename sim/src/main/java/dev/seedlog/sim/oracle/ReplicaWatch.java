@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks replicas against their partition's {@link CommittedLog}. A replica is checked when it is elected leader and
- * when it joins the ISR. Every record that a client reads is checked too. A run that exceeds the fault budget may lose
- * committed records, so in such a run only records with the same offset and leader epoch are compared.
+ * when it joins the ISR. Every record that a client reads is checked too. A run that exceeds the fault budget (the
+ * faults that the cluster must tolerate) may lose committed records, so in such a run only records with the same offset
+ * and leader epoch are compared.
  */
 public final class ReplicaWatch implements LogObserver {
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
- * segments after it have at least {@code retention.bytes}.
+ * segments after it total at least {@code retention.bytes}.
  */
 record RetentionCheck(String policy, long retentionMs, long retentionBytes, long deleteRetentionMs) {
 

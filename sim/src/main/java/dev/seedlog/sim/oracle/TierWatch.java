@@ -30,10 +30,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks each object store write when it takes effect. A manifest may list only objects that match the committed log,
- * and may drop records only as retention allows. An object may be deleted only if its records have expired or are
- * listed elsewhere. It follows that records below the end offset of any manifest are safe, and replicas need not keep
- * them locally.
+ * Checks each object store write when it takes effect. A partition's manifest (its list of remote segments) may list
+ * only objects that match the committed log, and may drop records only as retention allows. An object may be deleted
+ * only if its records have expired or are listed elsewhere. It follows that records below the end offset of any
+ * manifest are safe, and replicas need not keep them locally.
  */
 final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
 

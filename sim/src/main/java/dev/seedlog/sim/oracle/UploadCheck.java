@@ -9,7 +9,8 @@ import java.util.NavigableMap;
 import java.util.stream.LongStream;
 
 /**
- * Checks an uploaded segment against the committed log when the segment first appears in a manifest.
+ * Checks an uploaded segment against the committed log when the segment first appears in the partition's tiered storage
+ * manifest.
  *
  * @param isBeyondBudget whether committed records may be lost. Then only records of the same epoch are compared
  */

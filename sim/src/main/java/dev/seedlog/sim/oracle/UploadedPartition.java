@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The oracle's record of a partition's objects as the nodes wrote them. Corruption injected by a test or a fault does
- * not affect this record.
+ * The test oracle's reference copy of a partition's tiered storage objects, as the brokers wrote them. Corruption
+ * injected by a test or a fault does not affect this copy.
  */
 final class UploadedPartition {
 

@@ -23,8 +23,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Intercepts and decodes the requests and responses of selected APIs as they are sent. Messages are passed on after the
- * current simulation event, by which time the sender has also reported the commits from the same event loop iteration.
+ * Intercepts and decodes the requests and responses of selected APIs as they are sent. Messages are passed to the
+ * oracle's checks after the current simulation event, by which time the sender has also reported the commits from the
+ * same event loop iteration.
  */
 public final class WireTap implements IoObserver {
 

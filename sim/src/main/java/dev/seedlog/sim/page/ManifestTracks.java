@@ -9,7 +9,7 @@ import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.List;
 
 /**
- * Shows each tiered partition's manifest in the timeline viewer, as an additional replica that holds the uploaded
+ * Shows each tiered partition's manifest in the timeline viewer, as an additional replica that holds the remote
  * segments.
  */
 record ManifestTracks(SimWorld world, Page page) implements StoreObserver {

@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Collects the data for the timeline viewer and writes it as an HTML file. If there are too many marks of one kind,
- * only the marks closest to the first violation are kept, and the viewer shows a notice.
+ * Collects the data for the timeline viewer and writes it as an HTML file. If there are too many marks (points, bars
+ * and arrows) of one kind, only the marks closest to the first violation are kept, and the viewer shows a notice.
  *
  * <p>The data is embedded as compressed, Base64-encoded JSON lines, so names in the data cannot be interpreted as HTML.
  */

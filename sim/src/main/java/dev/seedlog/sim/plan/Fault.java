@@ -13,8 +13,8 @@ import java.math.BigDecimal;
  * rare-paths log.roll with probability 0.12
  * </pre>
  *
- * <p>A fault does not depend on other faults or on the plan's noise seed, so it keeps its meaning when shrinking
- * removes other faults.
+ * <p>A fault does not depend on other faults or on the plan's noise seed (which controls network and disk timing), so
+ * it keeps its meaning when shrinking removes other faults.
  */
 public sealed interface Fault {
     /** The probability 1, in thousandths. */

@@ -8,9 +8,10 @@ import java.util.Map;
  * The rates at which {@link FaultGenerator} generates faults. A fault kind that is in neither map never happens.
  *
  * @param meanNanos the mean time between two faults of a kind
- * @param lastingPermille the probability of each kind that lasts for the entire run, in thousandths; for rare paths,
- *     the fraction that is forced
- * @param inTurnPermille the fraction of kills and power cuts that wait for a write or a rare path, in thousandths
+ * @param lastingPermille for each fault kind that lasts the entire run, its probability in thousandths; for rare code
+ *     paths, the fraction of paths that the simulator forces
+ * @param inTurnPermille the fraction of kills and power cuts that are delayed until the node writes or reaches a rare
+ *     code path, in thousandths
  * @param maxDownNanos the longest downtime of a node
  */
 public record FaultMix(

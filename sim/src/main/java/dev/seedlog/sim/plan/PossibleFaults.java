@@ -4,7 +4,10 @@ import dev.seedlog.node.Topology;
 import dev.seedlog.sim.plan.Fault.Scheduled;
 import java.util.List;
 
-/** Filters out generated faults that could never be injected, given the plan's cluster topology and fault budget. */
+/**
+ * Filters out generated faults that could never be injected, given the plan's cluster topology and fault budget (the
+ * faults that the cluster must tolerate).
+ */
 final class PossibleFaults {
 
     private PossibleFaults() {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  *
  * @param node additional settings for all nodes
  * @param features the initial features of the cluster
- * @param world the speeds of network links, disks and event loop iterations; slow periods, chunks and rare paths are
- *     removed from it, because they are faults
+ * @param world the speeds of network links, disks and event loop iterations; excludes slow network periods, message
+ *     fragmentation and forced rare code paths, because the plan lists those as faults
  * @param durationNanos the time until the workload and the faults end
  * @param beyondBudget whether faults may destroy records that were acknowledged with acks=all
  * @param absentClients the optional clients that do not run, although the nodes are configured for them

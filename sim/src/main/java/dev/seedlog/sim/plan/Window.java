@@ -1,8 +1,8 @@
 package dev.seedlog.sim.plan;
 
 /**
- * A short interval in which a node has made a decision that is not yet durable or committed. A fault that targets a
- * window hits the next node to enter the window, for example
+ * A short interval in which a node has made a state change, such as a vote or a coordinator record, that is not yet
+ * durable or committed. A fault that targets a window hits the next node to enter the window, for example
  * {@code kill the next node that appends a voter set at 12 s for 3 s}.
  */
 public enum Window implements Target {

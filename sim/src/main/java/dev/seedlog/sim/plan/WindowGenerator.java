@@ -13,7 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Generates the faults that are triggered when a node enters a {@link Window}. Each window uses its own random stream.
+ * Generates the faults that are triggered when a node enters a {@link Window}, a short interval in which a state change
+ * is not yet durable or committed. Each window uses its own random stream.
  */
 final class WindowGenerator {
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * violation. Shortens the run, removes faults and clients, and then tries {@link SimplerPlans}.
  *
  * <p>Every change shifts all later timing, so a candidate plan can pass by chance. When no candidate fails any more,
- * each candidate is retried with other noise seeds. Shrinking is deterministic.
+ * each candidate is retried with other noise seeds, which vary the timing. Shrinking is deterministic.
  */
 public final class Shrinker {
 

@@ -5,7 +5,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Shortens the long numbers in the lines of a report. */
+/** Abbreviates long numbers in a simulation failure report. */
 final class Abbreviations {
 
     private static final Pattern UUID =

@@ -6,7 +6,10 @@ import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.simworld.HostEvent;
 
-/** An event in a subject's timeline, annotated with how often it was repeated and how many records were lost. */
+/**
+ * An event in the timeline for one subject (such as a partition or group), annotated with how often it was repeated and
+ * how many records were lost.
+ */
 final class Occurrence {
 
     private static final long REPEATED_NANOS = Nanos.ofSeconds(1);

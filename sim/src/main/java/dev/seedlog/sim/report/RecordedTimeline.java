@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Builds a timeline from the faults in a history and the events of real nodes. */
+/**
+ * Builds an event timeline for a run against a real cluster, from the nodes' events and the faults recorded in the
+ * operation history.
+ */
 public final class RecordedTimeline implements OpSink {
 
     private static final int MAX_FAULTS = 10_000;

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints a line for each violation, the earliest first, then the timelines of their subjects. */
+/**
+ * Prints a run's failure report: one line per violation in chronological order, followed by the event timelines for the
+ * affected partitions, groups or other subjects.
+ */
 public final class Report {
 
     private static final int MAX_VIOLATIONS = 10;

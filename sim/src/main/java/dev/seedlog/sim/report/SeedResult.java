@@ -3,16 +3,16 @@ package dev.seedlog.sim.report;
 import java.util.List;
 
 /**
- * The result of a run.
+ * The result of a simulation run.
  *
  * @param seed the seed
  * @param verdict the verdict
  * @param virtualNanos the virtual time at the end
  * @param events the number of events
  * @param trace the hash of the trace
- * @param coverage the counts, and the faults without an effect
+ * @param coverage the coverage counters, and the faults that had no effect
  * @param violations the violations
- * @param timelines the events that explain them
+ * @param timelines the events that explain the violations
  */
 public record SeedResult(long seed, Verdict verdict, long virtualNanos, long events, TraceMark trace,
         Coverage coverage, List<Violation> violations, List<Excerpt> timelines) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Formats exceptions for the report. */
+/** Formats exceptions for a simulation failure report. */
 public final class StackTraces {
 
     /** The start of a line with a frame. */

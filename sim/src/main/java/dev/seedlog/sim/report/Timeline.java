@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Collects a run's events so that a failure can be explained. Events are formatted only when an explanation is needed.
- * The oldest events are dropped when there are too many.
+ * Collects a run's events so that a failure can be explained. Events are formatted only when a failure report needs
+ * them. The oldest events are dropped when there are too many.
  */
 public final class Timeline {
 

@@ -10,7 +10,10 @@ import dev.seedlog.sim.report.Totals.Count;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Counts balancer goals, balancer reassignments, and brokers that leave or join the cluster. */
+/**
+ * Counts the goals submitted to the replica balancer, the reassignments that the balancer starts, and the brokers that
+ * leave or join the cluster.
+ */
 final class BalancerCounts {
 
     private final Totals totals;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.run;
 
 import dev.seedlog.sim.driver.SimulatedCluster;
 
-/** Observes a run without changing it. */
+/** Observes a simulation run without changing it. */
 @FunctionalInterface
 public interface RunObserver {
 

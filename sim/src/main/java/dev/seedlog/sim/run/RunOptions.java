@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a run.
+ * The options for a simulation run.
  *
  * @param without disabled kinds of faults
  * @param trace receives each line of the trace

@@ -14,7 +14,7 @@ import dev.seedlog.sim.workload.history.WorkCounts;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.simworld.SimWorld;
 
-/** Collects the counters of a run's components and adds them to the totals when the run ends. */
+/** Collects coverage counters from a simulation run's components, and adds them to the totals when the run ends. */
 final class RunTotals {
 
     private final Totals totals;

@@ -1,4 +1,4 @@
-/** Runs single seeds and ranges of seeds. Start with {@code SeedRun}. */
+/** Runs the simulation for a single seed or a range of seeds. Start with {@code SeedRun}. */
 @NullMarked
 package dev.seedlog.sim.run;
 

@@ -9,7 +9,7 @@ import dev.seedlog.sim.workload.admin.CommandedAdmin;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Sends admin requests and waits for the results. */
+/** Test scenario steps that send admin requests and wait for the results. */
 final class ScenarioAdmin {
 
     private final ScenarioContext context;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Sends requests to the balancer, and watches its status. */
+/** Test scenario steps that send requests to the replica balancer and monitor its status. */
 public final class ScenarioBalancer {
     private final ScenarioContext context;
     private final ScenarioAdmin admin;

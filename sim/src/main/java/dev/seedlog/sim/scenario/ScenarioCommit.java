@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An offset commit for a group without members, without retries. */
+/** An OffsetCommit request that a test scenario sends for a group with no members. The request is not retried. */
 public final class ScenarioCommit {
 
     /** The timeout is longer than a coordinator's. The version is one with topic names. */

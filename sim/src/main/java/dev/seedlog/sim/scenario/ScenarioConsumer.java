@@ -6,7 +6,7 @@ import dev.seedlog.simworld.SimNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer that reads all topics from start to end. */
+/** A test scenario's consumer, which reads all topics from start to end. */
 public final class ScenarioConsumer {
 
     private final ScenarioContext context;

@@ -7,7 +7,7 @@ import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 
-/** An OffsetFetch request for one partition, without retries. */
+/** An OffsetFetch request that a test scenario sends for one partition. The request is not retried. */
 public final class ScenarioOffsetFetch {
 
     private final ScenarioContext context;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reassigns partitions, throttles replication, and changes topics and settings. */
+/** Test scenario steps that reassign partitions, throttle replication, and change topics and settings. */
 public final class ScenarioOperator {
 
     private final ScenarioContext context;

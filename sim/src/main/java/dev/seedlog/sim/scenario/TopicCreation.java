@@ -11,7 +11,7 @@ import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.time.Duration;
 import java.util.List;
 
-/** A CreateTopics request with retries. */
+/** A CreateTopics request that a test scenario sends, with retries. */
 public final class TopicCreation {
 
     private final ScenarioContext context;

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the final checks access to a run's clients, including any work that the clients have not finished. */
+/**
+ * Gives the end-of-run checks access to the workload clients, including any work that the clients have not finished.
+ */
 public interface Clients {
 
     /** Describes the pending work, or returns null. */

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports the consumer groups that had stopped making progress by the end of a run. They need their own section in the
- * failure report because a stalled process produces no events, so the end of the timeline shows only healthy processes.
+ * Reports the consumer groups that had stopped making progress by the end of a run. These groups need their own section
+ * in the failure report because a stalled process produces no events, so the end of the timeline shows only healthy
+ * processes.
  */
 final class StalledGroups {
     /** A record that has been uncommitted for less time may simply be waiting for the next auto-commit. */

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows configurations. */
+/** Shows a topic, group or broker configuration. */
 @Command(name = "get", description = {"Shows configurations, and where each value comes from.",
     "Sources in order of precedence: topic or group, broker and cluster (dynamic), static (the broker's properties),"
             + " default. For --cluster, only the keys that were set are listed."})

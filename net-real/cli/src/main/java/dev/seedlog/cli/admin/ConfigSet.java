@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Sets configurations. */
+/** Sets values in a topic, group or broker configuration. */
 @Command(name = "set", description = "Sets configurations atomically. They take effect without a restart.")
 @Examples({"seedlog config set --topic orders retention.ms=86400000",
     "seedlog config set --group workers share.auto.offset.reset=earliest",

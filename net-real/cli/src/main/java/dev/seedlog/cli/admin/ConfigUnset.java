@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Removes configurations. */
+/** Removes values from a topic, group or broker configuration. */
 @Command(name = "unset", description = "Removes configuration overrides, restoring the inherited values.")
 @Examples("seedlog config unset --topic orders retention.ms")
 final class ConfigUnset extends ConfigSubcommand {

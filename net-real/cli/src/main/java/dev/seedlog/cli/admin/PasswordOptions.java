@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say where a new password comes from, and where it is written. */
+/** Command line options that specify the source of a new SCRAM password, and where the password is written. */
 final class PasswordOptions {
 
     /** The paragraph about the default source in the help of a command. */

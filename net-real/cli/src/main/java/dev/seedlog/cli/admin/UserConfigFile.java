@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A file with the client properties of a SCRAM user. */
+/** A Kafka client properties file for authenticating as a SCRAM user. */
 final class UserConfigFile {
 
     private final Path path;

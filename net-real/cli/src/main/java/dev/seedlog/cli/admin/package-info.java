@@ -1,6 +1,6 @@
 /**
  * The commands {@code group}, {@code acl}, {@code user}, {@code config}, {@code broker} and {@code status}. They send
- * the admin calls of {@code dev.seedlog.client} and print the results. Parent commands such as {@code GroupCommand}
+ * admin requests through {@code dev.seedlog.client} and print the results. Parent commands such as {@code GroupCommand}
  * declare their subcommands.
  */
 @NullMarked

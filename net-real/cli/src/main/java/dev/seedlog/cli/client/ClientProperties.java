@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Reads the properties file of a Kafka client. */
+/** Reads a Kafka client properties file. */
 public final class ClientProperties {
 
     private ClientProperties() {

@@ -5,7 +5,7 @@ import dev.seedlog.real.NodeListener;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Fails a command if its event loop fails.
+ * Fails a CLI command if the event loop that runs its Kafka protocol clients reports a fatal error.
  *
  * @param failure completed with the reason for the failure
  */

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Finds the topics and partitions that a user has named. */
+/** Looks up the topics and partitions named on the command line. */
 public final class Topics {
 
     /** A broker learns of a new topic a moment after another one has confirmed its creation. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Warns that a share group is about to skip a topic's existing records, which consuming with {@code --group} would
- * print.
+ * Warns that a share group is about to start at the end of a topic and skip the existing records. This can be
+ * surprising, because {@code consume --group} would print those records.
  */
 final class ShareStartHint {
 

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the objects listed in a partition's manifest. A running cluster may delete or replace segments during
- * verification, so a failed object is reported only if the manifest still references it afterwards.
+ * Verifies the objects listed in a tiered partition's manifest (its list of remote segments). A running cluster may
+ * delete or replace segments during verification, so an object that fails verification is reported only if the manifest
+ * still references it afterwards.
  */
 final class PartitionCheck {
 

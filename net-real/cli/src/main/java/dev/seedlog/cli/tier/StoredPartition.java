@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition in a bucket.
+ * A partition's tiered storage data in an object store bucket.
  *
  * @param read a snapshot of the partition's manifest, or the reason why the manifest could not be read
  */

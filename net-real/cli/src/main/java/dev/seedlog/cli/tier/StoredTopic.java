@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A topic in a bucket. Each method reads the current objects.
+ * A topic's tiered storage data in an object store bucket. Each method reads the bucket's current contents.
  *
  * @param name the topic name as it appears in object keys, where very long names are truncated
  */

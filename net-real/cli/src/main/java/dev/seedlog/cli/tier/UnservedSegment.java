@@ -8,7 +8,10 @@ import dev.seedlog.tier.bucket.SegmentName;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A segment in the object store that is neither listed in the partition's manifest nor eligible for deletion. */
+/**
+ * A remote segment that consumers cannot read, because the partition's manifest does not list it, but that is not
+ * eligible for deletion either.
+ */
 record UnservedSegment(SegmentName name, String reason) {
     /**
      * Finds such objects. An upload that continues the manifest is none: a leader lists it, or uploads it again.

@@ -44,7 +44,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Checks recorded histories. */
+/** Implements {@code seedlog check}, which checks recorded client operation histories for anomalies. */
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Checks recorded client histories for consistency violations.", "",
             "A history is an EDN file with one operation per line, as written by 'sim --history', Jepsen's Kafka"

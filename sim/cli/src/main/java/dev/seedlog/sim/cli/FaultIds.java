@@ -6,7 +6,7 @@ import dev.seedlog.sim.storm.StormFault;
 import java.util.Iterator;
 import java.util.stream.Stream;
 
-/** The values of {@code --without}, for completion and errors. */
+/** The fault kinds that {@code --without} accepts, for use in shell completion and error messages. */
 interface FaultIds extends Iterable<String> {
 
     /** The error for a value that is none of these. It names the closest one, or else all. */

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs the simulator's clients on a real cluster, and reports the result. */
+/** Runs the simulator's workload clients against a real cluster, and reports the result. */
 final class LiveClients {
 
     /** The approximate number of batches per second. */

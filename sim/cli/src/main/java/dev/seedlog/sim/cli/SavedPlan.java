@@ -21,8 +21,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The file that a command writes a plan to. During shrinking, the file always contains the smallest failing plan found
- * so far.
+ * The file that a command writes a simulation plan to. During shrinking, the file always contains the smallest failing
+ * plan found so far.
  */
 final class SavedPlan {
 

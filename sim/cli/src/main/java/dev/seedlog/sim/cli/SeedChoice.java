@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seeds to run.
+ * The range of simulation seeds to run.
  *
  * @param first the first seed
  * @param last the last seed

@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs seeds in the simulator. */
+/** Implements {@code seedlog sim}, which runs one deterministic simulation for each selected seed. */
 @Command(name = "sim", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Runs a deterministic simulation of a cluster with fault injection.", "",
             "The seed determines the nodes, their settings, the client workload and the faults: process kills,"

@@ -35,7 +35,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Injects faults into a real cluster of local processes, and checks the clients' history. */
+/**
+ * Implements {@code seedlog storm}, which injects faults into a real cluster of local processes and checks the clients'
+ * operation history.
+ */
 @Command(name = "storm", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Injects faults into a cluster of local processes, and checks it.", "",
             "Runs the simulator's client workload while killing, stopping and pausing processes; delaying,"

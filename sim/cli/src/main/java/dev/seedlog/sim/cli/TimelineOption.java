@@ -11,7 +11,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The option {@code --timeline}, which writes a run or a history as a web page. */
+/**
+ * The {@code --timeline} option, which writes a web page with the timeline of a simulation run or an operation history.
+ */
 final class TimelineOption {
 
     /** Builds the timeline viewer. Called only if the option is given. */

@@ -24,7 +24,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs the simulator's clients on a running cluster, and checks their history. */
+/**
+ * Implements {@code seedlog workload}, which runs the simulator's workload clients against an existing cluster and
+ * checks their operation history.
+ */
 @Command(name = "workload", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Runs the simulator's workload against a live cluster, and checks it.", "",
             "The clients create their own topics, produce, consume with and without groups, and send admin"

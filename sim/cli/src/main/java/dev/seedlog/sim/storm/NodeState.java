@@ -3,7 +3,7 @@ package dev.seedlog.sim.storm;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The states of a node's process. */
+/** The states of a node process during a {@code seedlog storm} fault injection run. */
 enum NodeState {
     /** Started, but not ready. */
     STARTING,

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of local processes behind proxies. Process faults are injected in order on a separate thread, because they
- * may take a while. {@link #nextEvent} returns what has happened to the processes.
+ * may take a while. {@link #nextEvent} returns the next process event.
  */
 public final class StormCluster implements Closeable {
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * The faults and node settings for a {@code storm} run, which injects faults into a real cluster. The plan is
  * determined by the seed, but the outcome is not, because processes, disks and sockets are real.
  *
- * @param faults the faults in the order of their times
+ * @param faults the faults in chronological order
  * @param settings the configurations of all nodes
  */
 public record StormPlan(List<PlannedFault> faults, Map<String, String> settings) {

@@ -5,7 +5,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import java.util.PriorityQueue;
 
-/** A queue of timed actions on a shard. */
+/** A queue of actions that are scheduled to run on a shard (event loop) at given times. */
 final class TimedActions {
 
     /** A scheduled action. Actions scheduled for the same time run in the order in which they were added. */

@@ -3,7 +3,8 @@
  * connections.
  *
  * <p>Clients and other nodes reach every node port through a proxy. The proxy identifies the sender by the first
- * request, so it can partition two nodes. After the faults, the cluster must recover in bounded time.
+ * request, so it can create a network partition between two specific nodes. After the faults, the cluster must recover
+ * in bounded time.
  */
 @NullMarked
 package dev.seedlog.sim.storm;

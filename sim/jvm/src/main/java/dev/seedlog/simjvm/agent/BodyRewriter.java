@@ -6,7 +6,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Inserts a call to a hook into the body of the hook's target method. */
+/** Rewrites the body of an intercepted method so that it calls the simulator's hook for that method. */
 final class BodyRewriter extends MethodVisitor {
 
     private final HookTable.Entry entry;

@@ -5,7 +5,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Instruments {@code ThreadLocalRandom} calls to tell the simulator which class is calling. Kafka's clients make such
+ * Instruments {@code ThreadLocalRandom} calls to tell the simulator which class is calling. Kafka clients make such
  * calls in every poll, which is too often to identify the caller by walking the stack.
  */
 final class LocalRandomRewriter extends MethodVisitor {

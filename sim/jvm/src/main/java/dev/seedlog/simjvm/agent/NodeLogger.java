@@ -10,7 +10,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /**
  * Silences a Seedlog logger during simulation, because hundreds of runs would flood the user's log. A dynamic proxy is
- * used because it works with both SLF4J 2 and SLF4J 1.7, which Kafka's clients depend on.
+ * used because it works with both SLF4J 2 and SLF4J 1.7, which the kafka-clients library depends on.
  */
 record NodeLogger(Logger target) implements InvocationHandler {
 

@@ -7,7 +7,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** A static method that rewritten code calls. */
+/** A static method that instrumented bytecode calls. */
 record StaticCall(String owner, String name, String descriptor) {
 
     static StaticCall of(Method method) {

@@ -5,7 +5,9 @@ import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Path;
 
-/** The files of a simulated process, as the hooks see them. */
+/**
+ * The interface through which hooks (the simulator's interceptors for JDK methods) access a simulated process's files.
+ */
 public interface HookedFiles {
 
     /** The directory of the process's host, which is created if necessary. */

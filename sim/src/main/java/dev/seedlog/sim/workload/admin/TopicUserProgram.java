@@ -23,7 +23,7 @@ import dev.seedlog.wire.message.MetadataResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client that requests metadata of missing topics, so that brokers create them automatically. */
+/** A client that requests metadata for nonexistent topics, so that brokers create them automatically. */
 public final class TopicUserProgram implements NodeProgram {
 
     /** The prefix of its topics. */

@@ -4,7 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import java.util.Map;
 
-/** A consumer or a group member, which must reach the end of its partitions after the last write. */
+/**
+ * A workload client (a standalone consumer or a group member) that must read its partitions to the end after producers
+ * have stopped.
+ */
 public interface ReadingProgram {
 
     ClientPlan plan();

@@ -41,7 +41,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A group member that consumes, commits, leaves or crashes, and joins again, perhaps with another protocol. */
+/**
+ * A simulated consumer group member that consumes records and commits offsets. From time to time it leaves the group or
+ * crashes, and then rejoins, possibly with a different group protocol.
+ */
 public final class MemberProgram implements KillableProgram, ReadingProgram {
 
     private final Workload workload;

@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Records the assignments, reads and commits of a group member. */
+/** Records a group member's partition assignments, reads and offset commits in the operation history. */
 public final class MemberRecorder {
 
     private final Recorder recorder;

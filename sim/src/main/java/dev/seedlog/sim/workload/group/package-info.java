@@ -1,4 +1,4 @@
-/** Members of consumer groups, which consume, commit, leave and crash. */
+/** Simulated consumer group members, which consume records, commit offsets, leave their groups and crash. */
 @NullMarked
 package dev.seedlog.sim.workload.group;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Records the reads of a consumer. */
+/** Records a consumer's reads in the operation history. */
 public final class PollRecorder {
 
     private final Recorder recorder;

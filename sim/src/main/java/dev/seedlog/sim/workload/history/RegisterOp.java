@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records a read or write of a topic's {@code max.message.bytes} in the history, so that the setting can be checked as
- * a linearizable register. The values written are larger than any batch.
+ * a linearizable register. The values written are larger than any batch, so they never cause a batch to be rejected.
  */
 public final class RegisterOp {
 

@@ -14,7 +14,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the operations of a history while it is recorded. */
+/** Counts client operations as they are recorded in the operation history. */
 public final class WorkCounts {
 
     private long acked;

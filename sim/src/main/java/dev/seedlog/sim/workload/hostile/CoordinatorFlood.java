@@ -5,8 +5,8 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 /**
- * Creates large groups or transactional ids until the coordinator's memory budget rejects the hostile user's requests.
- * The other clients must still be able to make progress.
+ * Creates large groups or transactional ids as a deliberately misbehaving user, until the coordinator rejects the
+ * requests for exceeding its memory budget. The other clients must still be able to make progress.
  */
 final class CoordinatorFlood implements HostileAction {
     private static final int REQUESTS = 30;

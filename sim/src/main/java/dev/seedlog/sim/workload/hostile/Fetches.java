@@ -5,7 +5,10 @@ import dev.seedlog.wire.message.FetchRequest;
 import java.util.Arrays;
 import java.util.List;
 
-/** Builds the Fetch requests of hostile actions. They are valid in every version. */
+/**
+ * Builds the Fetch requests that the hostile (deliberately misbehaving) client sends. The requests are valid in every
+ * Fetch version.
+ */
 final class Fetches {
 
     static final short FIRST_VERSION_WITH_SESSIONS = 7;

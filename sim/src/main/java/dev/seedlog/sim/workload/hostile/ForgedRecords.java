@@ -14,7 +14,10 @@ import dev.seedlog.wire.message.CreatePartitionsResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.List;
 
-/** Tries to produce to an internal topic and to add partitions to it as a super user. The broker must reject both. */
+/**
+ * Authenticates as a super user, and tries both to produce to an internal topic and to add partitions to that topic.
+ * The broker must reject both requests.
+ */
 final class ForgedRecords implements HostileAction {
 
     /** The last version that names topics. */

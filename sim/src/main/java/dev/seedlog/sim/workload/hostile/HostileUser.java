@@ -1,8 +1,8 @@
 package dev.seedlog.sim.workload.hostile;
 
 /**
- * The user as which the hostile client authenticates. Brokers that have an authorizer are configured with this user's
- * password.
+ * The user account for the hostile (deliberately misbehaving) client. Brokers that have an authorizer are configured
+ * with this user's password.
  */
 public final class HostileUser {
 

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 
 /**
  * Once per run, sends abort markers and batches with more producer ids than a broker is allowed to track (KIP-936). The
- * limit also affects other clients until the flooded topic is deleted a few seconds later.
+ * producer id limit also affects other clients until the flooded topic is deleted a few seconds later.
  */
 final class ProducerFlood implements HostileAction {
 

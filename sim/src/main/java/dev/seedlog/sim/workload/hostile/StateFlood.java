@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Tries to exceed the cluster's limits on stored state, using delegation tokens, a group member, or a topic's
- * partitions. {@link CoordinatorFlood} targets the budgets that other clients depend on.
+ * partitions. {@link CoordinatorFlood} targets the coordinator memory budgets that other clients depend on.
  */
 public final class StateFlood implements HostileAction {
     private static final int OWNER_TOKEN_BYTES = 64 * 1024;

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Throttles replication during reassignments, with the configurations of {@code kafka-reassign-partitions --throttle}
- * and {@code --verify}.
+ * Throttles replication during reassignments, by making the same configuration changes as
+ * {@code kafka-reassign-partitions --throttle} and {@code --verify}.
  */
 final class ThrottleActions {
 

@@ -1,5 +1,6 @@
 /**
- * Clients that change the cluster: reassignments, elections, features and voters. Start with {@code ClusterProgram}.
+ * Simulated operators that reassign partitions, trigger leader elections, update feature levels and change the quorum's
+ * voters. Start with {@code ClusterProgram}.
  */
 @NullMarked
 package dev.seedlog.sim.workload.operator;

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer without a group. Now and then it seeks or changes its assignment. */
+/** A workload consumer that is not in a group. It occasionally seeks or changes its partition assignment. */
 public final class ConsumerProgram implements KillableProgram, ReadingProgram {
 
     private static final int PERMILLE = 1000;

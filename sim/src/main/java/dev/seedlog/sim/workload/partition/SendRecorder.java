@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Records the batches of one producer. */
+/** Records one producer's sends in the operation history. */
 final class SendRecorder implements ProducerListener {
 
     private final Recorder recorder;

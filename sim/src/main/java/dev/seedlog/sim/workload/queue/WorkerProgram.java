@@ -26,7 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a share group. It processes records, leaves or crashes while it holds locks, and joins again. */
+/**
+ * A simulated share group member that processes records. From time to time it leaves the group or crashes while holding
+ * acquisition locks, and then rejoins.
+ */
 public final class WorkerProgram implements KillableProgram {
 
     private final Workload workload;

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets or removes a quota of a client id, through any broker.
+ * Sets or removes a client id's quota through any broker.
  *
  * @param key the kind of quota, such as {@code producer_byte_rate}
  * @param limit the new limit; null to remove the quota

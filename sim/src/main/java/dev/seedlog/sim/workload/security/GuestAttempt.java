@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the authorization of one operation by the ACL test user (the guest). Sends DescribeAcls, the operation,
  * DescribeAcls again, and finally a request that reads the operation's effect. All requests use one connection, so the
- * same broker process handles them. Every grant leaves a marker ACL behind, so identical DescribeAcls responses mean
- * that the permissions did not change in between.
+ * same broker process handles them. Every grant also creates a marker ACL that remains after the grant is revoked, so
+ * identical DescribeAcls responses mean that the permissions did not change in between.
  */
 final class GuestAttempt {
 

@@ -39,10 +39,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that changes the permissions of a user on a topic and a group, while that user produces, fetches, commits
- * offsets and changes configurations. Other clients do not use this topic or group.
+ * A client that changes a user's permissions on a topic and a group, while that user produces, fetches, commits offsets
+ * and changes configurations. Other clients do not use this topic or group.
  *
- * <p>The user reads the ACLs of a broker before and after each operation. If the ACLs are unchanged, they determine
+ * <p>The user reads the ACLs from the broker before and after each operation. If the ACLs are unchanged, they determine
  * whether the operation must be denied ({@link GuestAttempt}). Denied operations must not have an effect.
  */
 public final class GuestProgram implements NodeProgram {

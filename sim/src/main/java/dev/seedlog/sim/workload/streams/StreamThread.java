@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated streams group member. Revoking tasks takes it some time, occasionally longer than the rebalance timeout.
- * From time to time the member leaves the group or crashes, and then restarts with a new member id.
+ * A simulated streams group member. The member takes some time to revoke tasks, occasionally longer than the rebalance
+ * timeout. From time to time the member leaves the group or crashes, and then restarts with a new member id.
  */
 final class StreamThread implements AdminListener<StreamsGroupHeartbeatResponse> {
 

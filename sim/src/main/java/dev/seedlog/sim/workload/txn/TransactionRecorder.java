@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Records the transactions of one producer, and the offsets of their records. */
+/** Records one producer's transactions in the operation history, including the offsets that each transaction wrote. */
 public final class TransactionRecorder implements ProducerListener {
 
     private final Recorder recorder;
