@@ -28,7 +28,7 @@ record Batches(int recordBytes, int batchBytes) {
                 TimestampType.CREATE_TIME, 0);
         builder.setProducerState(0, (short) 0, 0, false);
         Random random = new Random(1);
-        for (byte[] value = value(random); builder.hasSpaceFor(0, null, value, Record.EMPTY_HEADERS); value =
+        for (byte[] value = value(random); builder.hasRoomFor(0, null, value, Record.EMPTY_HEADERS); value =
                 value(random)) {
             builder.append(0, null, value);
         }

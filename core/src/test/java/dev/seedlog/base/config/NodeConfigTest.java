@@ -134,9 +134,9 @@ class NodeConfigTest {
         "advertised.listeners; PLAINTEXT://$HOST:1; '$HOST' is neither a host name nor an IP address",
         "log.cleaner.max.compaction.lag.ms; 5; ''",
         "replica.selector.class; org.example.Selector; "
-                + "write org.apache.kafka.common.replica.RackAwareReplicaSelector",
+                + "use org.apache.kafka.common.replica.RackAwareReplicaSelector",
         "authorizer.class.name; org.example.Authorizer; "
-                + "write org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                + "use org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     })
     void keysThatDoNotFitTogetherAreRejected(String name, String value, String why) {
         ConfigException rejected = assertThrows(ConfigException.class,

@@ -19,8 +19,8 @@ public enum ErrorCode {
     LEADER_NOT_AVAILABLE(5, true, "The partition has no leader at the moment."),
     /** This broker does not lead the partition, or holds no replica of it. */
     NOT_LEADER_OR_FOLLOWER(6, true, "This broker does not lead the partition, or holds no replica of it."),
-    /** The request timed out. */
-    REQUEST_TIMED_OUT(7, true, "The request timed out."),
+    /** The request did not complete within its timeout. */
+    REQUEST_TIMED_OUT(7, true, "The request did not complete within its timeout."),
     /** The broker cannot be reached. */
     BROKER_NOT_AVAILABLE(8, false, "The broker cannot be reached."),
     /** The replica cannot be reached. */
@@ -99,8 +99,8 @@ public enum ErrorCode {
     POLICY_VIOLATION(44, false, "The cluster's policy forbids this."),
     /** The producer's sequence does not follow the last one written. */
     OUT_OF_ORDER_SEQUENCE_NUMBER(45, false, "The producer's sequence does not follow the last one written."),
-    /** The broker received a duplicate sequence number. */
-    DUPLICATE_SEQUENCE_NUMBER(46, false, "The broker received a duplicate sequence number."),
+    /** A batch with this sequence number was already appended. */
+    DUPLICATE_SEQUENCE_NUMBER(46, false, "A batch with this sequence number was already appended."),
     /** The producer's epoch is stale. */
     INVALID_PRODUCER_EPOCH(47, false, "The producer's epoch is stale."),
     /** The transaction's state does not allow this. */
@@ -170,8 +170,8 @@ public enum ErrorCode {
     MEMBER_ID_REQUIRED(79, false, "Join again with the member id given here."),
     /** The preferred leader cannot lead at the moment. */
     PREFERRED_LEADER_NOT_AVAILABLE(80, true, "The preferred leader cannot lead at the moment."),
-    /** The group has reached its maximum size. */
-    GROUP_MAX_SIZE_REACHED(81, false, "The group has reached its maximum size."),
+    /** The group already has the maximum number of members. */
+    GROUP_MAX_SIZE_REACHED(81, false, "The group already has the maximum number of members."),
     /** Another member has joined with the same group.instance.id. */
     FENCED_INSTANCE_ID(82, false, "Another member has joined with the same group.instance.id."),
     /** No replica that may lead the partition is available. */
@@ -228,7 +228,7 @@ public enum ErrorCode {
     NEW_LEADER_ELECTED(108, false, "The partition was changed and has a new leader."),
     /** The offset is in tiered storage only. */
     OFFSET_MOVED_TO_TIERED_STORAGE(109, false, "The offset is in tiered storage only."),
-    /** The member epoch is stale. The member must release all its partitions and rejoin. */
+    /** The member epoch is fenced: abandon all partitions and rejoin. */
     FENCED_MEMBER_EPOCH(110, false, "The member epoch is fenced: abandon all partitions and rejoin."),
     /** Another member still holds the instance id. */
     UNRELEASED_INSTANCE_ID(111, false, "Another member still holds the instance id."),

@@ -92,7 +92,7 @@ class EventRateTest {
     void countsMessagesThatArriveWithOneEvent() {
         assertDoesNotThrow(() -> run(SimOptions.calm(), 20, 1));
         String what = assertThrows(EventRate.Exceeded.class, () -> run(SimOptions.calm(), 30, 1)).getMessage();
-        assertTrue(what.startsWith("300 messages a second"), what);
+        assertTrue(what.startsWith("300 messages per second"), what);
     }
 
     /** Seed 170946929097 fetched a metadata log of 246 kB in 25,000 pieces. */

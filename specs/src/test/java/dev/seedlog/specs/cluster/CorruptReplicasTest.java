@@ -134,7 +134,7 @@ class CorruptReplicasTest {
         cluster.awaitLeader("orders", 0, 2);
         awaitRepaired(1, 2, 3);
         assertTrue(List.of(1L, 2L).contains(quarantinedBytes(1) / batchBytes));
-        assertEquals(List.of(), files(1, "seedlog_damaged"));
+        assertEquals(List.of(), files(1, "seedlog_corrupt"));
     }
 
     /** No later batch of the segment contradicts it, and a follower would wait for that epoch for ever. */
@@ -194,7 +194,7 @@ class CorruptReplicasTest {
     void writesDoNotWaitForAFollowerUnderRepair() {
         startScrubbing(1, 2, 3);
         flip(3, 7, IN_RECORD);
-        cluster.stepUntil("the damage is found", () -> !files(3, "seedlog_damaged").isEmpty());
+        cluster.stepUntil("the corruption is found", () -> !files(3, "seedlog_corrupt").isEmpty());
         disk(3).faults().stick();
         cluster.awaitIsr("orders", 0, List.of(1, 2));
         topic.produceAll(1, 3);
@@ -275,7 +275,7 @@ class CorruptReplicasTest {
         } else {
             flip(3, 7, IN_RECORD);
         }
-        cluster.stepUntil("the damage is found", () -> !files(3, "seedlog_damaged").isEmpty()
+        cluster.stepUntil("the corruption is found", () -> !files(3, "seedlog_corrupt").isEmpty()
                 || !files(3, "seedlog_unreplayed").isEmpty());
         for (long millis = 1; !Arrays.equals(original, records(3)); millis *= 2) {
             cluster.runFor(Duration.ofMillis(millis));
@@ -291,7 +291,7 @@ class CorruptReplicasTest {
         startScrubbing(1);
         Runnable restore = flip(1, 7, IN_RECORD);
         byte[] corrupted = records(1);
-        cluster.awaitUntil("the damage is found", () -> cluster.node(1).metric(CORRUPT) == 1);
+        cluster.awaitUntil("the corruption is found", () -> cluster.node(1).metric(CORRUPT) == 1);
         assertServesAroundOffset7();
 
         cluster.config("seedlog.scrub.bytes.per.second", "0").node(1).kill();

@@ -17,66 +17,68 @@ final class SettingsPage {
 
     private static final String OWN_PREFIX = "seedlog.";
 
+    private static final String TEMPLATE = """
+            # Settings
+
+            Seedlog uses the setting names, types and defaults of Apache Kafka 4.4, with
+            [a few differences](kafka-differences.md#configuration). In increasing order of precedence, a node reads
+            settings from `server.properties`, environment variables such as `KAFKA_NUM_PARTITIONS`, and
+            `--override` options.
+
+            The "Dynamic update" column shows whether `seedlog config set` or `kafka-configs` can change a setting
+            without a restart:
+
+            - **cluster**: You can change the setting for all brokers or for an individual broker.
+            - **broker**: You can change the setting for an individual broker.
+            - **listener**: You can change the setting for an individual broker's listener, by adding the prefix
+              `listener.name.NAME.` to the setting name.
+            - **no**: Changing the setting requires a restart.
+
+            Contents: [Seedlog-specific settings](#seedlog-specific-settings), [nodes](#nodes), [topics](#topics),
+            [groups](#groups), [client metrics](#client-metrics), [not implemented](#not-implemented).
+
+            ## Seedlog-specific settings
+
+            %s
+            ## Nodes
+
+            %s
+            ## Topics
+
+            All topic settings can be changed without a restart. If a topic does not override a setting, the value
+            comes from the first configured node setting in the "Inherited from" column.
+
+            %s
+            ## Groups
+
+            A consumer, share or streams group can [override](../guides/groups.md#per-group-configuration) these
+            settings within the limits configured on the node, such as `group.consumer.min.session.timeout.ms`.
+
+            %s
+            ## Client metrics
+
+            These settings define a client metrics subscription (KIP-714).
+
+            %s
+            ## Not implemented
+
+            The following Kafka settings [have no effect](../decisions/settings-without-an-effect.md). A node logs a
+            warning at startup if any of them has a non-default value. Settings that would be unsafe to ignore,
+            such as security or policy plugins, [prevent startup](../decisions/configuration-compatibility.md).
+
+            Nodes:%s
+
+            Topics:%s
+
+            Groups:%s
+            """;
+
     private SettingsPage() {
     }
 
     static String text() {
         List<ConfigKey> ofNodes = implemented(ConfigDefinition.BROKER);
-        return """
-                # Settings
-
-                Seedlog uses the setting names, types and defaults of Apache Kafka 4.4, with
-                [a few differences](kafka-differences.md#configuration). In increasing order of precedence, a node reads
-                settings from `server.properties`, environment variables such as `KAFKA_NUM_PARTITIONS`, and
-                `--override` options.
-
-                The "Dynamic update" column shows whether `seedlog config set` or `kafka-configs` can change a setting
-                without a restart:
-
-                - **cluster**: You can change the setting for all brokers or for an individual broker.
-                - **broker**: You can change the setting for an individual broker.
-                - **listener**: You can change the setting for an individual broker's listener, by adding the prefix
-                  `listener.name.NAME.` to the setting name.
-                - **no**: Changing the setting requires a restart.
-
-                Contents: [Seedlog-specific settings](#seedlog-specific-settings), [nodes](#nodes), [topics](#topics),
-                [groups](#groups), [client metrics](#client-metrics), [not implemented](#not-implemented).
-
-                ## Seedlog-specific settings
-
-                %s
-                ## Nodes
-
-                %s
-                ## Topics
-
-                All topic settings can be changed without a restart. If a topic does not override a setting, the value
-                comes from the first configured node setting in the "Inherited from" column.
-
-                %s
-                ## Groups
-
-                A consumer, share or streams group can [override](../guides/groups.md#per-group-configuration) these
-                settings within the limits configured on the node, such as `group.consumer.min.session.timeout.ms`.
-
-                %s
-                ## Client metrics
-
-                These settings define a client metrics subscription (KIP-714).
-
-                %s
-                ## Not implemented
-
-                The following Kafka settings [have no effect](../decisions/settings-without-an-effect.md). A node logs a
-                warning at startup if any of them has a non-default value. Settings that would be unsafe to ignore,
-                such as security or policy plugins, [prevent startup](../decisions/configuration-compatibility.md).
-
-                Nodes:%s
-
-                Topics:%s
-
-                Groups:%s
-                """.formatted(
+        return TEMPLATE.formatted(
                 tableOfNodes(ofNodes.stream().filter(key -> key.name().startsWith(OWN_PREFIX)).toList()),
                 tableOfNodes(ofNodes.stream().filter(key -> !key.name().startsWith(OWN_PREFIX)).toList()),
                 tableOfOverrides(ConfigDefinition.TOPIC), tableOfOverrides(ConfigDefinition.GROUP),

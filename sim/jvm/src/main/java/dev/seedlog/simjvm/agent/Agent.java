@@ -19,7 +19,7 @@ public final class Agent {
 
     /** This class must not use them, or the application's class loader would define them. */
     private static final List<String> HOOK_CLASSES = List.of("Hook", "Hook$At", "HookedThread", "HookedProcess",
-            "ProcessKilled", "Baton", "NativeThreads", "StaticFields", "StaticFields$Counter", "ThreadHooks",
+            "ProcessKilled", "ScheduledThread", "NativeThreads", "StaticFields", "StaticFields$Counter", "ThreadHooks",
             "ValueHooks", "ProcessHooks", "HookedFiles", "FileHooks", "NetworkHooks",
             "EscapeHooks", "PropertyHooks", "LocaleHooks", "LogHooks", "MethodTypeHooks");
     private static final List<String> OPENED_PACKAGES =

@@ -10,7 +10,6 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.Subject;
-import dev.seedlog.sim.plan.Target;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.MemberActivity;
 import dev.seedlog.sim.workload.history.Scope;
