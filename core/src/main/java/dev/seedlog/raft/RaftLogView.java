@@ -1,8 +1,8 @@
 package dev.seedlog.raft;
 
 /**
- * The Raft kernel's view of the log, which includes all writes requested by the kernel's previous steps. A step
- * processes one input. The kernel itself tracks the current step's appends and truncations.
+ * Gives the Raft state machine read access to the log. The view includes the writes caused by all earlier inputs. The
+ * state machine itself tracks the appends and truncations caused by the input that it is currently processing.
  */
 public interface RaftLogView {
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A pool of lanes (logical client threads) for a client that runs several operations concurrently. */
+/** A pool of logical threads for a client that runs several operations concurrently. */
 public final class LaneGroup {
 
     private final Supplier<Lane> newLane;

@@ -5,8 +5,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Collects the data loss detected while recovering one log. A {@link Loss} must be recorded durably before recovery
- * modifies the files that reveal it. Otherwise, a second crash would leave a shortened log that appears intact.
+ * Tracks the records that recovery finds missing in a log. A {@link Loss} must be recorded durably before recovery
+ * modifies the evidence of that loss. Otherwise, a second crash would leave a shortened log that appears intact.
  */
 final class MissingRecords {
 

@@ -149,8 +149,8 @@ public enum ErrorCode {
     GROUP_ID_NOT_FOUND(69, false, "There is no such group."),
     /** The broker has no such fetch session. */
     FETCH_SESSION_ID_NOT_FOUND(70, true, "The broker has no such fetch session."),
-    /** The fetch session epoch is invalid. */
-    INVALID_FETCH_SESSION_EPOCH(71, true, "The fetch session epoch is invalid."),
+    /** The epoch does not match the fetch session. */
+    INVALID_FETCH_SESSION_EPOCH(71, true, "The epoch does not match the fetch session."),
     /** The leader has no listener matching the listener that received the request. */
     LISTENER_NOT_FOUND(72, true, "The leader has no listener matching the listener that received the request."),
     /** Deleting topics is turned off. */
@@ -254,8 +254,8 @@ public enum ErrorCode {
     INVALID_RECORD_STATE(121, false, "The record's state does not allow this acknowledgement."),
     /** The broker has no such share session. */
     SHARE_SESSION_NOT_FOUND(122, true, "The broker has no such share session."),
-    /** The share session epoch is invalid. */
-    INVALID_SHARE_SESSION_EPOCH(123, true, "The share session epoch is invalid."),
+    /** The epoch does not match the share session. */
+    INVALID_SHARE_SESSION_EPOCH(123, true, "The epoch does not match the share session."),
     /** The share group state epoch does not match. */
     FENCED_STATE_EPOCH(124, false, "The share group state epoch does not match."),
     /** The voter key does not match this replica's key. */
