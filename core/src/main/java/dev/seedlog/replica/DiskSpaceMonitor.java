@@ -74,7 +74,7 @@ public final class DiskSpaceMonitor {
         if (spaces.stream().anyMatch(DirectorySpace::isShort)) {
             for (Replica replica : replicas.all()) {
                 if (replica.leader() != null) {
-                    replica.leader().headroom().resignIfLowOnSpace();
+                    replica.leader().diskSpace().resignIfLowOnSpace();
                 }
             }
         }

@@ -38,7 +38,7 @@ public final class MediaCorruption {
         disk.note(Trace.Kind.DISK_FAULT, position, length);
         disk.report(path, "has " + length + " zeros from byte " + position + " on");
         SimFile file = disk.file(path);
-        file.corruption(position, new byte[length]);
+        file.corrupt(position, new byte[length]);
         return repairing(file, position);
     }
 
@@ -76,8 +76,8 @@ public final class MediaCorruption {
         disk.note(Trace.Kind.DISK_FAULT, from, to);
         disk.report(path, "is missing " + length + " bytes from byte " + from + " on, which were written to " + other);
         byte[] missing = file.bytes(from, length);
-        file.corruption(from, new byte[length]);
-        wrong.corruption(to, missing);
+        file.corrupt(from, new byte[length]);
+        wrong.corrupt(to, missing);
         Runnable repairing = repairing(file, from);
         return file == wrong ? repairing : () -> {
             repairing.run();

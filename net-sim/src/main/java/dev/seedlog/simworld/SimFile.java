@@ -308,16 +308,16 @@ final class SimFile extends Inode {
     /** Flips bits of a byte until the file is {@linkplain #repair repaired}. */
     void rot(long position, int mask) {
         byte[] sound = pages.read(position, 1);
-        corruption(new Corruption(position, sound, new byte[] {(byte) (sound[0] ^ mask)}, Hits.Kind.BIT_ROT));
+        corrupt(new Corruption(position, sound, new byte[] {(byte) (sound[0] ^ mask)}, Hits.Kind.BIT_ROT));
     }
 
     /** Overwrites bytes with a misdirected write until the file is {@linkplain #repair repaired}. */
-    void corruption(long position, byte[] misdirected) {
-        corruption(
+    void corrupt(long position, byte[] misdirected) {
+        corrupt(
                 new Corruption(position, pages.read(position, misdirected.length), misdirected, Hits.Kind.MISDIRECTED));
     }
 
-    private void corruption(Corruption corruption) {
+    private void corrupt(Corruption corruption) {
         corruptions.add(corruption);
         pages.write(corruption.position, corruption.corrupted, 0, corruption.corrupted.length);
     }

@@ -270,7 +270,7 @@ public final class PartitionReader {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
                 PartitionLeader leader = (PartitionLeader) partition.requireServed();
                 try {
-                    leader.headroom().onFetch(reader.brokerId(), LowDiskSpaceSignal.directoryIn(wanted));
+                    leader.diskSpace().onFetch(reader.brokerId(), LowDiskSpaceSignal.directoryIn(wanted));
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
                 } catch (RuntimeException | StackOverflowError e) {
@@ -401,7 +401,7 @@ public final class PartitionReader {
             boolean minOneBatch) {
         PartitionLeader leader = (PartitionLeader) partition.requireServed();
         long offset = partition.requested().wanted().fetchOffset();
-        if (leader.isThrottled(reader.brokerId()) || leader.headroom().isPaused(reader.brokerId())) {
+        if (leader.isThrottled(reader.brokerId()) || leader.diskSpace().isPaused(reader.brokerId())) {
             partition.throttle();
             return leader.readNothing(offset);
         }

@@ -108,7 +108,7 @@ public final class LeaderAppender {
             return AppendOutcome.rejected(requireNonNull(leader.ended()), null);
         }
         AppendOutcome outcome;
-        if (acks == Acks.ALL && !leader.hasMinInsyncReplicas() && leader.headroom().shortage(acks) == null) {
+        if (acks == Acks.ALL && !leader.hasMinInsyncReplicas() && leader.diskSpace().shortage(acks) == null) {
             outcome = notEnoughInSync(leader);
         } else if (preparation.advance()) {
             outcome = preparation.rejection() != null ? preparation.rejection()
@@ -136,7 +136,7 @@ public final class LeaderAppender {
             return AppendOutcome.rejected(ErrorCode.KAFKA_STORAGE_ERROR,
                     "Cannot check the batch for duplicates until the partition's corrupt log is repaired");
         }
-        AppendOutcome withoutSpace = leader.headroom().admit(stored.lengthBytes(), acks);
+        AppendOutcome withoutSpace = leader.diskSpace().admit(stored.lengthBytes(), acks);
         if (withoutSpace != null) {
             firstBatches.onRejected(leader, batch);
             return withoutSpace;

@@ -68,7 +68,7 @@ public final class PartitionLeader extends ServedPartition {
     private final WaitList waiters = new WaitList();
     private final LeaderAppender appender;
     private final IsrProposer proposer;
-    private final LowDiskSpacePolicy headroom;
+    private final LowDiskSpacePolicy diskSpace;
     /** The latest topic configuration. */
     private TopicSettings settings;
     /** The error for requests after the leadership has ended; null until then. */
@@ -83,7 +83,7 @@ public final class PartitionLeader extends ServedPartition {
         this.verifications = new TransactionVerifications(log.producers());
         this.appender = context.appender();
         this.proposer = new IsrProposer(this, log, context);
-        this.headroom = new LowDiskSpacePolicy(this, log, context);
+        this.diskSpace = new LowDiskSpacePolicy(this, log, context);
         begin(image);
         if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
             log.requestFlush();
@@ -121,8 +121,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /** Handles replicas that are low on disk space. */
-    public LowDiskSpacePolicy headroom() {
-        return headroom;
+    public LowDiskSpacePolicy diskSpace() {
+        return diskSpace;
     }
 
     IsrProposer proposer() {
@@ -342,7 +342,7 @@ public final class PartitionLeader extends ServedPartition {
         long startBefore = follower.startOffset();
         follower.fetched(brokerEpoch, offset, logStartOffset, log.logEndOffset(), context.nowNanos());
         if (replicas.mayExpand(follower) && offset >= highWatermark() && offset >= epochStartOffset
-                && !headroom.isPaused(brokerId)) {
+                && !diskSpace.isPaused(brokerId)) {
             proposer.proposeChange(replicas.expandBy(follower));
         }
         if (before != offset && advanceHighWatermark() || startBefore != logStartOffset) {

@@ -189,7 +189,7 @@ public final class Nemesis {
             case SLOW_STORE -> store.delay(machine, nanos, random);
             case BAD_STORE_READ -> store.corruptReads(machine, nanos, random);
             case WRONG_STORE -> wrongStores.mount(server(machine), nanos, random);
-            case CORRUPT_OBJECT -> objectCorruption.corruption(server(machine), nanos, random);
+            case CORRUPT_OBJECT -> objectCorruption.corrupt(server(machine), nanos, random);
             case FAILOVER_CHAIN -> leaders.chain((Target.Leader) fault.target(), random);
             case ISOLATED_LEADER -> leaders.isolate((Target.Leader) fault.target(), random);
             case CONTROLLER_CHAIN -> quorum.chain(random);

@@ -55,7 +55,7 @@ final class ObjectCorruption {
     }
 
     /** Corrupts or deletes an object of a partition that this broker leads. */
-    FaultOutcome corruption(ServerNode leader, long nanos, RandomSource random) {
+    FaultOutcome corrupt(ServerNode leader, long nanos, RandomSource random) {
         List<Victim> victims = ledBy(leader);
         if (victims.isEmpty()) {
             return FaultOutcome.skipped("the broker leads no partition with intact objects");
@@ -65,13 +65,13 @@ final class ObjectCorruption {
         if (replaceable.isEmpty() || random.nextInt(3) == 0) {
             // A leader that finds no object at all suspects a wrong location, and waits for an operator.
             boolean mayDelete = !requireNonNull(manifestAt(victim.prefix)).segments().all().isEmpty();
-            corruption(victim, victim.prefix + BucketLayout.MANIFEST,
+            corrupt(victim, victim.prefix + BucketLayout.MANIFEST,
                     mayDelete ? random.nextInt(3) : 1 + random.nextInt(2),
                     random);
         } else {
             String url = FaultSite.one(replaceable, random);
             byte[] content = requireNonNull(store.read(url));
-            corruption(victim, url, random.nextInt(3), random);
+            corrupt(victim, url, random.nextInt(3), random);
             prefixesWithCorruption.add(victim.prefix);
             // Kafka's consumer throws if the next leader responds with CORRUPT_MESSAGE.
             recorder.corruptAtLeastUntil(victim.partition, site.world().nowNanos() + nanos + REMEMBERED_NANOS);
@@ -81,7 +81,7 @@ final class ObjectCorruption {
         return FaultOutcome.HIT;
     }
 
-    private void corruption(Victim victim, String url, int way, RandomSource random) {
+    private void corrupt(Victim victim, String url, int way, RandomSource random) {
         int position = random.nextInt(requireNonNull(store.read(url)).length);
         switch (way) {
             case 0 -> store.delete(url);

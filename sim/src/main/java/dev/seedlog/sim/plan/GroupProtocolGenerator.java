@@ -53,14 +53,14 @@ final class GroupProtocolGenerator {
         if (!plan.settings().features().levels().containsKey(SupportedFeatures.GROUP)) {
             return plan;
         }
-        GroupProtocolGenerator generate = new GroupProtocolGenerator(random, plan.workload());
+        GroupProtocolGenerator generator = new GroupProtocolGenerator(random, plan.workload());
         Map<String, String> node = new TreeMap<>(plan.settings().node());
-        node.putAll(timeouts("consumer", generate.pick(6_000, 10_000), generate.pick(500, 1_000, 2_000)));
-        node.put("group.consumer.assignment.interval.ms", String.valueOf(generate.pick(0, 1_000, 3_000)));
+        node.putAll(timeouts("consumer", generator.pick(6_000, 10_000), generator.pick(500, 1_000, 2_000)));
+        node.put("group.consumer.assignment.interval.ms", String.valueOf(generator.pick(0, 1_000, 3_000)));
         if (plan.settings().features().levels().containsKey(SupportedFeatures.STREAMS)) {
             new GroupProtocolGenerator(random.fork("streams"), plan.workload()).generateStreams(node);
         }
-        return plan.withSettings(plan.settings().with(node)).withWorkload(plan.workload().withEach(generate::redraw));
+        return plan.withSettings(plan.settings().with(node)).withWorkload(plan.workload().withEach(generator::redraw));
     }
 
     /** A third of the plans get the {@link StreamsProgram}. */

@@ -62,19 +62,19 @@ public final class PlanGenerator {
     /** Generates the plan for a seed. The same value becomes the plan's noise seed. */
     public static Plan generate(long seed) {
         SeededRandom root = new SeededRandom(seed);
-        PlanGenerator generate = new PlanGenerator(root.fork("swarm"));
+        PlanGenerator generator = new PlanGenerator(root.fork("swarm"));
         SimOptions world = SimOptions.generated(root.fork("world"));
         int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
         SimTopology topology =
                 BalancerGenerator.applyTo(SimTopology.generate(root.fork("topology")), root.fork("balancer"))
                         .generateVoters(root.fork("voters")).generateRacks(root.fork("racks"))
                         .generateRoles(root.fork("roles"));
-        long durationNanos = SECOND * generate.between(60, 85);
-        RunSettings settings = new RunSettings(generate.nodeSettings(shards, openFiles(root.fork("open files"))),
+        long durationNanos = SECOND * generator.between(60, 85);
+        RunSettings settings = new RunSettings(generator.nodeSettings(shards, openFiles(root.fork("open files"))),
                 ClusterFeatures.LATEST, world, durationNanos, false, List.of());
         settings = settings.withFeatures(
                 FeatureGenerator.generate(root.fork("features"), root.fork("versions"), topology, settings));
-        FaultMix mix = OperatorPlanGenerator.faults(root.fork("disks of voters"), generate.faults(world), topology);
+        FaultMix mix = OperatorPlanGenerator.faults(root.fork("disks of voters"), generator.faults(world), topology);
         Plan plan = BudgetGenerator.generate(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
         plan = plan.withSettings(generateTuning(root, plan, mix, shards));
         plan = GroupProtocolGenerator.applyTo(plan.withWorkload(generateWorkload(root, plan)),

@@ -38,12 +38,12 @@ final class ShareWorkloadGenerator {
                 || random.nextInt(100) >= QUEUES_PERCENT) {
             return plan;
         }
-        ShareWorkloadGenerator generate = new ShareWorkloadGenerator(random, plan.workload());
+        ShareWorkloadGenerator generator = new ShareWorkloadGenerator(random, plan.workload());
         Map<String, String> node = new TreeMap<>(plan.settings().node());
-        node.putAll(generate.nodeSettings(plan.topology().replicas()));
-        WorkloadPlan queues = generate.group("queue-0", level >= LEVEL_WITH_DEAD_LETTERS);
-        if (generate.chance(25)) {
-            queues = queues.plus(generate.group("queue-1", false));
+        node.putAll(generator.nodeSettings(plan.topology().replicas()));
+        WorkloadPlan queues = generator.group("queue-0", level >= LEVEL_WITH_DEAD_LETTERS);
+        if (generator.chance(25)) {
+            queues = queues.plus(generator.group("queue-1", false));
         }
         return plan.withSettings(plan.settings().with(node)).withWorkload(plan.workload().plus(queues));
     }

@@ -34,9 +34,9 @@ public final class TierGenerator {
 
     /** The plan with tiered storage, and with its present faults. */
     public static Plan applyTo(Plan plan, RandomSource random) {
-        TierGenerator generate = new TierGenerator(random);
-        return plan.withSettings(plan.settings().with(generate.nodeSettings()))
-                .withWorkload(generate.workload(plan.workload()));
+        TierGenerator generator = new TierGenerator(random);
+        return plan.withSettings(plan.settings().with(generator.nodeSettings()))
+                .withWorkload(generator.workload(plan.workload()));
     }
 
     /** Returns the mix with some kinds of object store faults added. */

@@ -57,8 +57,9 @@ public final class SingleFault {
         long meanNanos = kind == FaultKind.CLIENT_PAUSE ? MEAN_NANOS / 4 : MEAN_NANOS;
         FaultMix mix = new FaultMix(kind.lasting() ? Map.of() : Map.of(kind, meanNanos),
                 kind.lasting() ? Map.of(kind, OFTEN_PERMILLE) : Map.of(), IN_TURN_PERMILLE, MAX_DOWN_NANOS);
-        FaultGenerator generate = new FaultGenerator(new SeededRandom(seed).fork("faults"), mix, FaultTargets.of(calm));
-        return calm.withFaults(generate.generate(calm.settings().durationNanos()));
+        FaultGenerator generator =
+                new FaultGenerator(new SeededRandom(seed).fork("faults"), mix, FaultTargets.of(calm));
+        return calm.withFaults(generator.generate(calm.settings().durationNanos()));
     }
 
     private static boolean losesRecords(FaultKind kind) {

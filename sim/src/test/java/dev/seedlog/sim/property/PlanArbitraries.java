@@ -169,7 +169,7 @@ abstract class PlanArbitraries {
         return new FaultMix(meanNanos, permille, 300, Nanos.ofSeconds(3));
     }
 
-    private static <T> Arbitrary<T> generated(Function<RandomSource, T> generate) {
-        return Arbitraries.randomValue(random -> generate.apply(new SeededRandom(random.nextLong())));
+    private static <T> Arbitrary<T> generated(Function<RandomSource, T> generator) {
+        return Arbitraries.randomValue(random -> generator.apply(new SeededRandom(random.nextLong())));
     }
 }

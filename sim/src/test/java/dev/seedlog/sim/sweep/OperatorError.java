@@ -23,16 +23,16 @@ final class OperatorError {
 
     private final OperatorErrorCase tried;
     private final OperatorErrorCluster site;
-    private final OperatorErrorChecker evaluate;
+    private final OperatorErrorChecker checker;
     private final Backup earlier;
     private final List<SimulatedNode> nodes;
     private final List<Runnable> undoSteps = new ArrayList<>();
     private SimObjectStore view;
 
-    OperatorError(OperatorErrorCase tried, OperatorErrorCluster site, OperatorErrorChecker evaluate, Backup earlier) {
+    OperatorError(OperatorErrorCase tried, OperatorErrorCluster site, OperatorErrorChecker checker, Backup earlier) {
         this.tried = tried;
         this.site = site;
-        this.evaluate = evaluate;
+        this.checker = checker;
         this.earlier = earlier;
         this.nodes = tried.reach().of(site.cluster);
         this.view = site.store;
@@ -73,7 +73,7 @@ final class OperatorError {
 
     private void intervene(Runnable change) {
         site.stop(tried.holder().isLive() ? List.of() : nodes);
-        evaluate.excuse(change);
+        checker.excuse(change);
         site.start();
     }
 
@@ -112,7 +112,7 @@ final class OperatorError {
 
     private void mount(SimObjectStore other) {
         view = other;
-        evaluate.watch(view);
+        checker.watch(view);
         nodes.forEach(node -> site.store.mount(node.host(), view));
         undoSteps.add(() -> nodes.forEach(node -> site.store.unmount(node.host())));
     }

@@ -31,14 +31,14 @@ final class OperatorErrorRun {
 
     private final OperatorErrorCase tried;
     private final OperatorErrorCluster site = new OperatorErrorCluster(1);
-    private final OperatorErrorChecker evaluate = new OperatorErrorChecker(site);
+    private final OperatorErrorChecker checker = new OperatorErrorChecker(site);
     private final Set<String> outcome = new LinkedHashSet<>();
     private final OperatorError operatorError;
 
     private OperatorErrorRun(OperatorErrorCase tried) {
         this.tried = tried;
         createTopics();
-        operatorError = new OperatorError(tried, site, evaluate, site.backUp());
+        operatorError = new OperatorError(tried, site, checker, site.backUp());
         if (tried.past() == Past.SILENCE) {
             site.runPeriodicTasks();
             return;
@@ -70,7 +70,7 @@ final class OperatorErrorRun {
         }
         write(RETENTION.multipliedBy(2));
         if (tried.past() == Past.TIERING_OFF_AND_ON) {
-            evaluate.allowDeletion(record -> record.topic().isTiered());
+            checker.allowDeletion(record -> record.topic().isTiered());
             site.setTiering(false);
         }
         write(Duration.ZERO);
@@ -87,28 +87,28 @@ final class OperatorErrorRun {
             assertTrue(site.call(PlacementCalls.reassign(topic.partition(), replicas)));
             site.cluster.awaitIsr(topic.topic(), 0, replicas);
         } else if (tried.past() == Past.RETENTION && topic != OperatorErrorTopic.COMPACTED) {
-            evaluate.allowDeletion(record -> record.topic() == topic && record.offset() < EXPIRED_BELOW);
+            checker.allowDeletion(record -> record.topic() == topic && record.offset() < EXPIRED_BELOW);
             assertTrue(site.call(ConfigCalls.alterTopic(topic.topic(),
                     Map.of("retention.ms", String.valueOf(RETENTION.toMillis())))));
         } else if (tried.past() == Past.DELETE_RECORDS && topic != OperatorErrorTopic.COMPACTED) {
-            evaluate.allowDeletion(record -> record.topic() == topic && record.offset() < DELETED_BELOW);
+            checker.allowDeletion(record -> record.topic() == topic && record.offset() < DELETED_BELOW);
             assertTrue(site.call(RecordCalls.deleteBefore(topic.partition(), DELETED_BELOW)));
         }
     }
 
     private String run() {
-        assertTrue(evaluate.isStored(OperatorErrorTopic.TIERED), "records are uploaded before the slip");
+        assertTrue(checker.isStored(OperatorErrorTopic.TIERED), "records are uploaded before the operator error");
         int ackedBefore = site.client.acknowledged.size();
         operatorError.make();
         site.client.write(Duration.ZERO);
-        site.leadInTurn(evaluate::checkExistence);
+        site.leadInTurn(checker::checkExistence);
         outcome.add(reaction());
         checkOffsets();
         if (tried.revivesFormerAssignment()) {
             outcome.add("reuses offsets");
-            evaluate.allowSecondHistory(ackedBefore);
+            checker.allowSecondHistory(ackedBefore);
         }
-        evaluate.allowDeletion(record -> record.topic() == OperatorErrorTopic.DOOMED);
+        checker.allowDeletion(record -> record.topic() == OperatorErrorTopic.DOOMED);
         site.call(TopicCalls.delete(OperatorErrorTopic.DOOMED.topic()));
 
         operatorError.undo();
@@ -117,14 +117,14 @@ final class OperatorErrorRun {
         site.leadInTurn(this::checkService);
         assertTrue(
                 site.client.stateOf(OperatorErrorTopic.DOOMED) != null
-                        || site.soon(() -> !evaluate.isStored(OperatorErrorTopic.DOOMED)),
+                        || site.soon(() -> !checker.isStored(OperatorErrorTopic.DOOMED)),
                 "the records of the deleted topic leave the store");
         return String.join(", ", outcome);
     }
 
     /** Only a confirmed loss, or an earlier copy of all replicas of a log, lets a partition reuse offsets. */
     private void checkOffsets() {
-        List<Acked> displaced = evaluate.displaced();
+        List<Acked> displaced = checker.displaced();
         if (displaced.isEmpty()) {
             return;
         }
@@ -132,7 +132,7 @@ final class OperatorErrorRun {
         if (tried.mistake() != OperatorErrorCase.Mistake.LOST) {
             assertEquals(OperatorErrorCase.Mistake.EARLIER_COPY, tried.mistake(),
                     "others have got the offsets of " + OperatorErrorChecker.describe(displaced));
-            evaluate.allowForks();
+            checker.allowForks();
         }
     }
 
@@ -159,9 +159,9 @@ final class OperatorErrorRun {
             site.start();
         });
         applyIfNamed("seedlog tier adopt", "`tier adopt`", site::adopt);
-        evaluate.checkExistence();
-        assertTrue(site.soon(() -> evaluate.unserved().isEmpty()),
-                () -> "no consumer gets " + OperatorErrorChecker.describe(evaluate.unserved()) + "; the nodes say "
+        checker.checkExistence();
+        assertTrue(site.soon(() -> checker.unserved().isEmpty()),
+                () -> "no consumer gets " + OperatorErrorChecker.describe(checker.unserved()) + "; the nodes say "
                         + site.messages());
         assertTrue(site.soon(() -> unwritable().isEmpty()),
                 () -> "no producer can write to " + unwritable() + "; the nodes say " + site.messages());

@@ -138,11 +138,11 @@ final class RandomFaults {
         Stream.concat(OF_BROKERS.stream(), hasLinks ? OF_LINKS.stream() : Stream.empty())
                 .filter(kind -> random.nextInt(3) == 0)
                 .forEach(kind -> gaps.put(kind, Math.min(durationNanos, MEAN_GAP_NANOS)));
-        FaultGenerator generate =
+        FaultGenerator generator =
                 new FaultGenerator(random, new FaultMix(gaps, Map.of(), 0, Nanos.ofMillis(MAX_DOWN_MS)),
                         new FaultTargets(nodes, nodes, List.of(), List.of(), List.of(), List.of()));
         int nowMs = Math.toIntExact(Nanos.toMillis(run.world().nowNanos()));
-        return generate.generate(durationNanos).stream().map(Fault.Scheduled.class::cast).map(relative -> {
+        return generator.generate(durationNanos).stream().map(Fault.Scheduled.class::cast).map(relative -> {
             Fault.Scheduled fault = relative.at(nowMs + relative.atMs());
             return new GeneratedItem(Nanos.ofMillis(relative.atMs()), fault.toString(), () -> {
                 run.onFault(Nanos.ofMillis(relative.atMs() + fault.durationMs()));

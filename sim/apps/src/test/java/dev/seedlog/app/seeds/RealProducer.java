@@ -40,7 +40,7 @@ final class RealProducer extends RealClient {
 
     @Override
     void run(RandomSource random) throws InterruptedException {
-        BatchGenerator generate = new BatchGenerator(workload, plan, random);
+        BatchGenerator generator = new BatchGenerator(workload, plan, random);
         long value = Values.of(recorder.producer(plan.settings()), 0);
         Compression compression = plan.compressions().get(plan.compressions().size() - 1);
         try (var producer = new ClientBuilder(workload, plan.client())
@@ -51,11 +51,11 @@ final class RealProducer extends RealClient {
                 String topic = generateOne(random, plan.topics());
                 var partition = new TopicPartition(topic, random.nextInt(producer.partitionsFor(topic).size()));
                 if (!workload.ending() && openByValue.size() < plan.maxPending() * plan.sizes().maxRecords()) {
-                    for (ProducerBatch single : KafkaTypes.split(generate.batch(partition, value, 0))) {
+                    for (ProducerBatch single : KafkaTypes.split(generator.batch(partition, value, 0))) {
                         send(producer, retries, single, value++);
                     }
                 }
-                TimeUnit.NANOSECONDS.sleep(generate.pauseNanos());
+                TimeUnit.NANOSECONDS.sleep(generator.pauseNanos());
             }
         }
     }

@@ -21,13 +21,13 @@ final class RealWriter extends RealClient {
 
     @Override
     void run(RandomSource random) throws InterruptedException {
-        WriterGenerator generate = new WriterGenerator(workload, plan, random);
+        WriterGenerator generator = new WriterGenerator(workload, plan, random);
         Interval pause = new Interval(random, plan.meanPauseNanos());
         while (!workload.ending()) {
             try (var transactions = new RecordedTransactions(workload, plan, plan.sending())) {
                 history = transactions.history();
                 while (!transactions.isStopped() && !workload.ending()) {
-                    write(transactions, generate);
+                    write(transactions, generator);
                     pause.sleep();
                 }
             }
@@ -35,15 +35,15 @@ final class RealWriter extends RealClient {
         }
     }
 
-    private void write(RecordedTransactions transactions, WriterGenerator generate) throws InterruptedException {
-        transactions.run(generate.batches(workload.topic(plan.topic()).partitions(), transactions::nextValue, 0),
+    private void write(RecordedTransactions transactions, WriterGenerator generator) throws InterruptedException {
+        transactions.run(generator.batches(workload.topic(plan.topic()).partitions(), transactions::nextValue, 0),
                 () -> {
-                    TimeUnit.NANOSECONDS.sleep(generate.openNanos());
+                    TimeUnit.NANOSECONDS.sleep(generator.openNanos());
                     // An abort discards the records that were not sent yet.
-                    if (generate.random().nextInt(2) == 0) {
+                    if (generator.random().nextInt(2) == 0) {
                         transactions.producer().flush();
                     }
-                    return !generate.isAborted();
+                    return !generator.isAborted();
                 });
     }
 

@@ -58,7 +58,7 @@ public final class ProducerProgram implements KillableProgram {
 
         private final ProducerPlan plan;
         private final RandomSource random;
-        private final BatchGenerator generate;
+        private final BatchGenerator generator;
         private final Timer next;
         private final LaneGroup lanes;
         private @Nullable SendRecorder sends;
@@ -69,7 +69,7 @@ public final class ProducerProgram implements KillableProgram {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("producer");
-            this.generate = new BatchGenerator(workload, plan, random);
+            this.generator = new BatchGenerator(workload, plan, random);
             this.next = env.timers().create("next batch", this::produce);
             this.lanes = workload.recorder().history().laneGroup();
         }
@@ -103,12 +103,12 @@ public final class ProducerProgram implements KillableProgram {
                 requireProducer().add(generateBatch(new TopicPartition(topic, random.nextInt(partitions))));
                 requireProducer().advance();
             }
-            next.startIn(generate.pauseNanos());
+            next.startIn(generator.pauseNanos());
         }
 
         private ProducerBatch generateBatch(TopicPartition partition) {
             ProducerBatch batch =
-                    generate.batch(partition, Values.of(requireSends().producer(), counter),
+                    generator.batch(partition, Values.of(requireSends().producer(), counter),
                             env().clock().epochMillis());
             requireSends().open(batch, counter, RecordBytes.keysOf(batch));
             counter += batch.values().size();

@@ -67,7 +67,7 @@ public final class TransactionProgram implements KillableProgram {
 
         private final TransactionPlan.Writer plan;
         private final RandomSource random;
-        private final WriterGenerator generate;
+        private final WriterGenerator generator;
         private final RandomSource abandoned;
         private final Timer next;
         private final Timer end;
@@ -81,7 +81,7 @@ public final class TransactionProgram implements KillableProgram {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("transactions");
-            this.generate = new WriterGenerator(workload, plan, random);
+            this.generator = new WriterGenerator(workload, plan, random);
             this.abandoned = env.random().fork("abandoned commits");
             this.next = env.timers().create("next transaction", this::next);
             this.end = env.timers().create("end of transaction", this::finish);
@@ -126,13 +126,13 @@ public final class TransactionProgram implements KillableProgram {
         }
 
         private void write() {
-            List<ProducerBatch> batches = generate.batches(cluster().view().partitionCount(plan.topic()),
+            List<ProducerBatch> batches = generator.batches(cluster().view().partitionCount(plan.topic()),
                     () -> Values.of(requireTransactions().producer(), counter++), env().clock().epochMillis());
             requireTransactions().begin(batches);
             requireProducer().begin();
             batches.forEach(requireProducer()::add);
             requireProducer().advance();
-            end.startIn(generate.openNanos());
+            end.startIn(generator.openNanos());
         }
 
         private void finish() {
@@ -144,7 +144,7 @@ public final class TransactionProgram implements KillableProgram {
             if (requireProducer().state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
-            if (generate.isAborted()) {
+            if (generator.isAborted()) {
                 requireProducer().abort();
             } else {
                 requireTransactions().committing();
