@@ -131,14 +131,21 @@ final class RecoveredLogs {
     }
 
     /**
-     * Removes and returns all remaining logs, except empty ones without a topic id. A log stays if another log with the
-     * same name could not be loaded, because the operator may have to choose between them.
+     * Removes and returns the remaining logs. For each name, one empty log without a topic id stays, so that a later
+     * topic can use it. A log also stays if another log with the same name could not be loaded, because the operator
+     * may have to choose between them.
      */
     List<PartitionLog> takeStrays() {
         List<PartitionLog> strays = new ArrayList<>();
         for (TopicPartition name : List.copyOf(loaded.keySet())) {
             if (!hasFailed(name)) {
                 strays.addAll(takeOthers(name, Uuid.ZERO));
+                List<Found> duplicates = loaded.getOrDefault(name, List.of()).stream()
+                        .filter(found -> found.log.kind() != LogKind.COPY).skip(1).toList();
+                for (Found duplicate : duplicates) {
+                    remove(name, duplicate);
+                    strays.add(duplicate.log);
+                }
             }
         }
         return strays;

@@ -3,6 +3,7 @@ package dev.seedlog.sim.scenario;
 import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.sim.driver.SimulatedCluster;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,20 @@ class LossScenariosTest {
             intact.start();
             t.expectLeader("orders-0", intact);
             t.consumer().expectReadsExactly(15);
+        }
+    }
+
+    /** Two interrupted attempts to create a log leave these directories, and the topic is then deleted. */
+    @Test
+    void duplicateEmptyLogsOfAnUnknownTopicAreQuarantined() {
+        try (var cluster = simulated(1).brokers(1).config("log.dirs", "/data,/more").start()) {
+            var node = cluster.node(1).kill();
+            node.logDirs().forEach(directory -> node.disk().provide(directory + "/deleted-0"));
+
+            node.start().awaitServing();
+
+            assertEquals(1,
+                    node.logDirs().stream().filter(each -> node.disk().isDirectory(each + "/deleted-0")).count());
         }
     }
 }
