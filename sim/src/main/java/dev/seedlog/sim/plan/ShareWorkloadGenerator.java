@@ -82,7 +82,7 @@ final class ShareWorkloadGenerator {
             configs.put("errors.deadletterqueue.copy.record.enable", pick("true", "false"));
         }
         List<ClientPlan> clients = new ArrayList<>();
-        clients.add(new QueuePlan(client(groupId), groupId, configs, pick(0, 0, 4)));
+        clients.add(new QueuePlan(client(groupId), groupId, configs, pick(0, 4, 10)));
         for (int i = random.nextInt(3); i >= 0; i--) {
             ShareConsumerSettings settings =
                     new ShareConsumerSettings(groupId, pick(1, 5, 30, 500), chance(50), pick(500, 900),
