@@ -77,7 +77,7 @@
     <snappy.version>1.1.10.12</snappy.version>
     <spring.version>7.1.0</spring.version>
     <spring-kafka.version>4.2.0</spring-kafka.version>
-    <zstd.version>1.6.0-1</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
 
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
     <!-- Test JVMs end before the second compiler pays off: without it they take half of the CPU time. -->
