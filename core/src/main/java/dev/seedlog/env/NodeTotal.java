@@ -8,6 +8,8 @@ public enum NodeTotal {
     CLIENTS,
     /** The memory of all {@link HeapReservation}s. */
     RESERVATIONS,
+    /** The native memory that is reserved for large zstd windows. */
+    NATIVE_CODECS,
     /** The cumulative size of denied reservations. It keeps growing while any operation waits for a reservation. */
     DENIED,
     /** The records in the heap that fetches have read on other shards, until a response takes them. */

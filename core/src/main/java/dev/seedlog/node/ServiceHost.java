@@ -1,12 +1,14 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.HeapBudget;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.RecordCodec;
@@ -38,6 +40,8 @@ import java.util.function.Supplier;
  */
 final class ServiceHost implements BrokerShard {
 
+    private static final long FREE_CODECS_INTERVAL_NANOS = Nanos.ofSeconds(5);
+
     private final ShardEnv env;
     private final NodeConfig node;
     private final DataPlane data;
@@ -46,6 +50,7 @@ final class ServiceHost implements BrokerShard {
     private final RequestFailures failures;
     private final MemoryBudget memory;
     private final UnusedHeap unusedHeap;
+    private final Timer codecTimer;
     private final ShardQuotas quotas;
     private final Authorizer authorizer;
     private final PartitionLookup partitions;
@@ -64,6 +69,13 @@ final class ServiceHost implements BrokerShard {
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
         authorizer = StandardAuthorizer.of(node, metadata, env.clock(), env.probes(), memory);
         partitions = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
+        codecTimer = env.timers().create("idle codecs", this::freeIdleCodecs);
+        codecTimer.startIn(FREE_CODECS_INTERVAL_NANOS);
+    }
+
+    private void freeIdleCodecs() {
+        data.codecs().freeIdleMemory();
+        codecTimer.startIn(FREE_CODECS_INTERVAL_NANOS);
     }
 
     @Override

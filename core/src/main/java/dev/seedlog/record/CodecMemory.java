@@ -1,6 +1,7 @@
 package dev.seedlog.record;
 
 import dev.seedlog.env.HeapReservation;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Shards;
 import org.jspecify.annotations.Nullable;
 
@@ -8,33 +9,41 @@ import org.jspecify.annotations.Nullable;
  * Limits the memory that a set of compression {@link Codecs} uses for its current record batch. Three allocations can
  * be very large: a copy of the batch, a Snappy block, and the rewritten (for example, recompressed) batch. When such an
  * allocation exceeds the codecs' own allowance, it needs a reservation of node-wide memory ({@link HeapReservation}).
+ *
+ * <p>Large zstd windows are native memory, and have a separate node-wide budget. The budget always fits the largest
+ * window, so every stored batch can eventually be read, regardless of the heap size.
  */
 public final class CodecMemory {
     /** A growing buffer is larger than its content, and is copied. */
     private static final int REWRITE_FACTOR = 2;
+    /** The native budget is the largest zstd window plus this fraction of the heap size. */
+    private static final int NATIVE_HEAP_DIVISOR = 8;
+    /** The window size of compression level 19. Larger windows cannot use the last part of the native budget. */
+    private static final int ORDINARY_WINDOW_BYTES = 8 << 20;
 
     private final int ownBytes;
-    private final @Nullable Shards lender;
+    private final @Nullable Shards shards;
     private final @Nullable HeapReservation reservation;
     private long batchBytes;
     private long copyBytes;
     private long blockBytes;
     private long rewrittenBytes;
+    private long nativeBytes;
 
     /**
      * Starts without a batch.
      *
      * @param ownBytes the size up to which no reservation is needed; a rewritten batch may have twice as much
-     * @param lender the source of reservations; null if larger batches are rejected
+     * @param shards the source of reservations; null if larger batches are rejected
      */
-    public CodecMemory(int ownBytes, @Nullable Shards lender) {
+    public CodecMemory(int ownBytes, @Nullable Shards shards) {
         this.ownBytes = ownBytes;
-        this.lender = lender;
-        this.reservation = lender == null ? null : new HeapReservation(lender);
+        this.shards = shards;
+        this.reservation = shards == null ? null : new HeapReservation(shards);
     }
 
     CodecMemory another() {
-        return new CodecMemory(ownBytes, lender);
+        return new CodecMemory(ownBytes, shards);
     }
 
     int ownBytes() {
@@ -54,7 +63,7 @@ public final class CodecMemory {
 
     /** Whether the current batch holds a reservation of node-wide memory. */
     public boolean isReserving() {
-        return reservation != null && reservation.bytes() > 0;
+        return reservation != null && reservation.bytes() > 0 || hasNativeReservation();
     }
 
     void begin(RecordBatch batch) {
@@ -87,6 +96,34 @@ public final class CodecMemory {
         if (!reservation.tryRaiseTo(copyBytes + neededBytes, HeapReservation.Purpose.NEXT_STEP)) {
             throw shortage();
         }
+    }
+
+    /** Grows the reservation of native memory to this size, or throws a {@link BadBatchException}. */
+    void requireNative(long sizeBytes) {
+        long moreBytes = sizeBytes - nativeBytes;
+        if (moreBytes <= 0) {
+            return;
+        }
+        // The memory is already in use, so it counts until the caller releases it, even if the batch is rejected.
+        nativeBytes = sizeBytes;
+        if (shards != null) {
+            long extraBytes = shards.memoryBytes() / NATIVE_HEAP_DIVISOR;
+            long limitBytes = ZstdWindow.MAX_BYTES + (sizeBytes > ORDINARY_WINDOW_BYTES ? extraBytes / 2 : extraBytes);
+            if (shards.addTo(NodeTotal.NATIVE_CODECS, moreBytes) > limitBytes) {
+                throw shortage();
+            }
+        }
+    }
+
+    boolean hasNativeReservation() {
+        return nativeBytes > 0;
+    }
+
+    void releaseNative() {
+        if (shards != null && nativeBytes > 0) {
+            shards.addTo(NodeTotal.NATIVE_CODECS, -nativeBytes);
+        }
+        nativeBytes = 0;
     }
 
     /** The error for a batch whose memory reservation was denied. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Codecs implements AutoCloseable {
 
-    /** A compressor has native memory, and the owner of a topic can choose from 131,000 levels of zstd. */
+    /** Limits the cached gzip and LZ4 compressors, because topic owners choose the compression levels. */
     static final int MAX_LEVELS = 4;
     /** The largest block of LZ4. */
     private static final int MAX_KEPT_BYTES = 1 << 22;
@@ -27,6 +27,8 @@ public final class Codecs implements AutoCloseable {
     private final Map<Compression, Map<Integer, Compressor>> compressors = new EnumMap<>(Compression.class);
     private final List<Codecs> others = new ArrayList<>(0);
     private @Nullable Codecs second;
+    /** One instance serves all levels, because each instance can have megabytes of native memory. */
+    private @Nullable ZstdCompressor zstd;
 
     /** Codecs with these implementations, for blocks of any size. */
     public Codecs(CodecInstances instances) {
@@ -82,6 +84,10 @@ public final class Codecs implements AutoCloseable {
     }
 
     Compressor compressor(Compression compression, int level) {
+        if (compression == Compression.ZSTD) {
+            zstd = zstd == null ? new ZstdCompressor() : zstd;
+            return zstd.level(level);
+        }
         Map<Integer, Compressor> byLevel = compressors.get(compression);
         if (byLevel == null) {
             byLevel = new TreeMap<>();
@@ -104,7 +110,7 @@ public final class Codecs implements AutoCloseable {
             case GZIP -> new GzipDecompressor();
             case SNAPPY -> new SnappyDecompressor(memory);
             case LZ4 -> new Lz4Decompressor(instances);
-            case ZSTD -> new ZstdDecompressor();
+            case ZSTD -> new ZstdDecompressor(memory);
             case NONE -> throw new IllegalArgumentException("an uncompressed batch has no codec");
         };
     }
@@ -114,9 +120,27 @@ public final class Codecs implements AutoCloseable {
             case GZIP -> new GzipCompressor(level);
             case SNAPPY -> new SnappyCompressor();
             case LZ4 -> new Lz4Compressor(instances, level);
-            case ZSTD -> new ZstdCompressor(level);
-            case NONE -> throw new IllegalArgumentException("an uncompressed batch has no codec");
+            case ZSTD, NONE -> throw new IllegalArgumentException(compression + " has no compressor per level");
         };
+    }
+
+    /** Discards the batch that is being compressed, if any, so that {@link #freeIdleMemory} can free the compressor. */
+    public void abandonCompression() {
+        if (zstd != null) {
+            zstd.abandon();
+        }
+    }
+
+    /**
+     * Frees the native zstd memory of this set and of the sets created by {@link #another}, except where a batch is in
+     * progress. The other codecs have little native memory.
+     */
+    public void freeIdleMemory() {
+        decompressors.values().forEach(Decompressor::freeIfIdle);
+        if (zstd != null) {
+            zstd.freeIfIdle();
+        }
+        others.forEach(Codecs::freeIdleMemory);
     }
 
     /** Releases native memory. Readers and builders that use these codecs become invalid. */
@@ -129,6 +153,9 @@ public final class Codecs implements AutoCloseable {
             for (Compressor compressor : byLevel.values()) {
                 compressor.close();
             }
+        }
+        if (zstd != null) {
+            zstd.close();
         }
         decompressors.clear();
         compressors.clear();

@@ -49,6 +49,10 @@ abstract class Decompressor {
     /** The array with the last block. */
     abstract byte[] block();
 
+    /** Frees large native allocations, unless a stream needs them. The next stream allocates them again. */
+    void freeIfIdle() {
+    }
+
     /** Releases native memory. The decompressor cannot be used afterwards. */
     void close() {
     }

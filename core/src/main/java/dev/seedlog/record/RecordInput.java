@@ -51,6 +51,10 @@ final class RecordInput {
         blockEnd = 0;
         decompressedBytes = 0;
         Compression compression = batch.compression();
+        if (decompressor != null && codecs.memory().hasNativeReservation()) {
+            // The previous batch was not read to its end.
+            decompressor.release(codecs.keptBytes());
+        }
         if (compression == Compression.NONE) {
             decompressor = null;
             current = batch.buffer();

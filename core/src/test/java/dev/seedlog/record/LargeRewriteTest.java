@@ -67,11 +67,11 @@ class LargeRewriteTest {
     @Test
     void compressorsOfEarlierLevelsAreReleased() {
         try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
-            Compressor first = codecs.compressor(Compression.ZSTD, 1);
+            Compressor first = codecs.compressor(Compression.GZIP, 1);
             for (int level = 1; level <= Codecs.MAX_LEVELS; level++) {
-                codecs.compressor(Compression.ZSTD, -level);
+                codecs.compressor(Compression.GZIP, 1 + level);
             }
-            assertNotSame(first, codecs.compressor(Compression.ZSTD, 1));
+            assertNotSame(first, codecs.compressor(Compression.GZIP, 1));
         }
     }
 

@@ -115,6 +115,7 @@ final class BatchFilter {
     /** Releases the memory of rewritten batches, until the next {@link #begin}. */
     void release() {
         builder = null;
+        codecs.abandonCompression();
         reader.release();
     }
 

@@ -131,6 +131,9 @@ final class BatchPreparation {
     /** Drops the batch, whether it is complete or not. */
     void release() {
         validator.release();
+        if (rewriter != null) {
+            codecs.abandonCompression();
+        }
         batch.release();
         received = BufferSlice.EMPTY;
         rewriter = null;
