@@ -30,7 +30,6 @@ import dev.seedlog.tier.bucket.SegmentIndex;
 import dev.seedlog.tier.bucket.TopicDescription;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,11 +118,9 @@ final class TierContext {
         String name = log.partition().topic();
         MetadataImage image = metadata.image();
         TopicImage topic = image.topics().topic(log.topicId());
-        SortedMap<String, String> configs = new TreeMap<>(image.configs().of(ConfigResource.topic(name)));
+        SortedMap<String, String> configs = TopicDescription.compact(image.configs().of(ConfigResource.topic(name)));
         configs.put(TopicConfigKeys.RETENTION_MS.name(), String.valueOf(log.config().retentionMs()));
         configs.put(TopicConfigKeys.RETENTION_BYTES.name(), String.valueOf(log.config().retentionBytes()));
-        // This setting holds an offset for every partition, and a later restore does not need it.
-        configs.remove(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name());
         return new TopicDescription(name, log.topicId(), topic == null ? 0 : topic.partitionCount(), configs);
     }
 

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** A configuration key with its type, accepted values and default. */
 public final class ConfigKey {
 
+    /**
+     * The maximum length of a new topic or group configuration value, in characters. The limit does not apply to
+     * {@linkplain ConfigRange#isPerPartition per-partition lists}.
+     */
+    public static final int MAX_SCALAR_LENGTH = 1_024;
+
     private static final int MODE_COLUMN = 8;
 
     private final ConfigScope scope;

@@ -2,6 +2,8 @@ package dev.seedlog.base.config;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The values that a configuration key accepts. In {@code keys.tsv}, a range is written as one of:
@@ -20,6 +22,8 @@ public final class ConfigRange {
     public static final ConfigRange ANY = parse("");
 
     private static final String EITHER = " or ";
+    private static final Pattern REPLICA = Pattern.compile("[0-9]+:[0-9]+");
+    private static final Pattern OFFSET = Pattern.compile("\\p{javaWhitespace}*+[0-9]{1,18}+\\p{javaWhitespace}*+");
 
     private final boolean mayBeEmpty;
     private final boolean anyCase;
@@ -69,17 +73,33 @@ public final class ConfigRange {
 
     private boolean containsText(String text, int itemCount) {
         if (form == Form.THROTTLED_REPLICAS) {
-            return text.matches("[0-9]+:[0-9]+") || text.equals("*") && itemCount == 1;
+            return REPLICA.matcher(text).matches() || text.equals("*") && itemCount == 1;
         }
         if (form == Form.OFFSETS) {
-            return text.isEmpty() || Arrays.stream(text.split(",", -1))
-                    .allMatch(item -> item.strip().matches("[0-9]{1,18}"));
+            return text.isEmpty() || isOffsetList(text);
         }
         if (form == Form.HOST_LIMITS) {
             return HostLimits.areIn(text);
         }
         return choices.isEmpty()
                 || choices.stream().anyMatch(choice -> anyCase ? choice.equalsIgnoreCase(text) : choice.equals(text));
+    }
+
+    private static boolean isOffsetList(String text) {
+        Matcher offset = OFFSET.matcher(text);
+        int start = 0;
+        for (int comma = text.indexOf(','); comma >= 0; comma = text.indexOf(',', start)) {
+            if (!offset.region(start, comma).matches()) {
+                return false;
+            }
+            start = comma + 1;
+        }
+        return offset.region(start, text.length()).matches();
+    }
+
+    /** Whether a value has an item for each partition or replica of a topic, and can therefore be very long. */
+    public boolean isPerPartition() {
+        return form == Form.THROTTLED_REPLICAS || form == Form.OFFSETS;
     }
 
     /** Describes the accepted values, to follow "must be" in an error message. */

@@ -3,7 +3,6 @@ package dev.seedlog.base.config;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +20,22 @@ public final class TopicConfig {
     /** The configuration that has the values of all other keys; null for a node's defaults. */
     private final @Nullable TopicConfig defaults;
     private final Map<String, Object> values;
+
+    /**
+     * A long value is only parsed when it is read. Nodes resolve a topic's configuration for each of its partitions,
+     * and rarely need a list of thousands of throttled replicas.
+     */
+    private record UnparsedValue(String name, @Nullable String text, Consumer<String> onIgnored) {
+
+        @Nullable Object tryParse() {
+            try {
+                return parse(name, text);
+            } catch (ConfigException e) {
+                onIgnored.accept(e.getMessage());
+                return null;
+            }
+        }
+    }
 
     private TopicConfig(@Nullable TopicConfig defaults, Map<String, Object> values) {
         this.defaults = defaults;
@@ -51,6 +66,7 @@ public final class TopicConfig {
     public TopicConfig with(Map<String, String> overrides) {
         List<String> problems = new ArrayList<>();
         TopicConfig config = withValid(overrides, problems::add);
+        config.values.keySet().forEach(config::ownValue);
         if (!problems.isEmpty()) {
             throw new ConfigException(problems);
         }
@@ -70,14 +86,16 @@ public final class TopicConfig {
             return this;
         }
         Map<String, Object> own = new LinkedHashMap<>();
-        new TreeMap<>(overrides).forEach((name, value) -> {
-            try {
-                own.put(name, parse(name, value));
-            } catch (ConfigException e) {
-                onIgnored.accept(e.getMessage());
-            }
+        new TreeMap<>(overrides).forEach((name, text) -> {
+            UnparsedValue value = new UnparsedValue(name, text, onIgnored);
+            own.put(name, text != null && text.length() > ConfigKey.MAX_SCALAR_LENGTH ? value : value.tryParse());
         });
         return new TopicConfig(this, own);
+    }
+
+    private @Nullable Object ownValue(String name) {
+        Object own = values.get(name);
+        return own instanceof UnparsedValue unparsed ? unparsed.tryParse() : own;
     }
 
     private static Object parse(String name, @Nullable String value) {
@@ -91,7 +109,7 @@ public final class TopicConfig {
 
     /** The effective value as {@link ConfigType#parse} returns it. */
     public @Nullable Object value(ConfigKey key) {
-        Object own = values.get(key.name());
+        Object own = ownValue(key.name());
         return own != null || defaults == null ? own : defaults.value(key);
     }
 
@@ -125,13 +143,6 @@ public final class TopicConfig {
         List<String> items = new ArrayList<>();
         ((List<?>) required(key)).forEach(item -> items.add((String) item));
         return Collections.unmodifiableList(items);
-    }
-
-    /** The offsets in {@code seedlog.remote.restored.offsets}, by partition. */
-    public List<Long> restoredOffsets() {
-        String text = getString(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS);
-        return text.isEmpty() ? List.of()
-                : Arrays.stream(text.split(",")).map(offset -> Long.valueOf(offset.strip())).toList();
     }
 
     /** The broker's value for a topic key: that of the first synonym with a value, else the key's default. */

@@ -1,5 +1,6 @@
 package dev.seedlog.replica.throttle;
 
+import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -7,9 +8,9 @@ import java.util.TreeSet;
  * The throttled partitions of a topic on one broker.
  *
  * @param all whether all partitions are throttled
- * @param numbers the throttled partition numbers, if {@code all} is false
+ * @param numbers the sorted partition numbers, if {@code all} is false. Every shard has a copy, so it is an array
  */
-record ThrottledPartitions(boolean all, Set<Integer> numbers) {
+record ThrottledPartitions(boolean all, int[] numbers) {
 
     private static final String ALL = "*";
     private static final int MAX_DIGITS = 9;
@@ -25,14 +26,14 @@ record ThrottledPartitions(boolean all, Set<Integer> numbers) {
                 numbers.add(Integer.parseInt(replica.substring(0, colon)));
             }
         }
-        return new ThrottledPartitions(list.trim().equals(ALL), numbers);
+        return new ThrottledPartitions(list.trim().equals(ALL), numbers.stream().mapToInt(Integer::intValue).toArray());
     }
 
     boolean isEmpty() {
-        return !all && numbers.isEmpty();
+        return !all && numbers.length == 0;
     }
 
     boolean contains(int partition) {
-        return all || numbers.contains(partition);
+        return all || Arrays.binarySearch(numbers, partition) >= 0;
     }
 }

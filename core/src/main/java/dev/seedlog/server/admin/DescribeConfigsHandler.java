@@ -33,6 +33,8 @@ final class DescribeConfigsHandler {
 
     /** The work to find the sources of one configuration, in the units of the {@link TurnBudget}. */
     private static final long WORK_PER_CONFIG = 2_000;
+    /** The work to parse and format a value. A list of throttled replicas can have 32,767 characters. */
+    private static final long WORK_PER_CHARACTER = 30;
 
     private final ConfigDescriber describer;
     private final TurnBudget budget;
@@ -158,8 +160,9 @@ final class DescribeConfigsHandler {
             DescribeConfigsRequest request) {
         List<DescribeConfigsResponse.DescribeConfigsResourceResult> configs = new ArrayList<>();
         Set<String> wanted = wantedKeys(resource);
-        budget.spend(WORK_PER_CONFIG * all.size());
         for (ConfigDescriber.Described each : all) {
+            String stored = each.values().isEmpty() ? null : each.values().get(0).text();
+            budget.spend(WORK_PER_CONFIG + (stored == null ? 0 : WORK_PER_CHARACTER * stored.length()));
             if (wanted.isEmpty() || wanted.contains(each.name())) {
                 configs.add(describe(each, request));
             }

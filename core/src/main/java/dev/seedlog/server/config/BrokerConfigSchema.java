@@ -4,6 +4,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ConfigTexts;
 import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
@@ -16,7 +17,9 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -32,6 +35,9 @@ public final class BrokerConfigSchema implements ConfigSchema {
     private final ConfigDescriber describer;
     private final TieredTopicValidator tiering;
     private final NodeConfig node;
+    /** The values that new topics inherit from {@link #inheritedFrom}. One request can create thousands of topics. */
+    private final Map<String, CreatableTopicConfigs> inherited = new TreeMap<>();
+    private @Nullable ConfigsImage inheritedFrom;
 
     /** Uses the node's properties as defaults. */
     public BrokerConfigSchema(NodeConfig node) {
@@ -47,6 +53,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
         TreePMap<String, String> before = configs.of(resource);
         try {
             if (resource.type() == ConfigResource.TOPIC) {
+                requireShortValues(ConfigDefinition.TOPIC, after, before);
                 effective.validate(after, before);
                 tiering.validateTopic(configs, resource.name(), after);
             } else if (resource.type() == ConfigResource.BROKER) {
@@ -55,6 +62,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
                 effective.validateDefaults(after, before);
                 tiering.validateDefaults(configs, resource, after);
             } else if (resource.type() == ConfigResource.GROUP) {
+                requireShortValues(ConfigDefinition.GROUP, after, before);
                 GroupKeys.validate(after, node.config());
             } else if (resource.type() == ConfigResource.CLIENT_METRICS) {
                 ClientMetricsConfig.parse(after);
@@ -68,6 +76,17 @@ public final class BrokerConfigSchema implements ConfigSchema {
                     e.getMessage());
         }
         warnOfNoEffect(resource, after, before);
+    }
+
+    /** Long values that are already stored, perhaps by Apache Kafka, do not prevent other changes. */
+    private static void requireShortValues(ConfigDefinition keys, Map<String, String> after, Map<String, String> before) {
+        after.forEach((name, value) -> {
+            if (value.length() > ConfigKey.MAX_SCALAR_LENGTH && !value.equals(before.get(name))
+                    && keys.find(name).filter(key -> !key.range().isPerPartition()).isPresent()) {
+                throw new ConfigException("The value of " + name + " has " + value.length()
+                        + " characters, but the limit is " + ConfigKey.MAX_SCALAR_LENGTH);
+            }
+        });
     }
 
     private void requireSameControllerAuthentications(TreePMap<String, String> after, TreePMap<String, String> before) {
@@ -138,15 +157,25 @@ public final class BrokerConfigSchema implements ConfigSchema {
             TreePMap<String, String> ofTopic) {
         TopicConfig config = effective.ofNew(configs, ofTopic);
         List<CreatableTopicConfigs> all = new ArrayList<>();
+        if (configs != inheritedFrom) {
+            inheritedFrom = configs;
+            inherited.clear();
+        }
         for (ConfigKey key : ConfigDefinition.TOPIC.keys()) {
-            ConfigSource source = describer.topicSource(configs, ofTopic, key);
-            if (source != ConfigSource.DEFAULT || !InternalKeys.contains(key.name())) {
-                all.add(CreatableTopicConfigs.builder().name(key.name())
-                        .value(key.sensitive() ? null : ConfigTexts.of(config.value(key)))
-                        .isSensitive(key.sensitive()).configSource(source.id()).build());
+            CreatableTopicConfigs described = ofTopic.containsKey(key.name()) ? describe(key, config, ConfigSource.TOPIC)
+                    : inherited.computeIfAbsent(key.name(),
+                            name -> describe(key, config, describer.topicSource(configs, ofTopic, key)));
+            if (described.configSource() != ConfigSource.DEFAULT.id() || !InternalKeys.contains(key.name())) {
+                all.add(described);
             }
         }
         return all;
+    }
+
+    private static CreatableTopicConfigs describe(ConfigKey key, TopicConfig config, ConfigSource source) {
+        return CreatableTopicConfigs.builder().name(key.name())
+                .value(key.sensitive() ? null : ConfigTexts.of(config.value(key)))
+                .isSensitive(key.sensitive()).configSource(source.id()).build();
     }
 
     private static Optional<ConfigKey> find(byte resourceType, String key) {

@@ -6,6 +6,7 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigSynonym;
+import dev.seedlog.base.config.ConfigTexts;
 import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;

@@ -1,7 +1,10 @@
 package dev.seedlog.server.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.LocalRetentionLimits;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
@@ -9,6 +12,7 @@ import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.config.TieringConfig;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
@@ -48,7 +52,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
     public LogConfig log(String topic) {
         ask(topic);
         if (lastLog == null) {
-            lastLog = logOf(of(topic));
+            lastLog = logOf(topic, of(topic));
         }
         return lastLog;
     }
@@ -79,7 +83,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
         }
     }
 
-    private LogConfig logOf(TopicConfig config) {
+    private LogConfig logOf(String topic, TopicConfig config) {
         List<String> cleanup = config.getList(TopicConfigKeys.CLEANUP_POLICY);
         return LogConfig.DEFAULT
                 .withSegmentBytes(segmentBytes(config))
@@ -96,13 +100,13 @@ public final class ImageTopicConfigs implements TopicConfigs {
                         config.getLong(TopicConfigKeys.MIN_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.MAX_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.DELETE_RETENTION_MS)))
-                .withTiering(tieringOf(config, cleanup))
+                .withTiering(tieringOf(topic, config, cleanup))
                 .withFlushesAcknowledged(flushedAcks())
                 .withProducerIdExpirationMs(broker.of(metadata.image().configs()).getLong(
                         BrokerConfigKeys.PRODUCER_ID_EXPIRATION_MS));
     }
 
-    private static TieringConfig tieringOf(TopicConfig config, List<String> cleanup) {
+    private TieringConfig tieringOf(String topic, TopicConfig config, List<String> cleanup) {
         if (!config.getBoolean(TopicConfigKeys.REMOTE_STORAGE_ENABLE)) {
             return TieringConfig.OFF;
         }
@@ -112,7 +116,14 @@ public final class ImageTopicConfigs implements TopicConfigs {
         return new TieringConfig(true, copies,
                 LocalRetentionLimits.TIME.limit(config), LocalRetentionLimits.SIZE.limit(config),
                 LocalRetentionLimits.TIME.copyLag(config), LocalRetentionLimits.SIZE.copyLag(config),
-                config.restoredOffsets());
+                restoredOffsets(topic, config));
+    }
+
+    /** Returns the metadata image's own string if it is valid, because the parsed value can be a trimmed copy. */
+    private String restoredOffsets(String topic, TopicConfig config) {
+        ConfigKey key = TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS;
+        return config.getString(key).isEmpty() ? ""
+                : requireNonNull(metadata.image().configs().value(ConfigResource.topic(topic), key.name()));
     }
 
     private TopicSettings settingsOf(TopicConfig config) {

@@ -5,6 +5,7 @@ import java.util.List;
 /** Internal configs, which DescribeConfigs returns only if they are explicitly set, as in Kafka. */
 final class InternalKeys {
 
+    private static final String GROUP_PREFIX = "group.";
     private static final List<String> NAMES = List.of(
             "controller.performance.always.log.threshold.ms", "controller.performance.sample.period.ms",
             "group.consumer.regex.refresh.interval.ms", "group.share.initialize.retry.interval.ms",
@@ -33,7 +34,8 @@ final class InternalKeys {
     }
 
     static boolean contains(String name) {
-        return NAMES.contains(name) || OF_GROUPS.contains(name.replaceFirst("^group\\.", "")) || isThrottle(name);
+        return NAMES.contains(name) || isThrottle(name)
+                || OF_GROUPS.contains(name.startsWith(GROUP_PREFIX) ? name.substring(GROUP_PREFIX.length()) : name);
     }
 
     static boolean isThrottle(String name) {

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.log.config.TieringConfig;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,8 +68,9 @@ class TopicConfigTest {
     @Test
     void partitionsMayHaveTheSameRestoredOffset() {
         TopicConfig topic = node().with(Map.of("seedlog.remote.restored.offsets", "7,7, 9"));
-        assertEquals(List.of(7L, 7L, 9L), topic.restoredOffsets());
-        assertEquals(List.of(), node().restoredOffsets());
+        var tiering = new TieringConfig(true, true, 0, 0, 0, 0,
+                topic.getString(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS));
+        assertEquals(List.of(7L, 7L, 9L, 0L), IntStream.range(0, 4).mapToObj(tiering::restoredOffset).toList());
     }
 
     private static long retentionMs(String... lines) {

@@ -1,16 +1,16 @@
-package dev.seedlog.server.config;
+package dev.seedlog.base.config;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Formats configuration values for clients. */
-final class ConfigTexts {
+public final class ConfigTexts {
 
     private ConfigTexts() {
     }
 
     /** The text of a parsed value; null stays null. */
-    static @Nullable String of(@Nullable Object value) {
+    public static @Nullable String of(@Nullable Object value) {
         if (value instanceof List<?> items) {
             StringBuilder text = new StringBuilder();
             for (Object item : items) {
