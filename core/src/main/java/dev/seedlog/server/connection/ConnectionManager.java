@@ -100,7 +100,7 @@ public final class ConnectionManager {
         this.sasl = sasl;
         this.certificates = certificates;
         this.env = env;
-        this.sender = new ResponseSender(Dialect.of(env));
+        this.sender = new ResponseSender(Dialect.of(env), env.shards());
         this.requests = new RequestMetrics(env.clock());
         this.counts = new ConnectionMetrics(env.shards() == null ? 0 : env.shards().self(),
                 env.clock()::nanoTime);

@@ -6,25 +6,39 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
+import dev.seedlog.env.HeapReservation;
+import dev.seedlog.env.Shards;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.ResponseRegions;
+import dev.seedlog.wire.Api;
 import dev.seedlog.wire.MessageTooLargeException;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ResponseHeader;
+import java.util.List;
 import org.agrona.ExpandableDirectByteBuffer;
 
 /** Encodes responses and queues them for sending. All connections on a shard share one encoding buffer. */
 final class ResponseSender {
 
     private static final int KEPT_ENCODING_BYTES = 64 * 1024;
+    /**
+     * These responses list what all users have stored on all shards, so one user could make them too large for a
+     * shard's memory budget. Administrators would then be unable to find that user's groups or transactional ids.
+     */
+    private static final List<Api> LISTINGS = List.of(Api.LIST_GROUPS, Api.LIST_TRANSACTIONS, Api.LIST_CONFIG_RESOURCES);
+    /** The encoding buffer grows in steps, and is copied into the send queue. */
+    private static final int ENCODING_FACTOR = 3;
 
     private final WireWriter writer;
+    /** Node-wide memory for encoding a large listing. */
+    private final HeapReservation reservation;
     private final Outbound outbound = new Outbound();
     private ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
 
-    ResponseSender(Dialect dialect) {
+    ResponseSender(Dialect dialect, Shards shards) {
+        reservation = new HeapReservation(shards);
         writer = dialect.newWriter();
     }
 
@@ -55,6 +69,7 @@ final class ResponseSender {
     /** Drops the regions of the last response, and its buffer if that is unusually large. */
     private void release() {
         outbound.clear();
+        reservation.lowerTo(0);
         if (encoded.capacity() > KEPT_ENCODING_BYTES) {
             encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
         }
@@ -103,9 +118,21 @@ final class ResponseSender {
         }
     }
 
+    /** Returns the size limit for the encoded response, after reserving node-wide memory if a listing needs it. */
+    private long reserveFor(RequestContext context) {
+        long limitBytes = context.connection().maxRequestBytes();
+        if (LISTINGS.contains(context.api())) {
+            long sizeBytes = requireNonNull(context.response()).sizeBytes(context.version());
+            if (sizeBytes > limitBytes / 2) {
+                reservation.tryRaiseTo(ENCODING_FACTOR * sizeBytes, HeapReservation.Purpose.REQUEST);
+            }
+        }
+        return Math.max(limitBytes, reservation.bytes());
+    }
+
     private void write(RequestContext context) {
         short headerVersion = context.api().responseHeaderVersion(context.version());
-        writer.wrap(encoded, 0).limitMemory(context.connection().maxRequestBytes());
+        writer.wrap(encoded, 0).limitMemory(reserveFor(context));
         int frame = writer.beginFrame();
         ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
         requireNonNull(context.response()).write(writer, context.version());
