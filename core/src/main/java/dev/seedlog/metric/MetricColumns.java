@@ -17,4 +17,9 @@ public record MetricColumns(String domain, String type, List<String> names, List
         names = List.copyOf(names);
         tags = List.copyOf(tags);
     }
+
+    /** Whether the first tag is a group id. Any user can create groups, with ids of up to 32 KiB. */
+    boolean isPerGroup() {
+        return tags.get(0).endsWith("group");
+    }
 }

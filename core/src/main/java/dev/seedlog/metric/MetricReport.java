@@ -12,6 +12,8 @@ import java.util.Map;
  */
 public final class MetricReport {
 
+    private static final int GROUP_TABLE_HEAP_DIVISOR = 64;
+
     private final Map<MetricName, MetricValue> values = new LinkedHashMap<>();
     private final Map<MetricColumns, MetricTable> tables = new LinkedHashMap<>();
     private final Map<Uuid, Push> pushed = new LinkedHashMap<>();
@@ -103,6 +105,19 @@ public final class MetricReport {
         other.values.forEach(this::add);
         other.tables.forEach((columns, table) -> table(columns).addAll(table));
         other.pushed.forEach((client, push) -> pushed.merge(client, push, Push::newer));
+    }
+
+    /**
+     * Limits each per-group table of a node's merged report to 1/64 of the heap in text form, by omitting the groups
+     * with the largest metrics. Otherwise, one user's groups could make a scrape exhaust the heap.
+     */
+    public void limitGroupMetrics(long heapBytes) {
+        for (MetricTable table : tables.values()) {
+            if (table.columns().isPerGroup()) {
+                gauge(BudgetMetrics.name("OmittedSeries", "group-metrics"),
+                        table.trimTo(heapBytes / GROUP_TABLE_HEAP_DIVISOR));
+            }
+        }
     }
 
     /** The metrics by name, without those in tables. */

@@ -76,14 +76,16 @@ final class HttpConnection {
 
     /** Sends a line of text. */
     void respond(Status status, String line) throws IOException {
-        respond(status, "text/plain; charset=utf-8", (line + "\n").getBytes(StandardCharsets.UTF_8));
+        ResponseBody body = new ResponseBody();
+        body.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        respond(status, "text/plain; charset=utf-8", body);
     }
 
     /** Sends a response. */
-    void respond(Status status, String contentType, byte[] body) throws IOException {
-        out.write(("HTTP/1.1 " + status.text + "\r\nContent-Type: " + contentType + "\r\nContent-Length: " + body.length
-                + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-        out.write(body);
+    void respond(Status status, String contentType, ResponseBody body) throws IOException {
+        out.write(("HTTP/1.1 " + status.text + "\r\nContent-Type: " + contentType + "\r\nContent-Length: "
+                + body.sizeBytes() + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        body.writeTo(out);
         out.flush();
     }
 

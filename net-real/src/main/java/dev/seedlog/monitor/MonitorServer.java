@@ -117,7 +117,7 @@ public final class MonitorServer implements AutoCloseable {
     private void scrape(Socket socket, HttpConnection http) throws IOException {
         SharedScrapes.Scrape scrape = scrapes.join(socket);
         try {
-            byte[] text = scrape.text();
+            ResponseBody text = scrape.text();
             if (text == null) {
                 http.respond(Status.UNAVAILABLE, "the node is not responding");
             } else {

@@ -2,7 +2,6 @@ package dev.seedlog.monitor;
 
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.PrometheusText;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayDeque;
@@ -20,6 +19,8 @@ final class SharedScrapes {
     private static final long MAX_SHARED_AGE_NANOS = 1_000_000_000;
     /** The maximum number of responses in memory. Beyond this, the oldest response's clients are disconnected. */
     private static final int MAX_TEXTS = 4;
+    /** The same limit in bytes. The newest response is always kept, so that two scrapers do not disconnect each other. */
+    private static final long MAX_TOTAL_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private final MonitoredNode node;
     private final Consumer<Socket> disconnect;
@@ -34,7 +35,8 @@ final class SharedScrapes {
     /** Adds a client to a recent scrape or to a new one, until {@link #leave}. */
     synchronized Scrape join(Socket client) {
         if (scrapes.isEmpty() || System.nanoTime() - scrapes.getLast().startNanos > MAX_SHARED_AGE_NANOS) {
-            if (scrapes.size() == MAX_TEXTS) {
+            while (scrapes.size() == MAX_TEXTS || scrapes.size() > 1
+                    && scrapes.stream().mapToLong(scrape -> scrape.sizeBytes).sum() > MAX_TOTAL_BYTES) {
                 scrapes.removeFirst().clients.forEach(disconnect);
             }
             scrapes.add(new Scrape());
@@ -55,18 +57,20 @@ final class SharedScrapes {
         private final long startNanos = System.nanoTime();
         private final List<Socket> clients = new ArrayList<>();
         private boolean isCollected;
-        private byte @Nullable [] text;
+        private @Nullable ResponseBody text;
+        private volatile long sizeBytes;
 
         /** The metrics in Prometheus's format, which the first caller collects; null if the node does not react. */
-        synchronized byte @Nullable [] text() throws IOException {
+        synchronized @Nullable ResponseBody text() throws IOException {
             if (!isCollected) {
                 isCollected = true;
                 MetricReport report = node.report(TIMEOUT_MS);
                 if (report != null) {
                     JvmMetrics.addTo(report);
-                    ByteArrayOutputStream out = new ByteArrayOutputStream();
-                    PrometheusText.write(report, out);
-                    text = out.toByteArray();
+                    ResponseBody body = new ResponseBody();
+                    PrometheusText.write(report, body);
+                    text = body;
+                    sizeBytes = body.sizeBytes();
                 }
             }
             return text;

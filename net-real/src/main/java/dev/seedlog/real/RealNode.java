@@ -180,6 +180,7 @@ public final class RealNode implements AutoCloseable {
                 return null;
             }
         }
+        all.limitGroupMetrics(Runtime.getRuntime().maxMemory());
         return all;
     }
 

@@ -183,6 +183,11 @@ public final class SimNode {
         machine.setMemory(bytes);
     }
 
+    /** The heap size that the process sees. */
+    public long memoryBytes() {
+        return machine.memoryBytes();
+    }
+
     /** Lets a library in the running process take all free descriptors, until {@link SimDescriptors#vacate}. */
     public void exhaustDescriptors() {
         disk().descriptors().exhaust(requireNonNull(process));

@@ -333,6 +333,7 @@ public final class ServerNode {
             shard.report(own);
             all.addAll(own);
         }
+        all.limitGroupMetrics(node.memoryBytes());
         return all;
     }
 
