@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # A node with a heap of 256 MB serves paced clients while hostile ones attack its memory, with and without TLS, over
-# loopback. No paced request may fail, and the node must be as small afterwards as before. ci/soak has the clients.
+# loopback. No paced request may fail, and the node must be as small afterwards as before. It must stay below 1 GB of
+# resident memory, and restart with everything that a tenant has stored. ci/soak has the clients.
 #
-#   ci/soak.sh          one minute, on two shards
+#   ci/soak.sh          one minute, on eight shards
 #   ci/soak.sh 600      ten minutes
 #   ci/soak.sh 600 1    on one shard
 set -euo pipefail
@@ -13,7 +14,7 @@ source ci/lib.sh
 source ci/lib/node.sh
 
 seconds=${1:-60}
-shards=${2:-2}
+shards=${2:-8}
 [[ $seconds =~ ^[1-9][0-9]*$ && $shards =~ ^[1-9][0-9]*$ ]] || fail "usage: ci/soak.sh [SECONDS [SHARDS]]"
 work=$(mktemp -d)
 trap 'node_end_if_alive "$work"; rm -rf "$work"' EXIT
@@ -39,6 +40,7 @@ settings=(
     authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
     "super.users=User:admin;User:ANONYMOUS"
     auto.create.topics.enable=false
+    "seedlog.remote.storage.url=file://$work/bucket" remote.log.manager.task.interval.ms=2000
     "seedlog.shards=$shards" seedlog.metrics.host=localhost "seedlog.metrics.port=${ports[3]}"
     # Fetch sessions expire after this time, which the last measurement waits for.
     connections.max.idle.ms=20000
@@ -48,15 +50,20 @@ settings=(
 )
 for listener in plain tls; do
     settings+=("listener.name.$listener.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule \
-required user_admin=secret user_alice=secret user_mallory=secret;")
+required user_admin=secret user_alice=secret user_mallory=secret user_tenant=secret;")
 done
 overrides=()
 for setting in "${settings[@]}"; do overrides+=(--override "$setting"); done
 
 bin/seedlog --version # builds it, if need be
-KAFKA_HEAP_OPTS=-Xmx256m node_start "$work" "${ports[0]}" "${ports[2]}" "${overrides[@]}"
+export KAFKA_HEAP_OPTS=-Xmx256m
+mkdir "$work/bucket"
+node_start "$work" "${ports[0]}" "${ports[2]}" "${overrides[@]}"
 timeout $((seconds + 300)) python3 -B ci/soak/soak.py "$seconds" "$(cat "$work/pid")" "${ports[0]}" "${ports[1]}" \
     "${ports[3]}" "$work/certificate.pem" || node_fail "$work" "the node did not withstand the hostile clients"
+node_kill9 "$work"
+node_start_again "$work"
+timeout 120 python3 -B ci/soak/tenant.py "${ports[0]}" || node_fail "$work" "the node did not work after a restart"
 if grep -m 5 ' ERROR ' "$work/err"; then fail "the node has logged errors"; fi
 node_term "$work"
 echo "a node with a heap of 256 MB withstood hostile clients for $seconds s"

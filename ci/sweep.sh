@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Runs a sweep of specs/FAULTS.md: one fault in one file of one node, or one operator error. Each case prints one line
-# as soon as it is decided.
+# Runs a sweep, which tries one file fault, operator error or oversized input at a time (specs/TESTING.md). Each case
+# prints one line as soon as it is decided.
 #
 #   ci/sweep.sh                                 runs each kind of file, field and fault, and writes specs/results/file-faults.md
 #   ci/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
 #   ci/sweep.sh --operator-errors [PATTERN]     the same for operator errors; writes specs/results/operator-errors.md
+#   ci/sweep.sh --sizes [PATTERN]               the same for client-controlled sizes; writes specs/results/sizes.md
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
@@ -13,12 +14,16 @@ source ci/lib.sh
 source ci/lib/sim-tests.sh
 
 LIMIT_MINUTES=40
-program=Sweep page=file-faults.md
+program=(dev.seedlog.sim.sweep.Sweep) page=file-faults.md
 if [[ ${1:-} == --operator-errors ]]; then
-    program=OperatorErrorSweep page=operator-errors.md
+    program=(dev.seedlog.sim.sweep.OperatorErrorSweep) page=operator-errors.md
+    shift
+elif [[ ${1:-} == --sizes ]]; then
+    # Two trials run at a time. The simulated disks are in the heap, and a trial stores up to 1 GB.
+    program=(-Xmx5g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.SizeSweep) page=sizes.md test_module=specs
     shift
 fi
 mkdir -p target/sweep
 build_sim_tests target/sweep/build.log
-run_sim_program "$LIMIT_MINUTES" "dev.seedlog.sim.sweep.$program" "$@" >"target/sweep/$page" || fail "the sweep"
+run_sim_program "$LIMIT_MINUTES" "${program[@]}" "$@" >"target/sweep/$page" || fail "the sweep"
 (($# > 0)) || cp "target/sweep/$page" "specs/results/$page"

@@ -1,15 +1,18 @@
 # Runs the programs that lie among the simulator's tests. Source it from the root of the checkout, after ci/lib.sh.
 # shellcheck shell=bash
 
+# The module whose tests contain the program
+test_module=sim
+
 # build_sim_tests LOG: builds the tests and their class path
 build_sim_tests() {
-    ./mvnw -q -B -ntp -pl sim -am -DskipTests -Dcheckstyle.skip package dependency:build-classpath \
+    ./mvnw -q -B -ntp -pl "$test_module" -am -DskipTests -Dcheckstyle.skip package dependency:build-classpath \
         -Dmdep.outputFile=target/test.classpath >"$1" 2>&1 || fail "the build: $(cat "$1")"
 }
 
 # run_sim_program MINUTES [JVM OPTION]... CLASS [ARGUMENT]...: runs a program in the directory of its module, as a test
 run_sim_program() {
-    (cd sim && exec timeout --foreground "$1m" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
+    (cd "$test_module" && exec timeout --foreground "$1m" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
         --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Dseedlog.log.level=off \
         -cp "target/test-classes:target/classes:$(<target/test.classpath)" "${@:2}")
 }

@@ -36,7 +36,11 @@ def frame(api, version, body):
 
 
 def varint(number):
-    rest, encoded = 2 * number, b''
+    return unsigned_varint(2 * number)
+
+
+def unsigned_varint(number):
+    rest, encoded = number, b''
     while rest > 127:
         rest, encoded = rest >> 7, encoded + bytes([rest & 127 | 128])
     return encoded + bytes([rest])
@@ -55,8 +59,13 @@ def crc32c(data):
 def batch(value_bytes):
     """A batch of one record without a key."""
     record = b'\0\0\0\1' + varint(value_bytes) + b'v' * value_bytes + b'\0'
+    return batch_of(varint(len(record)) + record)
+
+
+def batch_of(record, codec=0):
+    """A batch of one encoded record, which is already compressed with the codec."""
     now = int(time.time() * 1000)
-    checked = pack('hiqqqhii', 0, 0, now, now, -1, -1, -1, 1) + varint(len(record)) + record
+    checked = pack('hiqqqhii', codec, 0, now, now, -1, -1, -1, 1) + record
     return pack('qiibI', 0, len(checked) + 9, -1, 2, crc32c(checked)) + checked
 
 

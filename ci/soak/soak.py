@@ -11,6 +11,7 @@ import threading
 import time
 
 import attacks
+import tenant
 from protocol import (CREATE_ACLS, CREATE_TOPICS, TOPIC, Listener, array, batch, call, fetch, frame, log_in, pack,
                       produce, string)
 
@@ -26,6 +27,8 @@ MAX_GROWTH = {'heap': 12 * MB, 'direct': 40 * MB, 'budget': 8 * MB, 'files': 30}
 METRICS = {'heap': 'jvm_memory_used_bytes{area="heap"}', 'direct': 'jvm_buffer_pool_used_bytes{pool="direct"}',
            'budget': 'kafka_network_socketserver_memorypoolused', 'files': 'process_open_fds',
            'evictions': 'kafka_network_socketserver_memorypoolevictions'}
+# Four times the heap, because the heap is a quarter of a container's memory by default.
+MAX_RESIDENT_BYTES = 1024 * MB
 ALL_OPERATIONS, LITERAL, ALLOW = 2, 3, 3
 
 
@@ -91,6 +94,15 @@ def measure(pid, metrics_port):
     return {name: int(float(values[metric])) for name, metric in METRICS.items()}
 
 
+def check_resident_memory(pid):
+    with open('/proc/%s/status' % pid) as status:
+        fields = dict(line.split(':', 1) for line in status)
+    peak, now = (int(fields[name].split()[0]) * 1024 for name in ('VmHWM', 'VmRSS'))
+    print('resident memory: %d MB at the peak, %d MB now' % (peak // MB, now // MB))
+    if peak > MAX_RESIDENT_BYTES:
+        sys.exit('the node used more than %d MB of resident memory' % (MAX_RESIDENT_BYTES // MB))
+
+
 def grown(before, after):
     return [name for name, limit in MAX_GROWTH.items() if after[name] - before[name] > limit]
 
@@ -104,9 +116,11 @@ def check_for(seconds, paced):
                 sys.exit(client.failure)
 
 
-def attack(seconds, listeners, paced):
+def attack(seconds, listeners, metrics, paced):
     stopped = threading.Event()
     attackers = [attacks.Attacker(listener, *each, stopped) for listener in listeners for each in attacks.ATTACKS]
+    attackers += [attacks.Attacker(listeners[0], tenant.compression_bombs, 5, tenant.SHARDS, stopped),
+                  attacks.Attacker(metrics, tenant.unread_scrapes, 1.5, 8, stopped)]
     for attacker in attackers:
         attacker.start()
     check_for(seconds, paced)
@@ -124,9 +138,10 @@ def main(seconds, pid, plain_port, tls_port, metrics_port, certificate):
     paced = [PacedClient(listener, partition, stopped) for partition, listener in enumerate(listeners)]
     for client in paced:
         client.start()
+    tenant.store_large_state(listeners[0])
     check_for(WARM_UP_SECONDS, paced)
     before = measure(pid, int(metrics_port))
-    attack(int(seconds), listeners, paced)
+    attack(int(seconds), listeners, Listener('metrics', int(metrics_port)), paced)
     for _ in range(SETTLE_SECONDS // 15):
         check_for(15, paced)
         after = measure(pid, int(metrics_port))
@@ -134,6 +149,7 @@ def main(seconds, pid, plain_port, tls_port, metrics_port, certificate):
             break
     stopped.set()
     print('\n'.join(client.summary() for client in paced), 'before: %s' % before, 'after:  %s' % after, sep='\n')
+    check_resident_memory(pid)
     if grown(before, after):
         sys.exit('the node has grown: ' + ', '.join(grown(before, after)))
     if after['evictions'] == 0:

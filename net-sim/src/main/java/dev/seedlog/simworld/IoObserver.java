@@ -40,6 +40,10 @@ public interface IoObserver {
     default void onFlushed(String node, String path, long beganNanos, boolean failed) {
     }
 
+    /** A simulation event, such as an event loop iteration, is about to run. */
+    default void beforeEvent() {
+    }
+
     /** An event of the world has ended, so no program is in the middle of a turn. */
     default void afterEvent() {
     }

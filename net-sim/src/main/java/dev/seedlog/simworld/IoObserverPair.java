@@ -40,6 +40,12 @@ record IoObserverPair(IoObserver first, IoObserver second) implements IoObserver
     }
 
     @Override
+    public void beforeEvent() {
+        first.beforeEvent();
+        second.beforeEvent();
+    }
+
+    @Override
     public void afterEvent() {
         first.afterEvent();
         second.afterEvent();

@@ -76,6 +76,11 @@ final class SimContext {
         ioObserver = ioObserver == IoObserver.NONE ? other : new IoObserverPair(ioObserver, other);
     }
 
+    void removeObservers() {
+        observer = WorldObserver.NONE;
+        ioObserver = IoObserver.NONE;
+    }
+
     IoObserver ioObserver() {
         return ioObserver;
     }

@@ -133,6 +133,10 @@ public final class SimObjectStore {
         observers.add(observer);
     }
 
+    void removeObservers() {
+        observers.clear();
+    }
+
     /** The URLs of the objects that begin with a prefix, in order. */
     public List<String> urls(String prefix) {
         return below(prefix, "").map(Map.Entry::getKey).toList();

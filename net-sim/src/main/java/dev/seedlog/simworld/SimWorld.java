@@ -98,6 +98,16 @@ public final class SimWorld {
         context.observeIo(other);
     }
 
+    /**
+     * Removes the observers of events, I/O, logs and objects. Observers run inside the nodes' event loop iterations, so
+     * they would distort a measurement of the nodes' own work.
+     */
+    public void removeObservers() {
+        context.removeObservers();
+        probes.observeLogs(LogObserver.NONE);
+        objectStore().removeObservers();
+    }
+
     /** The node whose program is running. */
     public @Nullable SimNode running() {
         int running = context.runningNode();
@@ -160,6 +170,7 @@ public final class SimWorld {
             return false;
         }
         events++;
+        context.ioObserver().beforeEvent();
         context.queue().fireNext();
         context.ioObserver().afterEvent();
         throwFailure();

@@ -64,7 +64,7 @@ class CorruptHistoriesTest {
         for (long seed = 0; seed < 1000; seed++) {
             evaluated += evaluated(changed(new Random(seed)).getBytes(StandardCharsets.UTF_8)) ? 1 : 0;
         }
-        assertTrue(evaluated > 20 && evaluated < 980, evaluated + " were judged");
+        assertTrue(evaluated > 20 && evaluated < 980, evaluated + " were checked");
     }
 
     /** Replaces a number, a word or a bracketed value of a history. */

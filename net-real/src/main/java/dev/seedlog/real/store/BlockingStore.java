@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 public interface BlockingStore {
     /**
      * The maximum number of bytes to pass to a file or socket in one call. The JDK copies them to a direct buffer,
-     * which it allocates anew for each call above {@code jdk.nio.maxCachedBufferSize}.
+     * which it allocates again for each call above {@code jdk.nio.maxCachedBufferSize}.
      */
     int MAX_IO_BYTES = 64 * 1024;
 

@@ -1,11 +1,14 @@
 package dev.seedlog.sim.oracle;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.ShareEvent;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.CorruptFiles;
@@ -34,6 +37,9 @@ public final class ClusterOracle {
 
     /** The violation of a cluster that does not recover. */
     public static final String NO_PROGRESS = "no-progress";
+
+    /** The time allowed for background work to finish the batch that it is decompressing. */
+    private static final long MAX_BATCH_NANOS = Nanos.ofSeconds(30);
 
     private final SimWorld world;
     private final ServerCluster cluster;
@@ -236,6 +242,14 @@ public final class ClusterOracle {
                 replicas.shares().checkDeadLetters();
             }
             store.check(recovery.recovering(members));
+            members.forEach(this::checkNativeMemory);
+        }
+    }
+
+    private void checkNativeMemory(ServerNode server) {
+        if (!world.runUntil(() -> server.node().total(NodeTotal.NATIVE_CODECS) == 0, MAX_BATCH_NANOS)) {
+            recorder.broken("memory-leaked", Scope.of(Subject.node(server.node().name())),
+                    server.node() + " still reserves native codec memory after all clients have stopped");
         }
     }
 

@@ -44,6 +44,7 @@ public final class EventRate {
     private final double eventsOfRetries;
     private final Map<SimNode, Long> turns = new HashMap<>();
     private final Set<SimNode> unplanned = new HashSet<>();
+    private long allowedEvents;
     private long events;
     private long messages;
 
@@ -82,9 +83,14 @@ public final class EventRate {
         unplanned.add(client);
     }
 
+    /** Allows additional events per second, for a test with background work on hundreds of partitions. */
+    public void allow(long eventsPerSecond) {
+        allowedEvents += eventsPerSecond;
+    }
+
     private void look() {
         long ofUnplanned = EVENTS_OF_A_REQUEST * unplanned.stream().mapToLong(this::turnRate).sum();
-        long max = Math.round(world.nodes().size() * (eventsOfProcess + ofUnplanned) + eventsOfRetries);
+        long max = allowedEvents + Math.round(world.nodes().size() * (eventsOfProcess + ofUnplanned) + eventsOfRetries);
         check("events", perSecond(countedEvents() - events), max);
         check("messages", perSecond(world.messages() - messages), max / EVENTS_OF_A_MESSAGE);
         events = countedEvents();

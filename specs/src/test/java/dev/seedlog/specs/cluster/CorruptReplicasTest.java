@@ -184,7 +184,7 @@ class CorruptReplicasTest {
         start("compact", 1, 2, 3);
         flip(3, 7, IN_RECORD);
 
-        cluster.awaitUntil("the damage is set aside", () -> quarantinedBytes(3) > 0);
+        cluster.awaitUntil("the corrupt data is quarantined", () -> quarantinedBytes(3) > 0);
         cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
         topic.produceAll(1, 2 * SEGMENT_BATCHES);
         cluster.awaitUntil("compaction goes on", () -> records(3).length < 2 * SEGMENT_BATCHES * batchBytes);

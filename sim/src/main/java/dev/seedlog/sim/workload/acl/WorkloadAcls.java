@@ -8,6 +8,7 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.ResourceType;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds the ACLs that workloads use. The topic and the group of the ACL test user (the guest) have the same name. */
 public final class WorkloadAcls {
@@ -38,6 +39,14 @@ public final class WorkloadAcls {
     /** Lets a user perform an operation on a resource. */
     public static AclBinding allow(String user, AclOperation operation, ResourceType type, String name) {
         return allow(user, operation, new AclResource(type.code(), AclResource.LITERAL, name));
+    }
+
+    /** Gives a tenant every permission on the topics, groups and transactional ids that start with a prefix. */
+    public static List<AclBinding> tenant(String user, String prefix) {
+        return Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)
+                .map(type -> new AclBinding(new AclResource(type.code(), AclResource.PREFIXED, prefix), "User:" + user,
+                        AclBinding.ALL_HOSTS, AclBinding.ALL_OPERATIONS, AclBinding.ALLOW))
+                .toList();
     }
 
     private static AclBinding allow(String user, AclOperation operation, AclResource resource) {

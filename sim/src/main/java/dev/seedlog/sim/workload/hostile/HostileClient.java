@@ -43,11 +43,20 @@ final class HostileClient {
         return connectAs(HostileUser.NAME);
     }
 
+    /** Opens a connection of the hostile user to any broker. */
+    HostileConnection connect(HostPort address) {
+        return connectAs(HostileUser.NAME, address);
+    }
+
     /** Opens a connection that authenticates as one of the users in {@link HostileUser}. */
     HostileConnection connectAs(String name) {
+        return connectAs(name, broker);
+    }
+
+    private HostileConnection connectAs(String name, HostPort address) {
         ShardEnv user = SaslNetwork.of(env,
                 new SaslCredentials(SaslMechanism.PLAIN, name, HostileUser.PASSWORD, random));
-        return new HostileConnection(user, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
+        return new HostileConnection(user, new HostPort(address.host(), GuestUser.PORT), workload.recorder(), false);
     }
 
     /** Opens a connection to the listener that requires authentication, but does not authenticate. */

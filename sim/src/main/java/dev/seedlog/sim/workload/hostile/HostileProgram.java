@@ -49,6 +49,7 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new UnreadResponses());
         actions.add(new WrongSessionEpoch());
         actions.add(new ProducerFlood());
+        actions.add(new OversizedState());
         return actions;
     }
 

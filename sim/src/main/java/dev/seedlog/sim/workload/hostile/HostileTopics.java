@@ -96,7 +96,14 @@ final class HostileTopics {
         acls.add(WorkloadAcls.allowPrefix(HostileUser.NAME, AclOperation.READ, ResourceType.GROUP, HostileUser.NAME));
         acls.add(WorkloadAcls.allowPrefix(HostileUser.NAME, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID,
                 HostileUser.NAME));
+        acls.addAll(WorkloadAcls.tenant(HostileUser.NAME, OversizedState.PREFIX));
+        acls.addAll(WorkloadAcls.tenant(HostileUser.NAME, OversizedState.DEAD_LETTER_TOPIC));
         return acls;
+    }
+
+    /** Includes another topic in the metadata that this client requests. */
+    void watch(String topic) {
+        cluster.want(List.of(topic));
     }
 
     /** Appends a record to the denied topic, as a super user. */

@@ -21,6 +21,13 @@ public final class RequestGenerator {
     /** The value of a field that keeps its default. */
     public static final Object DEFAULT = new Object();
 
+    private static final ClassValue<List<Method>> SETTERS = new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> builder) {
+            return settersOf(builder);
+        }
+    };
+
     private final Api api;
     private final short version;
     private final Values values;
@@ -68,7 +75,7 @@ public final class RequestGenerator {
         Method build = builder.getClass().getMethod("build");
         Method toBuilder = type.getMethod("toBuilder");
         WireMessage struct = (WireMessage) build.invoke(builder);
-        for (Method setter : settersOf(builder.getClass())) {
+        for (Method setter : SETTERS.get(builder.getClass())) {
             Object value = valueOf(fieldOf(type, setter));
             if (value != DEFAULT) {
                 WireMessage changed = (WireMessage) build.invoke(setter.invoke(toBuilder.invoke(struct), value));

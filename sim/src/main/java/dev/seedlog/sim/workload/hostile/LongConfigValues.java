@@ -1,0 +1,40 @@
+package dev.seedlog.sim.workload.hostile;
+
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.ConfigKey;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** Generates configuration values that are very long but still valid, such as a number with leading zeros. */
+public final class LongConfigValues {
+
+    private LongConfigValues() {
+    }
+
+    /** A valid value of about this many characters. A list has as many distinct items as possible. */
+    public static String of(ConfigKey key, int length) {
+        String usual = key.defaultText() == null ? "2000000" : key.defaultText();
+        String padding = " ".repeat(Math.max(0, length - usual.length()));
+        Stream<String> candidates = usual.isEmpty()
+                ? Stream.of(list(length, index -> index + ":2"), list(length, index -> "0"))
+                : Stream.of(usual.replaceFirst("(?=[0-9])", padding.replace(' ', '0')));
+        return candidates.filter(text -> !text.equals(usual) && isValid(key, text)).findFirst().orElse(usual + padding);
+    }
+
+    private static String list(int length, IntFunction<String> item) {
+        StringBuilder list = new StringBuilder(item.apply(0));
+        for (int index = 1; list.length() + item.apply(index).length() < length; index++) {
+            list.append(',').append(item.apply(index));
+        }
+        return list.toString();
+    }
+
+    private static boolean isValid(ConfigKey key, String text) {
+        try {
+            key.parse(text);
+            return true;
+        } catch (ConfigException e) {
+            return false;
+        }
+    }
+}
