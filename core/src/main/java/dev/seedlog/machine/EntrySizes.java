@@ -83,6 +83,20 @@ public final class EntrySizes {
         }
     }
 
+    /** The user who is charged for an entry; null if the entry does not exist or its user is unknown. */
+    public @Nullable String userOf(String id) {
+        Entry entry = byId.get(id);
+        return entry == null || UNKNOWN_USER.equals(entry.user) ? null : entry.user;
+    }
+
+    /** Charges an entry to the user that a log record names, if any, without checking the budget. */
+    public void restoreUser(String id, @Nullable String user) {
+        Entry entry = byId.get(id);
+        if (entry != null && user != null) {
+            assign(entry, user);
+        }
+    }
+
     private void assign(Entry entry, String user) {
         if (entry.user != null) {
             budget.charge(entry.user, -entry.sizeBytes);

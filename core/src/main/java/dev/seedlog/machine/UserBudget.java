@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * <p>Kafka's record formats do not identify the user, so an entry loaded from the log has no owner until a user
  * modifies it. The more memory these unowned entries take up, the lower the per-user cap. Otherwise, the same user
- * could claim most of the remaining space again after every failover.
+ * could claim most of the remaining space again after every failover. Only share state records store their user.
  *
  * <p>A failover can leave a shard above its memory limit. To let users with little state keep working, each partition
  * has a margin, a small amount of extra memory that other partitions cannot consume. A newly loaded partition gets a

@@ -19,7 +19,7 @@ final class DeleteStateApi extends StateApi<DeleteShareGroupStateRequest, Delete
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, StateItem sent) {
         return machine.delete(key);
     }
 

@@ -2,6 +2,7 @@ package dev.seedlog.share;
 
 import dev.seedlog.machine.Command;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.ShareUserField;
 import dev.seedlog.wire.message.InitializeShareGroupStateRequest;
 import dev.seedlog.wire.message.InitializeShareGroupStateRequest.InitializeStateData;
 import dev.seedlog.wire.message.InitializeShareGroupStateRequest.PartitionData;
@@ -19,14 +20,15 @@ final class InitializeStateApi extends StateApi<InitializeShareGroupStateRequest
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
-        return machine.initialize(key, sent);
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, StateItem sent) {
+        return machine.initialize(key, sent.state(), sent.user());
     }
 
     @Override
     public InitializeShareGroupStateRequest request(String groupId, List<StateItem> items) {
         return InitializeShareGroupStateRequest.builder().groupId(groupId).topics(byTopic(items,
                 item -> PartitionData.builder().partition(item.partition()).stateEpoch(item.state().stateEpoch())
+                        .unknownTaggedFields(UserFields.encode(item.user()))
                         .startOffset(item.state().startOffset()).build(),
                 (id, partitions) -> InitializeStateData.builder().topicId(id).partitions(partitions).build())).build();
     }
@@ -35,7 +37,8 @@ final class InitializeStateApi extends StateApi<InitializeShareGroupStateRequest
     public List<StateItem> items(InitializeShareGroupStateRequest request) {
         return flatten(request.topics(), InitializeStateData::partitions,
                 (topic, each) -> StateItem.of(topic.topicId(), each.partition(),
-                        ShareState.initial(each.stateEpoch(), each.startOffset())));
+                        ShareState.initial(each.stateEpoch(), each.startOffset()))
+                        .by(UserFields.decode(ShareUserField.in(each))));
     }
 
     @Override

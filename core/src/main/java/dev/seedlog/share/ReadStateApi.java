@@ -21,8 +21,8 @@ final class ReadStateApi extends StateApi<ReadShareGroupStateRequest, ReadShareG
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
-        return machine.read(key, sent);
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, StateItem sent) {
+        return machine.read(key, sent.state());
     }
 
     @Override

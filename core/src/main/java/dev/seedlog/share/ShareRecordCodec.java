@@ -11,6 +11,7 @@ import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.ShareSnapshotKey;
 import dev.seedlog.wire.coordinator.ShareSnapshotValue;
 import dev.seedlog.wire.coordinator.ShareUpdateValue;
+import dev.seedlog.wire.extension.ShareUserField;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ public final class ShareRecordCodec implements RecordCodec<ShareRecord> {
         } catch (WireFormatException e) {
             LOG.warn("Share partition {}: ignored a malformed state record, so records may be delivered again: {}",
                     key.coordinatorKey(), e.getMessage());
-            return new ShareRecord.Update(key, 0, ShareState.initial(ShareState.UNSET, 0));
+            return new ShareRecord.Update(key, 0, ShareState.initial(ShareState.UNSET, 0), null);
         }
     }
 
@@ -56,14 +57,15 @@ public final class ShareRecordCodec implements RecordCodec<ShareRecord> {
         return new ShareRecord.Snapshot(key, value.snapshotEpoch(),
                 new ShareState(value.stateEpoch(), value.leaderEpoch(), value.startOffset(),
                         value.deliveryCompleteCount(), batches),
-                value.createTimestamp(), value.writeTimestamp());
+                value.createTimestamp(), value.writeTimestamp(), UserFields.decode(ShareUserField.in(value)));
     }
 
     private static ShareRecord update(SharePartitionKey key, ShareUpdateValue value) {
         List<StateBatch> batches = value.stateBatches().stream().map(batch -> StateBatch.ofStored(batch.firstOffset(),
                 batch.lastOffset(), batch.deliveryState(), batch.deliveryCount())).toList();
         return new ShareRecord.Update(key, value.snapshotEpoch(), new ShareState(ShareState.UNSET,
-                value.leaderEpoch(), value.startOffset(), value.deliveryCompleteCount(), batches));
+                value.leaderEpoch(), value.startOffset(), value.deliveryCompleteCount(), batches),
+                UserFields.decode(ShareUserField.in(value)));
     }
 
     @Override
@@ -91,7 +93,7 @@ public final class ShareRecordCodec implements RecordCodec<ShareRecord> {
         return ShareSnapshotValue.builder().snapshotEpoch(snapshot.snapshotEpoch()).stateEpoch(state.stateEpoch())
                 .leaderEpoch(state.leaderEpoch()).startOffset(state.startOffset())
                 .deliveryCompleteCount(state.deliveryCompleteCount()).createTimestamp(snapshot.createTimestampMs())
-                .writeTimestamp(snapshot.writeTimestampMs())
+                .writeTimestamp(snapshot.writeTimestampMs()).unknownTaggedFields(UserFields.encode(snapshot.user()))
                 .stateBatches(state.batches().stream().map(batch -> ShareSnapshotValue.StateBatch.builder()
                         .firstOffset(batch.firstOffset()).lastOffset(batch.lastOffset())
                         .deliveryState(batch.state().id()).deliveryCount(batch.deliveryCount()).build()).toList())
@@ -102,6 +104,7 @@ public final class ShareRecordCodec implements RecordCodec<ShareRecord> {
         ShareState change = update.change();
         return ShareUpdateValue.builder().snapshotEpoch(update.snapshotEpoch()).leaderEpoch(change.leaderEpoch())
                 .startOffset(change.startOffset()).deliveryCompleteCount(change.deliveryCompleteCount())
+                .unknownTaggedFields(UserFields.encode(update.user()))
                 .stateBatches(change.batches().stream().map(batch -> ShareUpdateValue.StateBatch.builder()
                         .firstOffset(batch.firstOffset()).lastOffset(batch.lastOffset())
                         .deliveryState(batch.state().id()).deliveryCount(batch.deliveryCount()).build()).toList())

@@ -17,6 +17,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Two epochs fence stale writers. A partition leader sends its leader epoch when it reads the state, after which
  * earlier leaders can no longer write. An offset reset increases the state epoch, so the current leader must read the
  * state again.
+ *
+ * <p>A group's state is charged to the user who most recently increased its size. Share groups never expire, so the
+ * records store that user. Otherwise, each restart would give a user who has filled the budget a new allowance.
  */
 public final class ShareStateMachine implements CoordinatorStateMachine<ShareRecord> {
 
@@ -70,7 +74,8 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
      * InitializeShareGroupState: creates or resets a state. A late copy of the request changes nothing once a leader
      * has read its result.
      */
-    public Command<ShareRecord, ShareState> initialize(SharePartitionKey key, ShareState initial) {
+    public Command<ShareRecord, ShareState> initialize(SharePartitionKey key, ShareState initial,
+            @Nullable String user) {
         return at -> {
             requirePartition(key);
             Entry entry = entries.get(key);
@@ -80,7 +85,7 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
                     return Decision.read(entry.state);
                 }
             }
-            return snapshot(key, entry, initial, at);
+            return snapshot(key, entry, initial, user, at);
         };
     }
 
@@ -99,19 +104,19 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
             boolean isOfEarlierLeader =
                     entry.state.leaderEpoch() != ShareState.UNSET && entry.state.leaderEpoch() < fence.leaderEpoch();
             return isOfEarlierLeader && epochStartOffset >= 0 && entry.state.endOffset() > epochStartOffset
-                    ? snapshot(key, entry, entry.state.truncatedTo(epochStartOffset).plus(fence), at)
-                    : update(key, entry, fence, at);
+                    ? snapshot(key, entry, entry.state.truncatedTo(epochStartOffset).plus(fence), null, at)
+                    : update(key, entry, fence, null, at);
         };
     }
 
     /** WriteShareGroupState. A leader that has not read the state since its initialization has that of another one. */
-    public Command<ShareRecord, ShareState> write(SharePartitionKey key, ShareState change) {
+    public Command<ShareRecord, ShareState> write(SharePartitionKey key, ShareState change, @Nullable String user) {
         return at -> {
             Entry entry = require(key, change, "Write");
             if (change.leaderEpoch() != ShareState.UNSET && entry.state.leaderEpoch() == ShareState.UNSET) {
                 throw new RejectedException(ErrorCode.FENCED_STATE_EPOCH, null);
             }
-            return update(key, entry, change, at);
+            return update(key, entry, change, user, at);
         };
     }
 
@@ -135,17 +140,29 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
     }
 
     private Decision<ShareRecord, ShareState> update(SharePartitionKey key, Entry entry, ShareState change,
-            DecisionPoint at) {
+            @Nullable String user, DecisionPoint at) {
         ShareState next = entry.state.plus(change);
-        return entry.updates >= updatesPerSnapshot ? snapshot(key, entry, next, at)
-                : Decision.atomic(List.of(new ShareRecord.Update(key, entry.snapshotEpoch,
-                        next.withBatches(StateBatch.merge(List.of(), change.batches(), next.startOffset())))), next);
+        if (entry.updates >= updatesPerSnapshot) {
+            return snapshot(key, entry, next, user, at);
+        }
+        String owner = ownerAfter(key, entry, next, user);
+        return Decision.atomic(List.of(new ShareRecord.Update(key, entry.snapshotEpoch,
+                next.withBatches(StateBatch.merge(List.of(), change.batches(), next.startOffset())),
+                Objects.equals(owner, sizes.userOf(key.groupId())) ? null : owner)), next);
     }
 
-    private static Decision<ShareRecord, ShareState> snapshot(SharePartitionKey key, @Nullable Entry entry,
-            ShareState next, DecisionPoint at) {
+    private Decision<ShareRecord, ShareState> snapshot(SharePartitionKey key, @Nullable Entry entry,
+            ShareState next, @Nullable String user, DecisionPoint at) {
         return Decision.atomic(List.of(new ShareRecord.Snapshot(key, entry == null ? 0 : entry.snapshotEpoch + 1, next,
-                at.epochMillis(), at.epochMillis())), next);
+                at.epochMillis(), at.epochMillis(), ownerAfter(key, entry, next, user))), next);
+    }
+
+    /** The user who is charged for the group after a change by {@code user}; null if unknown. */
+    private @Nullable String ownerAfter(SharePartitionKey key, @Nullable Entry entry, ShareState next,
+            @Nullable String user) {
+        String owner = sizes.userOf(key.groupId());
+        boolean isGrowing = entry == null || next.batches().size() > entry.state.batches().size();
+        return owner == null || isGrowing && user != null ? user : owner;
     }
 
     private Entry require(SharePartitionKey key, ShareState sent, String operation) {
@@ -208,6 +225,7 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
             entries.put(key, after);
         }
         sizes.add(key.groupId(), sizeBytes(key, after) - sizeBytes(key, before));
+        sizes.restoreUser(key.groupId(), record.user());
     }
 
     /** An update may be the first record of its key, because the log was pruned up to a later snapshot. */
@@ -228,7 +246,6 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
                 + (long) BATCH_BYTES * entry.state.batches().size();
     }
 
-    /** Brokers do not name their clients, so each group is a user of the budget. */
     @Override
     public void admit(Decision<ShareRecord, ?> decision, @Nullable String user) {
         Growth growth = Growth.of(decision, record -> {
@@ -237,7 +254,7 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
                     sizeBytes(record.key(), after(before, record, 0)));
         });
         if (growth.bytes() > 0) {
-            sizes.admit(growth, "Group " + growth.entryId());
+            sizes.admit(growth, user);
         }
     }
 
@@ -271,7 +288,7 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
             entries.forEach((key, entry) -> {
                 if (Math.abs(at.epochMillis() - entry.writeTimestampMs) >= coldSnapshotIntervalMs) {
                     decision.append(new ShareRecord.Snapshot(key, entry.snapshotEpoch + 1, entry.state,
-                            entry.createTimestampMs, at.epochMillis()));
+                            entry.createTimestampMs, at.epochMillis(), sizes.userOf(key.groupId())));
                 }
             });
         }

@@ -51,7 +51,7 @@ public abstract class StateApi<Q extends WireMessage, A extends WireMessage> {
 
     /** The coordinator's command for one item of a request. */
     public abstract Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key,
-            ShareState sent);
+            StateItem sent);
 
     public abstract Q request(String groupId, List<StateItem> items);
 

@@ -22,7 +22,7 @@ final class StateSummaryApi extends StateApi<ReadShareGroupStateSummaryRequest, 
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, StateItem sent) {
         return machine.summarize(key);
     }
 

@@ -2,6 +2,7 @@ package dev.seedlog.share;
 
 import dev.seedlog.machine.Command;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.ShareUserField;
 import dev.seedlog.wire.message.WriteShareGroupStateRequest;
 import dev.seedlog.wire.message.WriteShareGroupStateRequest.PartitionData;
 import dev.seedlog.wire.message.WriteShareGroupStateRequest.WriteStateData;
@@ -22,14 +23,15 @@ final class WriteStateApi extends StateApi<WriteShareGroupStateRequest, WriteSha
     }
 
     @Override
-    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, ShareState sent) {
-        return machine.write(key, sent);
+    public Command<ShareRecord, ShareState> command(ShareStateMachine machine, SharePartitionKey key, StateItem sent) {
+        return machine.write(key, sent.state(), sent.user());
     }
 
     @Override
     public WriteShareGroupStateRequest request(String groupId, List<StateItem> items) {
         return WriteShareGroupStateRequest.builder().groupId(groupId).topics(byTopic(items,
                 item -> PartitionData.builder().partition(item.partition()).stateEpoch(item.state().stateEpoch())
+                        .unknownTaggedFields(UserFields.encode(item.user()))
                         .leaderEpoch(item.state().leaderEpoch()).startOffset(item.state().startOffset())
                         .deliveryCompleteCount(item.state().deliveryCompleteCount())
                         .stateBatches(item.state().batches().stream().map(WriteStateApi::toWire).toList()).build(),
@@ -41,7 +43,8 @@ final class WriteStateApi extends StateApi<WriteShareGroupStateRequest, WriteSha
         return flatten(request.topics(), WriteStateData::partitions,
                 (topic, each) -> StateItem.of(topic.topicId(), each.partition(),
                         new ShareState(each.stateEpoch(), each.leaderEpoch(), each.startOffset(),
-                                each.deliveryCompleteCount(), fromWire(each.stateBatches()))));
+                                each.deliveryCompleteCount(), fromWire(each.stateBatches())))
+                        .by(UserFields.decode(ShareUserField.in(each))));
     }
 
     @Override

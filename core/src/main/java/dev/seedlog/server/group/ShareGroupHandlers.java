@@ -78,11 +78,12 @@ final class ShareGroupHandlers {
             return;
         }
         ClientIdentity client = GroupMembershipHandlers.identityOf(context);
+        String user = context.client().user();
         coordinators.submit(request.groupId(),
-                groups -> groups.of(ShareGroups.class).heartbeat(request, client).by(context.client().user()),
+                groups -> groups.of(ShareGroups.class).heartbeat(request, client).by(user),
                 Reply.of(result -> {
                     if (result.change() != null) {
-                        changes.runUnattended(result.change());
+                        changes.runUnattended(result.change(), user);
                     }
                     reply.respond(result.response());
                 }, reply::reject));

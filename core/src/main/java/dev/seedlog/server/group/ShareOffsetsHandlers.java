@@ -163,9 +163,9 @@ final class ShareOffsetsHandlers {
         } else if (groupId.isEmpty()) {
             reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
         } else {
-            coordinators.submit(groupId,
-                    groups -> begin.apply(groups.of(ShareGroups.class)).by(context.client().user()),
-                    Reply.of(change -> changes.run(change, reply), reply::reject));
+            String user = context.client().user();
+            coordinators.submit(groupId, groups -> begin.apply(groups.of(ShareGroups.class)).by(user),
+                    Reply.of(change -> changes.run(change, user, reply), reply::reject));
         }
     }
 }

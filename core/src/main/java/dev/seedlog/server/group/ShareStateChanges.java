@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,13 +50,14 @@ final class ShareStateChanges {
     /**
      * Runs a change to its end, also if its client disconnects.
      *
+     * @param user the user who is charged for new state
      * @param reply receives the result of each partition, when the group has recorded them
      */
-    void run(StateChange change, Reply<SortedMap<TopicPartitionId, StateItem>> reply) {
+    void run(StateChange change, @Nullable String user, Reply<SortedMap<TopicPartitionId, StateItem>> reply) {
         SortedMap<TopicPartitionId, ShareState> sent = new TreeMap<>();
         change.startOffsets().forEach((id, offset) -> sent.put(id, ShareState.initial(change.stateEpoch(), offset)));
         StateApi<?, ?> api = change.kind() == StateChange.Kind.INITIALIZE ? StateApis.INITIALIZE : StateApis.DELETE;
-        states.callAll(api, change.groupId(), sent, results -> {
+        states.callAll(api, change.groupId(), sent, user, results -> {
             Set<TopicPartitionId> failed = new TreeSet<>();
             results.values().stream().filter(each -> each.rejection() != null).forEach(each -> failed.add(each.id()));
             coordinators.submit(change.groupId(), groups -> groups.of(ShareGroups.class).end(change, failed),
@@ -64,8 +66,9 @@ final class ShareStateChanges {
     }
 
     /** Runs a state change that a heartbeat triggered. If the change fails, a later heartbeat retries it. */
-    void runUnattended(StateChange change) {
-        run(change, Reply.of(results -> firstError(results.values()).ifPresent(error -> warnings.add(clock.nanoTime(),
+    void runUnattended(StateChange change, String user) {
+        run(change, user, Reply.of(results -> firstError(results.values()).ifPresent(error -> warnings.add(
+                clock.nanoTime(),
                 "Failed to initialize share partitions, so they cannot be assigned yet: " + error.error(),
                 " (group " + change.groupId() + (error.message() == null ? ")" : "; " + error.message() + ")"))),
                 rejection -> LOG.debug(
@@ -76,7 +79,7 @@ final class ShareStateChanges {
     void deleteAll(String groupId, Runnable then, Consumer<Rejection> onRejection) {
         coordinators.submit(groupId, groups -> groups.of(ShareGroups.class).deleteAllOffsets(groupId),
                 Reply.of(needed -> needed.ifPresentOrElse(
-                        change -> run(change, Reply.of(results -> firstError(results.values())
+                        change -> run(change, null, Reply.of(results -> firstError(results.values())
                                 .ifPresentOrElse(onRejection, then), onRejection)),
                         then), onRejection));
     }

@@ -62,12 +62,12 @@ public final class ShareStateClient {
     public static final class Call {
         private final StateApi<?, ?> api;
         private final SharePartitionKey key;
-        private final ShareState sent;
+        private final StateItem sent;
         private final long deadlineNanos;
         /** Null after the call has ended. */
         private @Nullable Consumer<StateItem> then;
 
-        private Call(StateApi<?, ?> api, SharePartitionKey key, ShareState sent, long deadlineNanos,
+        private Call(StateApi<?, ?> api, SharePartitionKey key, StateItem sent, long deadlineNanos,
                 Consumer<StateItem> then) {
             this.api = api;
             this.key = key;
@@ -110,11 +110,14 @@ public final class ShareStateClient {
     /**
      * Starts a call.
      *
+     * @param user the user who is charged if the call adds state; null if it cannot add any
      * @param then receives the result in a later event loop iteration. After COORDINATOR_NOT_AVAILABLE, the call may
      *     have had its effect.
      */
-    public Call call(StateApi<?, ?> api, SharePartitionKey key, ShareState sent, Consumer<StateItem> then) {
-        Call call = new Call(api, key, sent, shard.env().clock().nanoTime() + CALL_TIMEOUT_NANOS, then);
+    public Call call(StateApi<?, ?> api, SharePartitionKey key, ShareState sent, @Nullable String user,
+            Consumer<StateItem> then) {
+        Call call = new Call(api, key, StateItem.of(key.id(), sent).by(user),
+                shard.env().clock().nanoTime() + CALL_TIMEOUT_NANOS, then);
         queued.add(call);
         if (!sending.armed()) {
             sending.startIn(0);
@@ -129,10 +132,10 @@ public final class ShareStateClient {
      * @return cancels the calls
      */
     public Runnable callAll(StateApi<?, ?> api, String groupId, SortedMap<TopicPartitionId, ShareState> sent,
-            Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
+            @Nullable String user, Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
         SortedMap<TopicPartitionId, StateItem> results = new TreeMap<>();
         List<Call> calls = new ArrayList<>(sent.size());
-        sent.forEach((id, state) -> calls.add(call(api, new SharePartitionKey(groupId, id), state, result -> {
+        sent.forEach((id, state) -> calls.add(call(api, new SharePartitionKey(groupId, id), state, user, result -> {
             results.put(id, result);
             if (results.size() == calls.size()) {
                 then.accept(results);
@@ -162,7 +165,7 @@ public final class ShareStateClient {
             int first = 0;
             int elements = 0;
             for (int next = 1; next <= ofRoute.size(); next++) {
-                elements += 1 + ofRoute.get(next - 1).sent.batches().size();
+                elements += 1 + ofRoute.get(next - 1).sent.state().batches().size();
                 if (next == ofRoute.size() || elements >= MAX_REQUEST_ELEMENTS) {
                     send(ofRoute.get(0).api, route, List.copyOf(ofRoute.subList(first, next)));
                     first = next;
@@ -196,8 +199,7 @@ public final class ShareStateClient {
 
     private <Q extends WireMessage, A extends WireMessage> void send(StateApi<Q, A> api, Route route,
             List<Call> calls) {
-        Q request =
-                api.request(route.groupId, calls.stream().map(call -> StateItem.of(call.key.id(), call.sent)).toList());
+        Q request = api.request(route.groupId, calls.stream().map(call -> call.sent).toList());
         shard.brokers().send(route.brokerId, route.api, route.api.highestVersion(), request, api.responseReader(),
                 REQUEST_TIMEOUT_MS, Reply.of(response -> onResults(calls, api.results(response)),
                         rejection -> calls.forEach(call -> retryLater(call))));

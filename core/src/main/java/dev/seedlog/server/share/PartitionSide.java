@@ -78,7 +78,7 @@ final class PartitionSide {
             return;
         }
         lookup.topicMetrics().mark(requireNonNull(topic), TopicMeter.TOTAL_SHARE_ACKNOWLEDGEMENT_REQUESTS, 1);
-        partition.acknowledge(member.qualifiedId(), acknowledgements, rejection -> {
+        partition.acknowledge(member, acknowledgements, rejection -> {
             if (rejection != null) {
                 lookup.topicMetrics().mark(topic, TopicMeter.FAILED_SHARE_ACKNOWLEDGEMENT_REQUESTS, 1,
                         name -> lookup.image().topics().topic(name) != null);

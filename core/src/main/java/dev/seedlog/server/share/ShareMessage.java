@@ -67,4 +67,12 @@ sealed interface ShareMessage extends ShardMessage {
     /** A member opened a session on the sending shard, replacing any session that it has on the receiving shard. */
     record Opened(ShareSession.Key key) implements ShareMessage {
     }
+
+    /** Announces the number of sessions that a user now has on the sending shard. */
+    record SessionCount(String user, int count) implements ShareMessage {
+    }
+
+    /** Asks a shard to evict one session of the user with the most sessions, if the broker is still over its limit. */
+    record Evict() implements ShareMessage {
+    }
 }

@@ -57,6 +57,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
     private final Runnable onUnloaded;
     /** The subscribers that are waiting for records, in the order in which they started to wait. */
     private final Set<Subscriber> parked = new LinkedHashSet<>();
+    private ClientInfo lastClient;
     private int subscriberCount;
     private State state = State.LOADING;
     private @Nullable SharePartitionLoad load;
@@ -89,6 +90,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
         this.leader = leader;
         this.leaderEpoch = leader.leaderEpoch();
         this.client = client;
+        this.lastClient = client;
         this.onUnloaded = onUnloaded;
         settings = context.settingsOf(key.groupId());
         lockTimer = context.newTimer("record locks", this::expireLocks);
@@ -123,6 +125,15 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
     /** The records of a partition that is loaded. A caller that changes them calls {@link #advance}. */
     InFlightRecords records() {
         return records;
+    }
+
+    /** The user who most recently acquired or acknowledged records, and who is charged if the stored state grows. */
+    String lastUser() {
+        return lastClient.user();
+    }
+
+    void onAcquired(ShareMember member) {
+        lastClient = member.client();
     }
 
     boolean isActive() {
@@ -197,18 +208,19 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
      *
      * @param then receives null when they are stored, or else the error; perhaps before this method returns
      */
-    void acknowledge(String memberId, List<Acknowledgement> acknowledgements, Consumer<@Nullable Rejection> then) {
+    void acknowledge(ShareMember member, List<Acknowledgement> acknowledgements, Consumer<@Nullable Rejection> then) {
         if (!isActive()) {
             then.accept(new Rejection(ErrorCode.INVALID_RECORD_STATE, "The locks of the partition were lost."));
             return;
         }
         long startOffset = records.startOffset();
         try {
-            records.acknowledge(memberId, acknowledgements, settings.rules(), context.nowNanos());
+            records.acknowledge(member.qualifiedId(), acknowledgements, settings.rules(), context.nowNanos());
         } catch (RejectedException e) {
             then.accept(e.rejection());
             return;
         }
+        lastClient = member.client();
         context.metrics().acknowledged(acknowledgements, startOffset);
         writer.whenWritten(then);
         advance();

@@ -96,7 +96,7 @@ final class SharePartitionLoad {
     }
 
     private void call(StateApi<?, ?> api, ShareState sent, Consumer<ShareState> then) {
-        call = context.states().call(api, partition.key(), sent, result -> {
+        call = context.states().call(api, partition.key(), sent, partition.lastUser(), result -> {
             Rejection rejection = result.rejection();
             if (rejection == null) {
                 then.accept(result.state());

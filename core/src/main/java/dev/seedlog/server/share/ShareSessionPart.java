@@ -150,6 +150,9 @@ final class ShareSessionPart {
         }
         long changeBefore = partition.records().lastChange();
         BatchAcquirer.Result result = acquirer.acquire(partition, lockOwner, limits, mayCopy);
+        if (result.batches() != null) {
+            partition.onAcquired(member);
+        }
         // A read without an effect wakes no subscriber. Otherwise two that wait for a cold read would never yield.
         if (result.batches() != null || partition.records().lastChange() != changeBefore) {
             partition.advance();

@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the share sessions opened on this shard's connections, and each session's pending calls to the shards that
  * host its partitions.
+ *
+ * <p>A single user may open all {@code group.share.max.share.sessions} sessions. On a full broker, a new session evicts
+ * a session of the user with the most sessions, provided that this user has at least two more than the new session's
+ * user. The margin keeps two users from evicting each other in turn. The new session is admitted before the eviction,
+ * which may happen on another shard, so the evicted user cannot take the free slot back.
  */
 final class ShareSessions {
 
@@ -29,6 +34,7 @@ final class ShareSessions {
     private final Shards shards;
     private final CopiesInTransit copies;
     private final int maxSessions;
+    private final SessionCounts counts;
     private final Map<ShareSession.Key, ShareSession> byKey = new LinkedHashMap<>();
     private final Long2ObjectHashMap<ShareSession> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Consumer<ShareMessage.Acknowledged>> acknowledging = new Long2ObjectHashMap<>();
@@ -40,6 +46,7 @@ final class ShareSessions {
         this.mailbox = mailbox;
         this.shards = context.shard().env().shards();
         this.copies = new CopiesInTransit(shards);
+        this.counts = new SessionCounts(shards.count());
         // The shards together have at most group.share.max.share.sessions.
         this.maxSessions = context.shard().node().config().getInt(BrokerConfigKeys.GROUP_SHARE_MAX_SHARE_SESSIONS);
     }
@@ -52,15 +59,54 @@ final class ShareSessions {
     @Nullable ShareSession open(ShareSession.Key key, RequestOrigin origin) {
         replace(key);
         mailbox.sendToOthers(new ShareMessage.Opened(key));
-        if (shards.addTo(NodeTotal.SHARE_SESSIONS, 1) > maxSessions) {
-            shards.addTo(NodeTotal.SHARE_SESSIONS, -1);
+        String user = origin.client().user();
+        if (!tryAdmit(user)) {
+            warnOfLimit("Rejected", user);
             return null;
         }
+        count(user, 1);
         ShareSession session = new ShareSession(++lastNumber * mailbox.count() + mailbox.self(), key, origin, context,
                 mailbox, this::remove);
         byKey.put(key, session);
         byId.put(session.id(), session);
         return session;
+    }
+
+    private boolean tryAdmit(String user) {
+        if (shards.addTo(NodeTotal.SHARE_SESSIONS, 1) <= maxSessions) {
+            return true;
+        }
+        String largest = counts.largestUser();
+        if (largest == null || counts.total(largest) <= counts.total(user) + 1) {
+            shards.addTo(NodeTotal.SHARE_SESSIONS, -1);
+            return false;
+        }
+        mailbox.send(counts.busiestShard(largest), new ShareMessage.Evict());
+        return true;
+    }
+
+    /** Evicts the largest user's newest session on this shard, or forwards the eviction if the shard has none. */
+    private void evictIfOverLimit() {
+        String largest = counts.largestUser();
+        if (largest != null && shards.addTo(NodeTotal.SHARE_SESSIONS, 0) > maxSessions) {
+            byKey.values().stream().filter(session -> session.user().equals(largest)).reduce((older, newer) -> newer)
+                    .ifPresentOrElse(session -> {
+                        warnOfLimit("Evicted", largest);
+                        session.evict();
+                    }, () -> mailbox.send(counts.busiestShard(largest), new ShareMessage.Evict()));
+        }
+    }
+
+    private void warnOfLimit(String action, String user) {
+        context.warnings().add(context.nowNanos(),
+                action + " a share session, because the broker reached group.share.max.share.sessions=" + maxSessions,
+                " (" + user + " has " + counts.total(user) + " sessions)");
+    }
+
+    private void count(String user, int change) {
+        int count = counts.onShard(user, mailbox.self()) + change;
+        counts.set(user, mailbox.self(), count);
+        mailbox.sendToOthers(new ShareMessage.SessionCount(user, count));
     }
 
     private void replace(ShareSession.Key key) {
@@ -73,6 +119,7 @@ final class ShareSessions {
     private void remove(ShareSession session) {
         byKey.remove(session.key());
         byId.remove(session.id());
+        count(session.user(), -1);
         shards.addTo(NodeTotal.SHARE_SESSIONS, -1);
     }
 
@@ -103,6 +150,10 @@ final class ShareSessions {
             requireNonNull(byId.get(ready.sessionId())).onReady(from);
         } else if (message instanceof ShareMessage.Opened opened) {
             replace(opened.key());
+        } else if (message instanceof ShareMessage.SessionCount announced) {
+            counts.set(announced.user(), from, announced.count());
+        } else if (message instanceof ShareMessage.Evict) {
+            evictIfOverLimit();
         }
     }
 

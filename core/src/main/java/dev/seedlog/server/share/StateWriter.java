@@ -84,7 +84,7 @@ final class StateWriter {
 
     private void call(StateApi<?, ?> api, ShareState sent, Consumer<ShareState> then) {
         lastCall++;
-        call = context.states().call(api, partition.key(), sent, result -> {
+        call = context.states().call(api, partition.key(), sent, partition.lastUser(), result -> {
             call = null;
             if (result.rejection() == null) {
                 confirmedCall = lastCall;

@@ -96,7 +96,7 @@ final class WorkQueue implements AutoCloseable {
     }
 
     /** Like {@link #simple}, with the users {@code admin} and {@code other}. Requests are those of the first. */
-    static WorkQueue withSasl() {
+    static WorkQueue withSasl(String... settings) {
         SimulatedCluster.Builder builder = builder(1,
                 "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
                 "sasl.enabled.mechanisms", "PLAIN", "sasl.mechanism.controller.protocol", "PLAIN",
@@ -105,7 +105,7 @@ final class WorkQueue implements AutoCloseable {
             builder.config("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
                     + ".plain.PlainLoginModule required username=admin password=x user_admin=x user_other=x;");
         }
-        return new WorkQueue(builder.start()).create(1).startAt(0);
+        return new WorkQueue(builder.configs(pairs(settings)).start()).create(1).startAt(0);
     }
 
     static SaslCredentials authentication(String user) {
