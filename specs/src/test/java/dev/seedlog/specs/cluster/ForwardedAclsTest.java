@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.AlterConfigsRequest;
+import dev.seedlog.wire.message.AlterConfigsResponse;
 import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
 import dev.seedlog.wire.message.CreateTopicsRequest;
@@ -22,6 +26,8 @@ import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
+import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
+import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.time.Duration;
@@ -35,10 +41,12 @@ class ForwardedAclsTest {
 
     private static final String OFFSETS = "__consumer_offsets";
     private static final String TRANSACTIONS = "__transaction_state";
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final byte ANY = 1;
     private static final byte TOPIC = 2;
     private static final byte GROUP = 3;
     private static final byte CLUSTER = 4;
+    private static final byte WRITE = 4;
     private static final byte CREATE = 5;
     private static final byte ALTER = 7;
     private static final byte DESCRIBE = 8;
@@ -155,5 +163,40 @@ class ForwardedAclsTest {
         restrict();
         assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), cluster.call(cluster.node(1).controllerAddress(),
                 Api.ENVELOPE, 0, envelope, EnvelopeResponse::read).errorCode());
+    }
+
+    @Test
+    void settingADeadLetterTopicNeedsWriteOnThatTopic() {
+        restrict(allow(TOPIC, "dlq.mine", "client", WRITE), allow(TOPIC, "dlq.theirs", "other", WRITE));
+        int denied = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();
+        for (HostPort address : List.of(broker.address(), cluster.node(1).controllerAddress())) {
+            for (String topic : List.of("dlq.theirs", " dlq.theirs\t", "dlq.mine", "")) {
+                int expected = topic.contains("theirs") ? denied : 0;
+                assertEquals(expected, alterDeadLetterTopic(address, 0, topic), topic);
+                assertEquals(expected, replaceDeadLetterTopic(address, topic), topic);
+            }
+            assertEquals(0, alterDeadLetterTopic(address, 1, "dlq.theirs"), "DELETE ignores the value");
+            assertEquals(denied, alterDeadLetterTopic(address, 2, "dlq.theirs"), "APPEND");
+            assertEquals(denied, alterDeadLetterTopic(address, 3, "dlq.theirs"), "SUBTRACT");
+        }
+    }
+
+    private int alterDeadLetterTopic(HostPort address, int operation, String topic) {
+        var config = IncrementalAlterConfigsRequest.AlterableConfig.builder().name(DEAD_LETTER_TOPIC).value(topic)
+                .configOperation((byte) operation).build();
+        var group = IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(ConfigResource.GROUP)
+                .resourceName("g").configs(List.of(config)).build();
+        return cluster.call(address, Api.INCREMENTAL_ALTER_CONFIGS, 1,
+                IncrementalAlterConfigsRequest.builder().resources(List.of(group)).build(),
+                IncrementalAlterConfigsResponse::read).responses().get(0).errorCode();
+    }
+
+    private int replaceDeadLetterTopic(HostPort address, String topic) {
+        var config = AlterConfigsRequest.AlterableConfig.builder().name(DEAD_LETTER_TOPIC).value(topic).build();
+        var group = AlterConfigsRequest.AlterConfigsResource.builder().resourceType(ConfigResource.GROUP)
+                .resourceName("g").configs(List.of(config)).build();
+        return cluster.call(address, Api.ALTER_CONFIGS, 2,
+                AlterConfigsRequest.builder().resources(List.of(group)).build(), AlterConfigsResponse::read)
+                .responses().get(0).errorCode();
     }
 }
