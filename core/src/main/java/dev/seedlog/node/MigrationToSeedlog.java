@@ -6,6 +6,7 @@ import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.EnforcedSettings;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.TokenConfig;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.controller.budget.MetadataBudget;
 import dev.seedlog.env.Disk;
@@ -21,6 +22,7 @@ import dev.seedlog.node.MigrationFindings.Kind;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.replica.leader.ProducerBudget;
+import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.wire.metadata.MetadataRecordType;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -57,6 +59,8 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
             tls.onMetadata(image.configs());
             tls.startBroker();
         });
+        findings.attempt(Kind.OBSTACLE,
+                () -> TokenConfig.requireDynamicIssuers(node, new EffectiveBrokerConfigs(node).of(image.configs())));
         checkSettings(image);
         if (image.features().metadataVersion() != null) {
             checkBudgets(env, node, image);

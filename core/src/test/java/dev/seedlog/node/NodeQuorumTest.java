@@ -32,6 +32,7 @@ class NodeQuorumTest {
                 "listener.name.controller.sasl.enabled.mechanisms", "OAUTHBEARER",
                 "sasl.mechanism.controller.protocol", "OAUTHBEARER",
                 "sasl.oauthbearer.jwks.endpoint.url", "file:/keys",
+                "sasl.oauthbearer.allow.unverified.issuer", "true",
                 "sasl.oauthbearer.token.endpoint.url", "file:/token")
                 .forEach((name, value) -> entries.add(new ConfigEntry(name, value, "test")));
         FakeClock clock = new FakeClock();

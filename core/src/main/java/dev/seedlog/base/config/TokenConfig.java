@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param refreshMs {@code sasl.oauthbearer.jwks.endpoint.refresh.ms}
  * @param retryBackoffMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.ms}
  * @param retryBackoffMaxMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms}
- * @param issuer {@code sasl.oauthbearer.expected.issuer}; null for any
+ * @param issuer {@code sasl.oauthbearer.expected.issuer}; null accepts any issuer, which requires
+ *     {@code sasl.oauthbearer.allow.unverified.issuer}
  * @param audience {@code sasl.oauthbearer.expected.audience}: a token must name one of these audiences, or no audience
  *     if the list is empty; null accepts any audience, which requires
  *     {@code sasl.oauthbearer.allow.unverified.audience}
@@ -32,7 +33,7 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
      *
      * @param config the configuration of the mechanism on a listener
      * @param jaas its login module
-     * @throws ConfigException without the address of the keys
+     * @throws ConfigException if the address of the keys or the expected issuer is missing
      */
     static TokenConfig of(Config config, JaasEntry jaas, String listener) {
         String url = config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
@@ -48,10 +49,41 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS),
-                config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
+                expectedIssuer(config, listener),
                 allowsAnyAudience ? null : audience,
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
                 config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
+    }
+
+    /** An identity provider may sign the tokens of all its customers with the same keys. */
+    private static @Nullable String expectedIssuer(Config config, String listener) {
+        String issuer = config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER);
+        if (issuer == null && !config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER)) {
+            throw new ConfigException("Missing required configuration "
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER + " for OAUTHBEARER on listener " + listener
+                    + ". To accept tokens from any issuer, set sasl.oauthbearer.allow.unverified.issuer=true");
+        }
+        return issuer;
+    }
+
+    /**
+     * Checks the issuer of the listeners on which only the dynamic configuration enables OAUTHBEARER.
+     *
+     * @throws ConfigException if such a listener has neither an expected issuer nor a waiver
+     */
+    public static void requireDynamicIssuers(NodeConfig node, Config current) {
+        for (ListenerConfig listener : node.listeners()) {
+            String name = listener.name();
+            if (listener.protocol().hasSasl() && !listener.controller() && isEnabled(current, name)
+                    && !isEnabled(node.config(), name)) {
+                expectedIssuer(current.forMechanism(name, SaslMechanism.OAUTHBEARER.mechanismName()), name);
+            }
+        }
+    }
+
+    private static boolean isEnabled(Config config, String listener) {
+        return config.forListener(listener).getList(BrokerConfigKeys.SASL_ENABLED_MECHANISMS)
+                .contains(SaslMechanism.OAUTHBEARER.mechanismName());
     }
 
     /**
@@ -60,17 +92,11 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
      */
     static List<String> warnings(Config config, String listener) {
         String mechanism = SaslMechanism.OAUTHBEARER.mechanismName();
-        if (!config.forListener(listener).getList(BrokerConfigKeys.SASL_ENABLED_MECHANISMS).contains(mechanism)) {
+        if (!isEnabled(config, listener)) {
             return List.of();
         }
         Config own = config.forMechanism(listener, mechanism);
         List<String> warnings = new ArrayList<>();
-        if (own.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER) == null
-                && !own.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER)) {
-            warnings.add("listener " + listener + " accepts tokens of any issuer; set "
-                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER
-                    + ", or sasl.oauthbearer.allow.unverified.issuer=true");
-        }
         if (own.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty()
                 && !own.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE)) {
             warnings.add("listener " + listener + " only accepts tokens without an audience; set "

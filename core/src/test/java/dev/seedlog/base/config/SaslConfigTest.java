@@ -1,7 +1,6 @@
 package dev.seedlog.base.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -108,20 +107,21 @@ class SaslConfigTest {
     void optionsForUnsignedTokensDoNotAllowSuchTokens() {
         String[] settings = {"sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.jaas.config",
             TOKENS + "unsecuredLoginStringClaim_sub=unused;", "sasl.oauthbearer.expected.issuer", "",
-            "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys"};
+            "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys",
+            "sasl.oauthbearer.allow.unverified.issuer", "true"};
         assertNull(node(settings).sasl().listener("SASL_PLAINTEXT").tokens().issuer());
         settings[7] = "";
         assertTrue(problem(settings).contains("tokens without a signature are not accepted"));
     }
 
     @Test
-    void anUnverifiedIssuerGivesAWarningUnlessItIsAllowed() {
+    void anExpectedIssuerIsRequiredUnlessItIsWaived() {
         String[] settings = {"sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.jaas.config", TOKENS + ";",
             "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys", "sasl.oauthbearer.allow.unverified.issuer",
             "false"};
-        assertTrue(node(settings).warnings().toString().contains("any issuer"));
+        assertTrue(problem(settings).contains("sasl.oauthbearer.expected.issuer"));
         settings[7] = "true";
-        assertFalse(node(settings).warnings().toString().contains("any issuer"));
+        assertNull(node(settings).sasl().listener("SASL_PLAINTEXT").tokens().issuer());
     }
 
     @Test

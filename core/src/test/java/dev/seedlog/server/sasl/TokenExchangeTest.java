@@ -77,7 +77,8 @@ class TokenExchangeTest {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
         for (String[] setting : new String[][] {{"listeners", "PLAINTEXT://:1,CONTROLLER://:2,APPS://:3"},
             {"listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,APPS:SASL_PLAINTEXT"},
-            {"sasl.enabled.mechanisms", "OAUTHBEARER"}, {"sasl.oauthbearer.jwks.endpoint.url", URL}}) {
+            {"sasl.enabled.mechanisms", "OAUTHBEARER"}, {"sasl.oauthbearer.jwks.endpoint.url", URL},
+            {"sasl.oauthbearer.allow.unverified.issuer", "true"}}) {
             entries.add(new ConfigEntry(setting[0], setting[1], "test"));
         }
         for (int i = 0; i < settings.length; i += 2) {

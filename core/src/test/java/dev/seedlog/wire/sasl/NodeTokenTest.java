@@ -49,7 +49,8 @@ class NodeTokenTest {
         List<String> all = new ArrayList<>(List.of("listener.security.protocol.map",
                 "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT", "sasl.enabled.mechanisms", "OAUTHBEARER",
                 "sasl.mechanism.inter.broker.protocol", "OAUTHBEARER",
-                "sasl.oauthbearer.jwks.endpoint.url", "file:/keys"));
+                "sasl.oauthbearer.jwks.endpoint.url", "file:/keys",
+                "sasl.oauthbearer.allow.unverified.issuer", "true"));
         all.addAll(List.of(settings));
         for (int i = 0; i < all.size(); i += 2) {
             entries.add(new ConfigEntry(all.get(i), all.get(i + 1), "test"));

@@ -27,7 +27,8 @@ class AllowedUrlsTest {
         }
         Map.of("listeners", "PLAINTEXT://:1,APPS://:2,CONTROLLER://:3", "listener.security.protocol.map",
                 "PLAINTEXT:PLAINTEXT,APPS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT", "sasl.enabled.mechanisms",
-                "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys")
+                "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys",
+                "sasl.oauthbearer.allow.unverified.issuer", "true")
                 .forEach((name, value) -> entries.add(new ConfigEntry(name, value, "test")));
         return NodeConfig.of(Config.of(entries));
     }

@@ -41,6 +41,7 @@ class DocumentsTest {
                 "sasl.enabled.mechanisms=OAUTHBEARER", "sasl.mechanism.inter.broker.protocol=OAUTHBEARER",
                 "sasl.oauthbearer.token.endpoint.url=file:/token",
                 "sasl.oauthbearer.jwks.endpoint.url=http://127.0.0.1:" + provider.getLocalPort() + "/keys",
+                "sasl.oauthbearer.expected.issuer=us",
                 timeoutKey + "=" + TIMEOUT_MS).forEach(
                         line -> entries.add(new ConfigEntry(
                                 line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1), "test")));

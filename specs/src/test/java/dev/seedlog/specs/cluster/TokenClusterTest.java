@@ -72,7 +72,8 @@ class TokenClusterTest {
         settings.putAll(Map.of("listener.security.protocol.map", "PLAINTEXT:SASL_SSL,CONTROLLER:SASL_SSL",
                 "sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.mechanism.inter.broker.protocol", "OAUTHBEARER",
                 "sasl.mechanism.controller.protocol", "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url",
-                keys.toUri().toString(), "min.insync.replicas", "3"));
+                keys.toUri().toString(), "min.insync.replicas", "3",
+                "sasl.oauthbearer.allow.unverified.issuer", "true"));
         try (RealCluster cluster = ClusterDriver.real().brokers(3).configs(settings).start()) {
             Map<String, Object> client = new HashMap<>(certificates.settings(certificates.client()));
             client.putAll(authentication);

@@ -94,4 +94,22 @@ class MigrateCommandTest {
         assertHas(check("--back").fails(ExitStatus.VIOLATION, "1 obstacle").out(), "has finalized seedlog.version");
         cluster.node(1).stop();
     }
+
+    @Test
+    void aMissingTokenIssuerIsAnObstacle() {
+        assertHas(check("-o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT"
+                + " -o sasl.enabled.mechanisms=OAUTHBEARER -o sasl.oauthbearer.jwks.endpoint.url=file:/keys")
+                .fails(ExitStatus.VIOLATION, "1 obstacle").out(),
+                "Missing required configuration sasl.oauthbearer.expected.issuer");
+    }
+
+    @Test
+    void aMissingTokenIssuerIsAlsoFoundIfTheMechanismWasEnabledDynamically() {
+        CommandRun.of(cluster, "config set --broker 1 listener.name.plaintext.sasl.enabled.mechanisms=OAUTHBEARER")
+                .succeeds();
+        cluster.node(1).stop();
+        assertHas(check("-o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
+                .fails(ExitStatus.VIOLATION, "obstacle").out(),
+                "Missing required configuration sasl.oauthbearer.expected.issuer");
+    }
 }

@@ -109,6 +109,7 @@ class SaslClientsTest extends RealSingleNodeTest {
         Path file = Files.writeString(folder.resolve("token"), token.getCompactSerialization());
 
         node.config("sasl.enabled.mechanisms", "PLAIN,OAUTHBEARER")
+                .config("sasl.oauthbearer.allow.unverified.issuer", "true")
                 .config("sasl.oauthbearer.jwks.endpoint.url", keys.toUri().toString())
                 .config("listener.name.sasl_plaintext.oauthbearer.sasl.server.callback.handler.class",
                         "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler")
