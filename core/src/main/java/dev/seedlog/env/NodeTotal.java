@@ -8,6 +8,8 @@ public enum NodeTotal {
     CLIENTS,
     /** The memory of all {@link HeapReservation}s. */
     RESERVATIONS,
+    /** The fetch responses that followers are receiving, if they are larger than their shard's budget. */
+    LARGE_FRAMES,
     /** The native memory that is reserved for large zstd windows. */
     NATIVE_CODECS,
     /** The cumulative size of denied reservations. It keeps growing while any operation waits for a reservation. */

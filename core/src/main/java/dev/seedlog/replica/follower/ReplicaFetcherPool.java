@@ -52,7 +52,8 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
         this.throttle = throttle;
         this.env = env;
         this.buffers = new FrameBuffers(Math.min((long) RESPONSES_IN_MEMORY * settings.responseMaxBytes(),
-                env.shards().partOf(HeapBudget.FOLLOWERS)), env.timers()).withinBudgetOf(env.shards());
+                env.shards().partOf(HeapBudget.FOLLOWERS)), env.timers()).withinBudgetOf(env.shards())
+                .limitLargeFrames(env.shards());
         this.stallCheck = env.timers().create("stalled responses", this::closeStalled);
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
@@ -151,7 +152,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     @Override
     public void endTurn() {
         buffers.endTurn();
-        if (buffers.hasWaiters() && !stallCheck.armed()) {
+        if (buffers.isContended() && !stallCheck.armed()) {
             stallCheck.startIn(STALL_NANOS);
         }
         boolean idle = false;
@@ -165,7 +166,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     }
 
     private void closeStalled() {
-        if (buffers.hasWaiters()) {
+        if (buffers.isContended()) {
             byLeader.values().forEach(ReplicaFetcher::closeIfStalled);
         }
     }

@@ -1,6 +1,10 @@
 package dev.seedlog.wire.frame;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HeapBudget;
+import dev.seedlog.env.HeapReservation;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
@@ -32,6 +36,7 @@ public final class FrameBuffers implements FrameMemory {
     private static final int LARGEST_KEPT_BYTES = 1024 * 1024;
     private static final long RETRY_NANOS = 10_000_000_000L;
     private static final long KEPT_BYTES = 8L * 1024 * 1024;
+    private static final int LARGE_FRAMES_HEAP_DIVISOR = 4;
 
     private final long budgetBytes;
     private final List<ArrayDeque<MutableDirectBuffer>> kept = new ArrayList<>();
@@ -43,6 +48,9 @@ public final class FrameBuffers implements FrameMemory {
     private long maxKeptBytes = KEPT_BYTES;
     private long keptBytes;
     private long usedBytes;
+    /** Null unless {@link #limitLargeFrames} was called. */
+    private @Nullable Shards node;
+    private long largeFrameBytes;
     /** Released memory is kept for the waiting frames. Otherwise a fast peer would overtake them. */
     private boolean isReserved;
     /** An allocation has failed since the last release. Each one takes the JVM half a second. */
@@ -68,6 +76,35 @@ public final class FrameBuffers implements FrameMemory {
         return this;
     }
 
+    /**
+     * Makes a frame that exceeds the entire budget wait while such frames take a quarter of the node's memory. Otherwise,
+     * all shards could receive a huge batch at the same time. A frame is never rejected because of this limit.
+     */
+    public FrameBuffers limitLargeFrames(Shards shards) {
+        node = shards;
+        return this;
+    }
+
+    /** Whether this pool's frames may be delaying other frames, on this shard or on another shard. */
+    public boolean isContended() {
+        return hasWaiters() || largeFrameBytes > 0 && !isBelowNodeLimit(requireNonNull(node), 0);
+    }
+
+    /** Adds to the node's total, and returns whether the previous total was below the limit. */
+    private static boolean isBelowNodeLimit(Shards shards, long addedBytes) {
+        return shards.addTo(NodeTotal.LARGE_FRAMES, addedBytes) - addedBytes
+                < shards.memoryBytes() / LARGE_FRAMES_HEAP_DIVISOR;
+    }
+
+    /** Counts a large buffer, or releases it if the capacity is negative. Returns whether the buffer is allowed. */
+    private boolean countLargeFrame(int capacity) {
+        if (node == null || Math.abs(capacity) <= budgetBytes) {
+            return true;
+        }
+        largeFrameBytes += capacity;
+        return isBelowNodeLimit(node, capacity);
+    }
+
     @Override
     public @Nullable MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree) {
         return acquire(frameBytes, onFree);
@@ -85,12 +122,18 @@ public final class FrameBuffers implements FrameMemory {
             waiters.add(onFree);
             return null;
         }
-        ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
-        MutableDirectBuffer buffer = freeList == null ? null : freeList.pollLast();
-        if (buffer != null) {
-            keptBytes -= capacity;
-        } else if (!exhausted || usedBytes == 0) {
-            buffer = allocate(capacity);
+        MutableDirectBuffer buffer = null;
+        try {
+            if (countLargeFrame(capacity)) {
+                buffer = reuseOrAllocate(capacity);
+            } else if (callbacks.isEmpty() && !isReserved) {
+                // The other shards do not report when they release memory.
+                wake.startIn(HeapReservation.RETRY_NANOS);
+            }
+        } finally {
+            if (buffer == null) {
+                countLargeFrame(-capacity);
+            }
         }
         if (buffer == null) {
             waiters.add(onFree);
@@ -98,6 +141,16 @@ public final class FrameBuffers implements FrameMemory {
             usedBytes += capacity;
         }
         return buffer;
+    }
+
+    private @Nullable MutableDirectBuffer reuseOrAllocate(int capacity) {
+        ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
+        MutableDirectBuffer buffer = freeList == null ? null : freeList.pollLast();
+        if (buffer != null) {
+            keptBytes -= capacity;
+            return buffer;
+        }
+        return !exhausted || usedBytes == 0 ? allocate(capacity) : null;
     }
 
     /**
@@ -150,6 +203,7 @@ public final class FrameBuffers implements FrameMemory {
         } else {
             buffer = allocateAnywhere(capacity);
         }
+        countLargeFrame(capacity);
         usedBytes += capacity;
         return buffer;
     }
@@ -213,6 +267,7 @@ public final class FrameBuffers implements FrameMemory {
     private void keep(MutableDirectBuffer buffer) {
         int capacity = buffer.capacity();
         usedBytes -= capacity;
+        countLargeFrame(-capacity);
         ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
         if (freeList != null && buffer.byteBuffer() != null && keptBytes + capacity <= maxKeptBytes) {
             keptBytes += capacity;
