@@ -324,7 +324,8 @@ final class BrokerRole {
         ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env, quorum::image);
         AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
                 new BrokerLoggers(node.logLevels(), config.nodeId()), data.turnBudget());
-        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), internalTopics);
+        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), internalTopics,
+                requireNonNull(serving).audit());
     }
 
     private BrokerRegistration registration() {

@@ -1,7 +1,6 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.env.Probes;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerGateway;
@@ -16,6 +15,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.server.pipeline.RequestStages;
 import dev.seedlog.server.quota.ClientQuotas;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.FeatureFacts;
@@ -40,12 +40,12 @@ final class ControllerApis {
      * @param admin creates the administrative APIs that submit their changes to a gateway
      */
     static void register(ApiTable apis, Function<ControllerGateway, AdminApis> admin, NodeConfig node,
-            MetadataQuorum quorum, ControllerGateway controller, BrokerFailureDetector watches, Probes probes,
+            MetadataQuorum quorum, ControllerGateway controller, BrokerFailureDetector watches, AuditLog audit,
             RequestFailures failures, MemoryBudget memory) {
         Authorizer authorizer =
-                StandardAuthorizer.of(node, quorum::image, quorum.driver().clock(), quorum.probes(), memory);
+                StandardAuthorizer.of(node, quorum::image, audit, quorum.probes(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
-                quorum::image, RequestStage.NONE, RequestStage.NONE);
+                quorum::image, RequestStage.NONE, RequestStage.NONE, audit);
         ApiTable ofBrokers = new ApiTable();
         admin.apply(controller).register(ofBrokers);
         ApiTable forwarded = new ApiTable(apis.dialect());
@@ -53,7 +53,7 @@ final class ControllerApis {
         ApiTable here = new ApiTable();
         admin.apply(new OtherBrokerChangeGate(controller, quorum::image, null)).register(here);
         QuorumApis internal = new QuorumApis(here);
-        internal.registerReplication(new QuorumHandlers(quorum.driver(), probes));
+        internal.registerReplication(new QuorumHandlers(quorum.driver(), quorum.probes()));
         internal.registerNodes(controller, watches::heard);
         internal.registerForwarding(new EnvelopeHandler(forwarded, quorum::isActive, failures));
         new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion),

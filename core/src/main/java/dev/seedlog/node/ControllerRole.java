@@ -37,6 +37,7 @@ import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ClusterIdentity;
@@ -64,6 +65,7 @@ final class ControllerRole {
     private final ApiTable apis;
     private final RequestFailures failures;
     private final MemoryBudget memory;
+    private final AuditLog audit;
     private final TurnBudget turns;
     private final ConnectionManager connections;
     private final ConnectionCounts counts;
@@ -96,6 +98,7 @@ final class ControllerRole {
         this.memory = MemoryBudgets.ofController(env, config);
         this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
+        this.audit = new AuditLog(env.clock(), env.timers());
         this.apis = ControllerApis.emptyTable(env);
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> committed), CertificatePrincipals.of(config));
@@ -119,7 +122,7 @@ final class ControllerRole {
                 new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));
         made.saveMutationsFor(Nanos.ofSeconds(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_NUM)
                 * config.config().getLong(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)));
-        Authorizer authorizer = StandardAuthorizer.of(config, () -> committed, env.clock(), env.probes(), memory);
+        Authorizer authorizer = StandardAuthorizer.of(config, () -> committed, audit, env.probes(), memory);
         made.reserveFor(authorizer::isAdministrator);
         made.createDelegationTokens(DelegationTokenSettings.of(config.config()));
         return made;
@@ -133,7 +136,7 @@ final class ControllerRole {
         Function<ControllerGateway, AdminApis> admin = gateway -> new AdminApis(ProcessRole.CONTROLLER, config,
                 new ClusterIdentity(clusterId, config.nodeId()), started, gateway,
                 new BrokerLoggers(logLevels, config.nodeId()), turns);
-        ControllerApis.register(apis, admin, config, quorum, controller, watches, env.probes(), failures, memory);
+        ControllerApis.register(apis, admin, config, quorum, controller, watches, audit, failures, memory);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config, endpoints);
     }
@@ -179,6 +182,7 @@ final class ControllerRole {
     /** Closes the connections and listeners. */
     void close() {
         connections.close();
+        audit.flush();
     }
 
     /** Asks the local controller to fence a dead broker. Has no effect unless that controller is active. */

@@ -24,8 +24,11 @@ import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grants;
 import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.pipeline.RequestStage;
+import dev.seedlog.server.pipeline.RequestStages;
 import dev.seedlog.server.quota.QuotaWindows;
 import dev.seedlog.server.quota.ShardQuotas;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.TransactionVerifier;
@@ -52,6 +55,7 @@ final class ServiceHost implements BrokerShard {
     private final UnusedHeap unusedHeap;
     private final Timer codecTimer;
     private final ShardQuotas quotas;
+    private final AuditLog audit;
     private final Authorizer authorizer;
     private final PartitionLookup partitions;
 
@@ -67,7 +71,8 @@ final class ServiceHost implements BrokerShard {
         unusedHeap.count(data::stateBytes);
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
-        authorizer = StandardAuthorizer.of(node, metadata, env.clock(), env.probes(), memory);
+        audit = new AuditLog(env.clock(), env.timers());
+        authorizer = StandardAuthorizer.of(node, metadata, audit, env.probes(), memory);
         partitions = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
         codecTimer = env.timers().create("idle codecs", this::freeIdleCodecs);
         codecTimer.startIn(FREE_CODECS_INTERVAL_NANOS);
@@ -76,6 +81,15 @@ final class ServiceHost implements BrokerShard {
     private void freeIdleCodecs() {
         data.codecs().freeIdleMemory();
         codecTimer.startIn(FREE_CODECS_INTERVAL_NANOS);
+    }
+
+    /** The request stages that use this shard's quotas, authorizer and audit log. */
+    RequestStage[] stages(RequestStage routing, RequestStage metadataGate) {
+        return RequestStages.inOrder(quotas, env.clock(), authorizer, metadata, routing, metadataGate, audit);
+    }
+
+    AuditLog audit() {
+        return audit;
     }
 
     @Override

@@ -16,9 +16,9 @@ import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.pipeline.RequestStage;
-import dev.seedlog.server.pipeline.RequestStages;
 import dev.seedlog.server.quota.UsageReport;
 import dev.seedlog.server.sasl.SaslListeners;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.BrokerService;
@@ -97,6 +97,10 @@ final class ShardServing {
         return localApis.definitions();
     }
 
+    AuditLog audit() {
+        return shard.audit();
+    }
+
     /** The internal topics of all services. */
     List<CoordinatorTopic> internalTopics() {
         return services.stream().flatMap(service -> service.internalTopics().stream()).toList();
@@ -124,8 +128,8 @@ final class ShardServing {
                 env.clock(), shard.memory());
         RequestOwnership ownership =
                 new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);
-        forClients.addAll(apis, localApis, RequestStages.inOrder(shard.quotas(), env.clock(), shard.authorizer(),
-                metadata, routed.resumingAfter(new ApiRouting(requests, ownership, pipeline)), metadataGate));
+        forClients.addAll(apis, localApis,
+                shard.stages(routed.resumingAfter(new ApiRouting(requests, ownership, pipeline)), metadataGate));
         clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
                 admission, authentications, CertificatePrincipals.of(config));
         clients.hold();
@@ -201,6 +205,7 @@ final class ShardServing {
             work.close();
         }
         services.forEach(BrokerService::stop);
+        shard.audit().flush();
     }
 
     /** The connections, once serving has begun. */

@@ -47,6 +47,7 @@ public final class RequestContext {
     private @Nullable List<Runnable> onAbandoned;
     private @Nullable RequestFailures failures;
     private @Nullable Supplier<@Nullable WireMessage> failure;
+    private @Nullable Consumer<@Nullable WireMessage> onEnded;
     private boolean failed;
     private @Nullable IntSupplier throttle;
     private int throttleTimeMs;
@@ -204,6 +205,22 @@ public final class RequestContext {
         onAbandoned.add(action);
     }
 
+    /** Sets an observer that is called once: with the response, or with null if the request ends without one. */
+    public void whenEnded(Consumer<@Nullable WireMessage> observer) {
+        onEnded = observer;
+        if (abandoned()) {
+            ended(null);
+        }
+    }
+
+    private void ended(@Nullable WireMessage message) {
+        Consumer<@Nullable WireMessage> observer = onEnded;
+        if (observer != null) {
+            onEnded = null;
+            observer.accept(message);
+        }
+    }
+
     /** Drops the request, because its connection was closed. */
     public void abandon() {
         dropWaitingWork();
@@ -213,6 +230,7 @@ public final class RequestContext {
     private void dropWaitingWork() {
         List<Runnable> actions = onAbandoned;
         onAbandoned = null;
+        resume(() -> ended(null));
         if (actions != null) {
             actions.forEach(this::resume);
         }
@@ -235,6 +253,7 @@ public final class RequestContext {
     /** Closes the connection, because no response would be understood. */
     public void disconnect(CloseReason why) {
         if (!failed) {
+            ended(null);
             markResponded();
             connection.close(why);
         }
@@ -378,6 +397,7 @@ public final class RequestContext {
     }
 
     private void complete(@Nullable WireMessage message) {
+        ended(message);
         markResponded();
         response = message;
         // The controller may have throttled the client already.

@@ -231,6 +231,8 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_GROUP_STATE_MAX_BYTES = key("seedlog.group.state.max.bytes");
     public static final ConfigKey SEEDLOG_INTERNAL_TOPICS_WRITABLE = key("seedlog.internal.topics.writable");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");
+    public static final ConfigKey SEEDLOG_AUDIT_LOG_DIR = key("seedlog.audit.log.dir");
+    public static final ConfigKey SEEDLOG_AUDIT_LOG_FILE_BYTES = key("seedlog.audit.log.file.bytes");
     public static final ConfigKey SEEDLOG_AUTHENTICATION_TIMEOUT_MS = key("seedlog.authentication.timeout.ms");
     public static final ConfigKey SEEDLOG_MAX_OPEN_FILES = key("seedlog.max.open.files");
     public static final ConfigKey SEEDLOG_METADATA_MAX_BYTES = key("seedlog.metadata.max.bytes");

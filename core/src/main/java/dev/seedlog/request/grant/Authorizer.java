@@ -39,4 +39,14 @@ public interface Authorizer {
     default void denied(RequestContext context, AclOperation operation, ResourceType type, String name) {
         // Without a log of denials.
     }
+
+    /** Whether {@link #granted} logs anything. */
+    default boolean logsGrants() {
+        return false;
+    }
+
+    /** Records that a request was allowed. Allocates nothing unless grants are logged. */
+    default void granted(RequestContext context, AclOperation operation, ResourceType type, String name) {
+        // Without an authorizer, there are no grants to log.
+    }
 }

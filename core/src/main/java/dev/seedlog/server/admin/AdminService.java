@@ -5,6 +5,7 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
@@ -30,7 +31,7 @@ public final class AdminService implements BrokerService {
      * @param coordinatorTopics the internal topics of the other services
      */
     public AdminService(AdminApis adminApis, Config config, ClusterIdentity cluster, MetadataQuorum quorum,
-            ControllerGateway controller, Timers timers, List<CoordinatorTopic> coordinatorTopics) {
+            ControllerGateway controller, Timers timers, List<CoordinatorTopic> coordinatorTopics, AuditLog audit) {
         this.adminApis = adminApis;
         this.config = config;
         this.cluster = cluster;
@@ -39,7 +40,7 @@ public final class AdminService implements BrokerService {
         NewTopicSettings defaults = NewTopicSettings.ofClientTopics(config);
         Map<String, NewTopicSettings> internal = new LinkedHashMap<>();
         coordinatorTopics.forEach(topic -> internal.put(topic.name(), topic.settings()));
-        autoCreation = new TopicAutoCreation(controller, quorum::image, timers, defaults, internal);
+        autoCreation = new TopicAutoCreation(controller, quorum::image, timers, defaults, internal, audit);
         quorum.whenMetadataChanges(autoCreation::metadataChanged);
     }
 

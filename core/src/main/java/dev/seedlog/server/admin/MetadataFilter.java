@@ -79,7 +79,7 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
         }
         return access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name)
                 && (!creates || access.image().topics().topic(name) != null
-                        || access.hasOnCluster(AclOperation.CREATE)
+                        || access.allowsClusterWide(AclOperation.CREATE)
                         || access.allows(AclOperation.CREATE, ResourceType.TOPIC, name));
     }
 

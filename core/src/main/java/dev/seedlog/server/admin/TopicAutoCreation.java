@@ -11,8 +11,11 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.audit.PendingAudit;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.service.NewTopicSettings;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +45,7 @@ final class TopicAutoCreation {
 
     private final ControllerGateway controller;
     private final MetadataView metadata;
+    private final AuditLog audit;
     private final Timers timers;
     private final Set<Creation> unseen = new LinkedHashSet<>();
     private final NewTopicSettings defaults;
@@ -53,7 +58,8 @@ final class TopicAutoCreation {
      * @param internal the settings of internal topics by name
      */
     TopicAutoCreation(ControllerGateway controller, MetadataView metadata, Timers timers,
-            NewTopicSettings defaults, Map<String, NewTopicSettings> internal) {
+            NewTopicSettings defaults, Map<String, NewTopicSettings> internal, AuditLog audit) {
+        this.audit = audit;
         this.controller = controller;
         this.metadata = metadata;
         this.timers = timers;
@@ -92,12 +98,15 @@ final class TopicAutoCreation {
         }
         CreateTopicsRequest request = CreateTopicsRequest.builder().topics(wanted).timeoutMs(TIMEOUT_MS).build();
         var call = client == null ? CreateTopicsHandler.CALL : new ClientCall<>(CreateTopicsHandler.CALL, client);
+        Consumer<@Nullable WireMessage> outcome =
+                client == null ? response -> {} : PendingAudit.ofAutoCreation(audit, client, request);
         Creation creation = new Creation(then);
         // The client is only charged for its topics until its response.
         int timeoutMs = client == null ? TIMEOUT_MS : MAX_WAIT_MS;
         controller.submit(call, request, timeoutMs, new Reply<CreateTopicsResponse>() {
             @Override
             public void respond(CreateTopicsResponse response) {
+                outcome.accept(response);
                 List<String> created = new ArrayList<>();
                 for (CreateTopicsResponse.CreatableTopicResult topic : response.topics()) {
                     // Another request may have created it at the same time.
@@ -113,6 +122,7 @@ final class TopicAutoCreation {
 
             @Override
             public void reject(Rejection rejection) {
+                outcome.accept(null);
                 creation.resume();
             }
         });

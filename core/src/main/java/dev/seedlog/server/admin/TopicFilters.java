@@ -23,7 +23,7 @@ public final class TopicFilters {
     /** CREATE on the cluster or the topic. Nodes may create internal topics. */
     public static final AccessFilter<CreateTopicsRequest> CREATE = new ItemFilter<>(CreateTopicsRequest::topics,
             (request, topics) -> request.toBuilder().topics(topics).build(),
-            (access, request, topic) -> access.hasOnCluster(AclOperation.CREATE)
+            (access, request, topic) -> access.allowsClusterWide(AclOperation.CREATE)
                     || topic.name().startsWith("__") && access.isNode() ? ErrorCode.NONE
                             : Checks.topic(access, AclOperation.CREATE, topic.name()),
             CreateTopicsResponse::topics, (response, topics) -> response.toBuilder().topics(topics).build());

@@ -258,7 +258,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (authentication == null) {
             Principal principal = host.certificates().of(client.listenerName(), connection.peerName());
             if (principal == null) {
-                reject("no rule of ssl.principal.mapping.rules matches '" + connection.peerName() + "'");
+                host.authenticationFailed(this, "", "TLS",
+                        "no rule of ssl.principal.mapping.rules matches '" + connection.peerName() + "'");
+                close(CloseReason.PROTOCOL_ERROR);
             } else {
                 client = new ClientInfo(principal, client.address(), client.listenerName());
                 if (host.certificates().hasTls(client.listenerName())) {
@@ -279,6 +281,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (!closed) {
             if (why == CloseReason.TLS_FAILED) {
                 metrics.authentications().failed(false);
+                host.authenticationFailed(this, "", "TLS", "the TLS handshake or session failed");
             }
             ended();
         }

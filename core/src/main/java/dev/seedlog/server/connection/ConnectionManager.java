@@ -23,6 +23,8 @@ import dev.seedlog.server.metrics.MemoryPoolMetrics;
 import dev.seedlog.server.metrics.RequestMetrics;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
+import dev.seedlog.server.security.AuditEvent;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.frame.Dialect;
@@ -73,6 +75,7 @@ public final class ConnectionManager {
     private final RequestMetrics requests;
     private final ConnectionMetrics counts;
     private final MemoryPoolMetrics memory;
+    private final AuditLog audit;
     private final RepeatedEvents rejected = new RepeatedEvents(LOG::info);
     private final RepeatedEvents limited = new RepeatedEvents(LOG::warn);
     /** The connections that queued responses in the current and the previous event loop iteration. */
@@ -100,6 +103,7 @@ public final class ConnectionManager {
         this.sasl = sasl;
         this.certificates = certificates;
         this.env = env;
+        this.audit = new AuditLog(env.clock(), env.timers());
         this.sender = new ResponseSender(Dialect.of(env), env.shards());
         this.requests = new RequestMetrics(env.clock());
         this.counts = new ConnectionMetrics(env.shards() == null ? 0 : env.shards().self(),
@@ -195,6 +199,12 @@ public final class ConnectionManager {
         for (ClientConnection connection : new ArrayList<>(connections)) {
             connection.finish(CloseReason.SHUTDOWN);
         }
+        flushAudit();
+    }
+
+    /** Summarizes the suppressed authentication failures without waiting for the summary timer. */
+    void flushAudit() {
+        audit.flush();
     }
 
     /** Releases received frames at the end of the event loop iteration. */
@@ -300,12 +310,14 @@ public final class ConnectionManager {
         rejected.add(nanoTime(), event, "");
     }
 
-    void report(AccessEvent.AuthenticationFailed authentication) {
-        if (rejected.add(nanoTime(),
-                "Authentication of a client from " + authentication.host() + " on listener " + authentication.listener()
-                        + " failed: " + authentication.reason(),
-                "")) {
-            env.probes().happened(authentication);
+    /** Audits a failed authentication. The principal is the identity that the client claimed, or empty. */
+    void authenticationFailed(ClientConnection connection, String principal, String mechanism, String reason) {
+        String host = connection.remote().host();
+        String listener = connection.listenerName();
+        if (audit.add(new AuditEvent(AuditEvent.Kind.AUTHENTICATION,
+                new AuditEvent.Source(principal, host, listener, "", mechanism), "", "LISTENER:" + listener, "FAILED",
+                List.of(reason)))) {
+            env.probes().happened(new AccessEvent.AuthenticationFailed(host, listener, reason));
         }
     }
 

@@ -8,7 +8,6 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timer;
-import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.SaslAuthenticator;
@@ -96,6 +95,10 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     }
 
     void close() {
+        String failure = exchange == null ? null : exchange.pendingFailure();
+        if (failure != null) {
+            audit(failure);
+        }
         if (delay != null) {
             delay.stop();
         }
@@ -225,8 +228,15 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
         return lifetimeMs == NEVER ? NEVER : Nanos.ofMillis(lifetimeMs);
     }
 
+    private void audit(String reason) {
+        String user = exchange == null ? null : exchange.claimedUser();
+        Principal claimed = user == null ? principal : new Principal(Principal.ANONYMOUS.type(), user);
+        host.authenticationFailed(connection, claimed == null ? "" : claimed.inAcls(),
+                exchange == null ? "SASL" : mechanism.mechanismName(), reason);
+    }
+
     private void fail(String why, Runnable respond) {
-        host.report(new AccessEvent.AuthenticationFailed(connection.remote().host(), connection.listenerName(), why));
+        audit(why);
         connection.metrics().authentications().failed(principal != null);
         state = AuthenticationState.FAILED;
         exchange = null;

@@ -21,7 +21,7 @@ public final class GroupFilters {
 
     /** DESCRIBE on the cluster, to list all groups, or on each group. */
     public static final ResponseFilter<ListGroupsRequest,
-            ListGroupsResponse> LIST = (access, response) -> access.hasOnCluster(AclOperation.DESCRIBE) ? response
+            ListGroupsResponse> LIST = (access, response) -> access.allowsClusterWide(AclOperation.DESCRIBE) ? response
                     : response.toBuilder()
                             .groups(response.groups().stream().filter(
                                     group -> access.has(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))

@@ -92,7 +92,8 @@ public final class FetchHandler {
                         holdRecords(context, found);
                         // Only versions with tagged fields have a broker epoch.
                         boolean isMisplaced = reader.brokerEpoch() >= 0 && session.isOfOneOtherShard();
-                        context.respond(response(context, sessionId, found)
+                        boolean logsGrants = !reader.isFollower() && authorizer.logsGrants();
+                        context.respond(response(context, sessionId, found, logsGrants)
                                 .unknownTaggedFields(isMisplaced ? Extension.fields(new OtherShardField()) : List.of())
                                 .build());
                     }
@@ -121,16 +122,19 @@ public final class FetchHandler {
         return client == null ? maxBytes : Math.min(maxBytes, client.maxFetchBytes());
     }
 
-    private void logIfDenied(RequestContext context, FetchedPartition found) {
+    private void logAuthorization(RequestContext context, FetchedPartition found, boolean logsGrant) {
         FetchTarget target = found.target();
-        String name = found.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED
-                ? lookup.nameOf(target.topicId(), target.topic()) : null;
-        if (name != null) {
+        boolean isDenied = found.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+        String name = isDenied || logsGrant ? lookup.nameOf(target.topicId(), target.topic()) : null;
+        if (name != null && isDenied) {
             authorizer.denied(context, AclOperation.READ, ResourceType.TOPIC, name);
+        } else if (name != null && found.error() == ErrorCode.NONE) {
+            authorizer.granted(context, AclOperation.READ, ResourceType.TOPIC, name);
         }
     }
 
-    private FetchResponse.Builder response(RequestContext context, int sessionId, List<FetchedPartition> found) {
+    private FetchResponse.Builder response(RequestContext context, int sessionId, List<FetchedPartition> found,
+            boolean logsGrants) {
         LeaderHints hints = context.version() < FIRST_VERSION_WITH_LEADERS ? null
                 : new LeaderHints(lookup.image(), context.connection().listenerName());
         List<FetchResponse.FetchableTopicResponse> topics = new ArrayList<>();
@@ -139,7 +143,7 @@ public final class FetchHandler {
             ofTopic.add(hints == null ? found.get(i).toData() : withLeader(found.get(i), hints));
             FetchTarget topic = found.get(i).target();
             if (i + 1 == found.size() || !topic.isOfSameTopic(found.get(i + 1).target())) {
-                logIfDenied(context, found.get(i));
+                logAuthorization(context, found.get(i), logsGrants);
                 topics.add(FetchResponse.FetchableTopicResponse.builder().topicId(topic.topicId())
                         .topic(topic.topic() == null ? "" : topic.topic()).partitions(ofTopic).build());
                 ofTopic = new ArrayList<>();

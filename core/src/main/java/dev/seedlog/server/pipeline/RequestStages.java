@@ -4,6 +4,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.quota.ClientQuotas;
+import dev.seedlog.server.security.AuditLog;
 
 /**
  * Defines the order in which a decoded request passes through the processing stages before reaching its handler, on
@@ -22,7 +23,7 @@ public final class RequestStages {
      * @param metadataGate delays responses until all shards have the metadata that they show
      */
     public static RequestStage[] inOrder(ClientQuotas quotas, Clock clock, Authorizer authorizer, MetadataView metadata,
-            RequestStage routing, RequestStage metadataGate) {
+            RequestStage routing, RequestStage metadataGate, AuditLog audit) {
         return new RequestStage[] {
             new QuotaStage(quotas, clock),
             new AuthorizationStage(authorizer, metadata),
@@ -30,6 +31,7 @@ public final class RequestStages {
             routing,
             metadataGate,
             new AccessStage(authorizer, metadata),
+            new AuditStage(audit, authorizer, metadata),
         };
     }
 }

@@ -14,6 +14,7 @@ final class PlainExchange implements SaslExchange {
 
     private final Map<String, String> users;
     private @Nullable String user;
+    private @Nullable String claimedUser;
 
     /**
      * Starts an authentication exchange.
@@ -38,6 +39,7 @@ final class PlainExchange implements SaslExchange {
             throw new SaslException("the client requested an authorization id that is not its user name");
         }
         String password = users.get(name);
+        claimedUser = password == null ? null : name;
         // Unknown users take the same time.
         boolean equal = MessageDigest.isEqual(bytes(password == null ? name : password), bytes(fields[2]));
         if (password == null || !equal) {
@@ -54,5 +56,10 @@ final class PlainExchange implements SaslExchange {
     @Override
     public @Nullable String user() {
         return user;
+    }
+
+    @Override
+    public @Nullable String claimedUser() {
+        return claimedUser;
     }
 }

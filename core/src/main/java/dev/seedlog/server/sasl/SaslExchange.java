@@ -29,4 +29,17 @@ public interface SaslExchange {
     default long expiresAtMillis() {
         return NEVER;
     }
+
+    /**
+     * The existing user that the client tried to authenticate as, for the audit log. Null for an unknown name, which
+     * may be a password that was entered in the wrong field.
+     */
+    default @Nullable String claimedUser() {
+        return user();
+    }
+
+    /** The reason for a failure that was sent to the client, but that the client has not acknowledged yet. */
+    default @Nullable String pendingFailure() {
+        return null;
+    }
 }

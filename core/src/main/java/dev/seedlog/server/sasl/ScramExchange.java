@@ -102,4 +102,9 @@ final class ScramExchange implements SaslExchange {
     public long expiresAtMillis() {
         return requireNonNull(credential).expiresAtMillis();
     }
+
+    @Override
+    public @Nullable String claimedUser() {
+        return credential == null ? null : credential.user();
+    }
 }

@@ -72,4 +72,9 @@ final class TokenExchange implements SaslExchange {
     public long expiresAtMillis() {
         return requireNonNull(token).expiresAtMillis();
     }
+
+    @Override
+    public @Nullable String pendingFailure() {
+        return failure == null ? null : failure.getMessage();
+    }
 }

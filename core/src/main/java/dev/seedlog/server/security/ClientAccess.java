@@ -9,6 +9,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Performs authorization checks for the client that sent a request. */
@@ -34,6 +35,11 @@ public final class ClientAccess {
         return context.client().requirePrincipal();
     }
 
+    /** The client id in the request header, or an empty string. */
+    public String clientId() {
+        return Objects.toString(context.clientId(), "");
+    }
+
     /** The current metadata. */
     public MetadataImage image() {
         return metadata.image();
@@ -45,10 +51,12 @@ public final class ClientAccess {
         return id.isZero() ? name : topic == null ? null : topic.name();
     }
 
-    /** Whether the client has requested something that it may do. A denial is logged. */
+    /** Whether the client has requested something that it may do. The result is logged. */
     public boolean allows(AclOperation operation, ResourceType type, String name) {
         boolean allowed = has(operation, type, name);
-        if (!allowed) {
+        if (allowed) {
+            authorizer.granted(context, operation, type, name);
+        } else {
             authorizer.denied(context, operation, type, name);
         }
         return allowed;
@@ -62,6 +70,15 @@ public final class ClientAccess {
     /** Whether the client may perform an operation on the cluster. */
     public boolean hasOnCluster(AclOperation operation) {
         return has(operation, ResourceType.CLUSTER, Permission.CLUSTER_NAME);
+    }
+
+    /** Checks a cluster permission that makes a narrower permission unnecessary. Only a grant is logged. */
+    public boolean allowsClusterWide(AclOperation operation) {
+        boolean allowed = hasOnCluster(operation);
+        if (allowed) {
+            authorizer.granted(context, operation, ResourceType.CLUSTER, Permission.CLUSTER_NAME);
+        }
+        return allowed;
     }
 
     /** Whether the client may perform an operation on at least one resource of a type. */

@@ -27,8 +27,9 @@ public record Permission<Q>(AclOperation operation, ResourceType resourceType,
         return resourceName != null;
     }
 
-    /** Whether the client has the permission on a resource. A denial is logged. */
+    /** Whether the client has the permission on a resource. The result is logged. */
     public boolean isGranted(ClientAccess access, String name) {
-        return nodesExempt && access.isNode() || access.allows(operation, resourceType, name);
+        return nodesExempt && access.allowsClusterWide(AclOperation.CLUSTER_ACTION)
+                || access.allows(operation, resourceType, name);
     }
 }

@@ -2,8 +2,8 @@ package dev.seedlog.server.security;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.env.Clock;
 import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataView;
@@ -14,6 +14,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,7 +31,8 @@ public final class StandardAuthorizer implements Authorizer {
     private final MetadataView metadata;
     private final Set<String> superUsers;
     private final boolean allowsWithoutAcl;
-    private final DenialLog denials;
+    private final AuditLog audit;
+    private final Probes probes;
     private final Map<Identity, ClientPermissions> clients = new LinkedHashMap<>();
     private final DecisionMemory memory;
     private AclsImage acls = AclsImage.EMPTY;
@@ -44,25 +46,25 @@ public final class StandardAuthorizer implements Authorizer {
      * @param superUsers {@code super.users}, such as {@code User:admin}
      * @param allowsWithoutAcl {@code allow.everyone.if.no.acl.found}
      */
-    public StandardAuthorizer(MetadataView metadata, Set<String> superUsers, boolean allowsWithoutAcl, Clock clock,
-            Probes probes,
-            MemoryBudget budget) {
+    public StandardAuthorizer(MetadataView metadata, Set<String> superUsers, boolean allowsWithoutAcl, AuditLog audit,
+            Probes probes, MemoryBudget budget) {
         this.memory = new DecisionMemory(budget, clients::clear);
         this.metadata = metadata;
         this.superUsers = new TreeSet<>(superUsers);
         this.allowsWithoutAcl = allowsWithoutAcl;
-        this.denials = new DenialLog(clock, probes);
+        this.audit = audit;
+        this.probes = probes;
     }
 
     /**
      * The authorizer in a node's configuration. Without {@code authorizer.class.name}, every client may do everything.
      */
-    public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, Probes probes,
+    public static Authorizer of(NodeConfig node, MetadataView metadata, AuditLog audit, Probes probes,
             MemoryBudget budget) {
         return node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
                 : new StandardAuthorizer(metadata, node.superUsers(),
                         Boolean.parseBoolean(node.config().getString(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)),
-                        clock, probes, budget);
+                        audit, probes, budget);
     }
 
     @Override
@@ -77,7 +79,29 @@ public final class StandardAuthorizer implements Authorizer {
 
     @Override
     public void denied(RequestContext context, AclOperation operation, ResourceType type, String name) {
-        denials.add(context, operation, type, name);
+        AuditEvent event = event(AuditEvent.Kind.DENIED, context, operation, type, name);
+        if (audit.add(event)) {
+            String resource = event.resource().replaceFirst(":", " ").replaceAll("\\p{Cc}", "?");
+            probes.happened(new AccessEvent.Denied(context.api(), operation, resource, event.source().principal()));
+        }
+    }
+
+    @Override
+    public boolean logsGrants() {
+        return AuditLog.logsGrants();
+    }
+
+    @Override
+    public void granted(RequestContext context, AclOperation operation, ResourceType type, String name) {
+        if (logsGrants()) {
+            audit.add(event(AuditEvent.Kind.ALLOWED, context, operation, type, name));
+        }
+    }
+
+    private static AuditEvent event(AuditEvent.Kind kind, RequestContext context, AclOperation operation,
+            ResourceType type, String name) {
+        return new AuditEvent(kind, AuditEvent.Source.of(context), operation.name(), type + ":" + name, kind.name(),
+                List.of());
     }
 
     private ClientPermissions permissionsOf(ClientInfo client) {

@@ -114,6 +114,7 @@ final class PendingShareResponse {
                 batches.region().release();
             } else {
                 resultOf(batches.id()).batches = batches;
+                logGrant(batches.id());
                 // A client ignores the records of a partition with an error.
                 resultOf(batches.id()).fetchError = null;
                 context.hold(batches.heapBytes() + (long) RANGE_BYTES * batches.acquired().size());
@@ -126,6 +127,13 @@ final class PendingShareResponse {
             context.hold(PARTITION_BYTES);
         }
         return context == null ? new PartitionResult(id) : results.computeIfAbsent(id, PartitionResult::new);
+    }
+
+    private void logGrant(TopicPartitionId id) {
+        String topic = shard.authorizer().logsGrants() ? shard.partitions().nameOf(id.topicId(), null) : null;
+        if (topic != null && context != null) {
+            shard.authorizer().granted(context, AclOperation.READ, ResourceType.TOPIC, topic);
+        }
     }
 
     private void logIfDenied(TopicPartitionId id, @Nullable Rejection error) {

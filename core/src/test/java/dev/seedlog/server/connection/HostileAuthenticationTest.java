@@ -109,6 +109,7 @@ class HostileAuthenticationTest {
             assertEquals(0, fixture.asked.size(), "no request was served");
             assertEquals(0, fixture.host.connectionCount());
         }
+        fixture.host.flushAudit();
         assertNull(fixture.timers.nextDeadlineNanos() == Long.MAX_VALUE ? null : "a timer is left");
     }
 

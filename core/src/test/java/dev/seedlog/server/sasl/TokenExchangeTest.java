@@ -2,6 +2,7 @@ package dev.seedlog.server.sasl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -129,6 +130,7 @@ class TokenExchangeTest {
         assertEquals("{\"status\":\"invalid_token\"}",
                 new String(exchange.respondTo(message(token)), StandardCharsets.UTF_8));
         assertNull(exchange.user());
+        assertNotNull(exchange.pendingFailure(), "the failure is audited even if the client disconnects now");
         SaslException rejected = assertThrows(SaslException.class, () -> exchange.respondTo(new byte[] {1}));
         assertTrue(token.isEmpty() || !rejected.getMessage().contains(token), "the token gets into the log");
         assertNull(exchange.user());

@@ -46,7 +46,7 @@ public final class DiscardCorruptCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         return OfflineTool.exitStatusOf(spec, () -> {
             NodeConfig config = options.configure(System.getenv(), spec.commandLine().getErr());
-            OfflineTool.run("discard-corrupt", config,
+            OfflineTool.runAudited("discard-corrupt", "PARTITION:" + partition, execute, config,
                     new DiscardCorruptProgram(config, partition, execute, out::println));
         });
     }

@@ -28,7 +28,7 @@ final class Formatter {
      * @throws IOException if formatting fails
      */
     static void format(NodeConfig config, FormatProgram program) throws IOException {
-        OfflineTool.run("format", config, program);
+        OfflineTool.runAudited("format", "NODE:" + config.nodeId(), true, config, program);
     }
 
     /** Whether a node has been formatted. */

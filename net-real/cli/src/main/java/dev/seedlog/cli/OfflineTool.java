@@ -1,14 +1,18 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.logging.AuditOutput;
 import dev.seedlog.real.NodeStatus;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.server.security.AuditEvent;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs an offline tool on a stopped node's log directories. */
@@ -67,6 +71,26 @@ final class OfflineTool {
             throw new ConfigException(failure);
         } else if (failure != null) {
             throw new IOException(failure);
+        }
+    }
+
+    /** Like {@link #run}, but also records the command in the audit log unless the command is a dry run. */
+    static void runAudited(String name, String resource, boolean isExecuted, NodeConfig config, NodeProgram program)
+            throws IOException {
+        if (!isExecuted || config.config().getString(BrokerConfigKeys.SEEDLOG_AUDIT_LOG_DIR) == null) {
+            run(name, config, program);
+            return;
+        }
+        AuditOutput audit = AuditOutput.open(config);
+        String outcome = "FAILED";
+        try {
+            run(name, config, program);
+            outcome = "SUCCESS";
+        } finally {
+            AuditEvent.Source source =
+                    new AuditEvent.Source("OS:" + System.getProperty("user.name"), "local", "", "", "seedlog " + name);
+            AuditOutput.offer(new AuditEvent(AuditEvent.Kind.CHANGE, source, "", resource, outcome, List.of()));
+            audit.close();
         }
     }
 }

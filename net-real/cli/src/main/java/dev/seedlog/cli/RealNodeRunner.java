@@ -3,6 +3,7 @@ package dev.seedlog.cli;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.logging.AuditOutput;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.real.NodeListener;
@@ -39,6 +40,15 @@ final class RealNodeRunner implements NodeRunner {
 
     @Override
     public int run(NodeConfig config, boolean stopWhenReady) {
+        try (AuditOutput audit = AuditOutput.open(config)) {
+            return run(config, stopWhenReady, audit);
+        } catch (IOException e) {
+            err.println("seedlog start: " + e.getMessage());
+            return ExitStatus.USAGE;
+        }
+    }
+
+    private int run(NodeConfig config, boolean stopWhenReady, AuditOutput audit) {
         RealNodeOptions options = RealNodeOptions.of(config);
         LOG.info("{}, Java {} on {} {}, {} shard(s), heap up to {} MiB", new BuildVersion().getVersion()[0],
                 Runtime.version(), System.getProperty("os.name"), System.getProperty("os.arch"), options.shards(),
@@ -54,7 +64,7 @@ final class RealNodeRunner implements NodeRunner {
             if (monitor != null) {
                 LOG.info("Metrics at port {}: /metrics, /healthz, /readyz", monitor.port());
             }
-            return run(node, ending);
+            return run(node, ending, audit);
         } catch (IOException e) {
             err.println("seedlog start: seedlog.metrics.port: " + e.getMessage() + "; choose another port or host");
             node.close();
@@ -62,19 +72,21 @@ final class RealNodeRunner implements NodeRunner {
         }
     }
 
-    private static int run(RealNode node, Ending ending) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndHalt(node, ending), "stop"));
+    private static int run(RealNode node, Ending ending, AuditOutput audit) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndHalt(node, ending, audit), "stop"));
         ending.await();
         return awaitEnd(node) ? ending.status() : ExitStatus.FAILURE;
     }
 
     /** Stops the node after a signal. A clean shutdown has the exit status of a success, not that of the signal. */
-    private static void stopAndHalt(RealNode node, Ending ending) {
+    private static void stopAndHalt(RealNode node, Ending ending, AuditOutput audit) {
         if (ending.isRunning()) {
             LOG.info("Shutting down because the process received a signal");
         }
         node.stop();
-        Runtime.getRuntime().halt(awaitEnd(node) ? ending.status() : ExitStatus.FAILURE);
+        int status = awaitEnd(node) ? ending.status() : ExitStatus.FAILURE;
+        audit.close();
+        Runtime.getRuntime().halt(status);
     }
 
     private static boolean awaitEnd(RealNode node) {

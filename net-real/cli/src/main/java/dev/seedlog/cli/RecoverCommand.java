@@ -71,8 +71,8 @@ public final class RecoverCommand implements Callable<Integer> {
             NodeConfig config = options.configure(environment, err);
             RecoverOptions recover = new RecoverOptions(sources.stream().map(each -> named(each, config)).toList(),
                     chosen == null ? null : named(chosen, config), execute);
-            OfflineTool.run("recover", config, new RecoverProgram(config, CodecInstances.fastest(), recover,
-                    out::println));
+            OfflineTool.runAudited("recover", "NODE:" + config.nodeId(), execute, config,
+                    new RecoverProgram(config, CodecInstances.fastest(), recover, out::println));
         });
     }
 

@@ -50,8 +50,14 @@ final class LevelTable {
     }
 
     boolean prints(Level wanted, String logger) {
-        int lowest = set.size() == 1 ? root : effective.computeIfAbsent(logger, this::find);
+        int lowest = set.size() == 1 ? root : cachedLevel(logger);
         return wanted.toInt() >= lowest;
+    }
+
+    /** A cache hit allocates nothing, because the produce and fetch paths check the authorizer's log level. */
+    private int cachedLevel(String logger) {
+        Integer cached = effective.get(logger);
+        return cached != null ? cached : effective.computeIfAbsent(logger, this::find);
     }
 
     /** The names with a level of their own. */

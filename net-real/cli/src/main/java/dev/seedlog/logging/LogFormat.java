@@ -3,6 +3,7 @@ package dev.seedlog.logging;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /** The format of log lines. */
@@ -11,7 +12,8 @@ enum LogFormat {
     /** Lines for people. */
     TEXT {
         @Override
-        String line(String time, Level level, String nodeId, String loggerName, String message, Throwable thrown) {
+        String line(String time, Level level, String nodeId, String loggerName, String message,
+                @Nullable Throwable thrown) {
             return LogLine.format(time, level, nodeId, loggerName, message, thrown);
         }
     },
@@ -19,7 +21,8 @@ enum LogFormat {
     /** A JSON object a line, with the members time, level, node, logger, message, and perhaps exception. */
     JSON {
         @Override
-        String line(String time, Level level, String nodeId, String loggerName, String message, Throwable thrown) {
+        String line(String time, Level level, String nodeId, String loggerName, String message,
+                @Nullable Throwable thrown) {
             StringBuilder line = new StringBuilder(256).append('{');
             member(line, "time", time);
             member(line.append(','), "level", level.name());
@@ -38,7 +41,7 @@ enum LogFormat {
     private static final int FIRST_PRINTABLE = ' ';
 
     abstract String line(String time, Level level, String nodeId, String loggerName, String message,
-            Throwable thrown);
+            @Nullable Throwable thrown);
 
     /** Parses a name in any case. */
     static LogFormat parse(String name) {

@@ -1,5 +1,6 @@
 package dev.seedlog.logging;
 
+import dev.seedlog.server.security.AuditLog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -23,7 +24,8 @@ final class LogLine {
         line.append(' ').append(level);
         line.append(" ".repeat(LEVEL_WIDTH - level.toString().length()));
         line.append(" [").append(nodeId).append("] ");
-        line.append(loggerName, loggerName.lastIndexOf('.') + 1, loggerName.length());
+        boolean isAudit = loggerName.equals(AuditLog.AUTHORIZER_LOGGER) || loggerName.equals(AuditLog.AUDIT_LOGGER);
+        line.append(loggerName, isAudit ? 0 : loggerName.lastIndexOf('.') + 1, loggerName.length());
         // Line breaks are escaped, so that external input cannot forge a log line.
         line.append(": ").append(message == null ? "null" : message.replace("\r", "\\r").replace("\n", "\\n"));
         line.append(System.lineSeparator());

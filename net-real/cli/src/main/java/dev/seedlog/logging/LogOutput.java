@@ -1,5 +1,7 @@
 package dev.seedlog.logging;
 
+import dev.seedlog.server.security.AuditEvent;
+import dev.seedlog.server.security.AuditLog;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Instant;
@@ -144,6 +146,15 @@ public final class LogOutput {
         if (admitted != null) {
             write(format.line(LogLine.time(now), lineLevel, nodeId, loggerName, admitted, thrown));
         }
+    }
+
+    /** Prints an audit event. Identical events are not suppressed, because each event is a separate action. */
+    void print(Instant time, AuditEvent event) {
+        boolean isGrant = event.kind() == AuditEvent.Kind.ALLOWED;
+        String logger = isGrant || event.kind() == AuditEvent.Kind.DENIED ? AuditLog.AUTHORIZER_LOGGER
+                : AuditLog.AUDIT_LOGGER;
+        write(format.line(LogLine.time(time), isGrant ? Level.DEBUG : Level.INFO, nodeId, logger, event.toString(),
+                null));
     }
 
     private void write(String line) {

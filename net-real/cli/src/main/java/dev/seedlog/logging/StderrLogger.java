@@ -1,5 +1,6 @@
 package dev.seedlog.logging;
 
+import dev.seedlog.server.security.AuditEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
@@ -19,6 +20,10 @@ final class StderrLogger extends LegacyAbstractLogger {
     protected void handleNormalizedLoggingCall(Level level, Marker marker, String pattern,
             Object @Nullable [] arguments,
             Throwable thrown) {
+        if (arguments != null && arguments.length == 1 && arguments[0] instanceof AuditEvent event
+                && AuditOutput.offer(event)) {
+            return;
+        }
         String message = arguments == null ? pattern : MessageFormatter.basicArrayFormat(pattern, arguments);
         LogOutput.current().print(level, name, message, thrown);
     }
@@ -40,7 +45,7 @@ final class StderrLogger extends LegacyAbstractLogger {
 
     @Override
     public boolean isInfoEnabled() {
-        return LogOutput.current().accepts(Level.INFO, name);
+        return LogOutput.current().accepts(Level.INFO, name) || AuditOutput.hasFileFor(name);
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.seedlog.logging;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.event.Level;
@@ -13,11 +17,24 @@ public final class CollectedLog implements ThreadLog, AutoCloseable {
     /**
      * Starts to collect.
      *
-     * @param logger the simple name of the class that logs
+     * @param logger the simple name of the class that logs, or the last part of another logger name
      */
     public CollectedLog(String logger) {
         this.logger = "." + logger;
         LogOutput.onThisThread(this);
+    }
+
+    /** Runs a task with only one logger enabled, and returns the output. Unlike an instance, this includes DEBUG. */
+    public static String printed(String logger, Level level, Runnable task) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        LogOutput before = LogOutput.replace(new LogOutput(new PrintStream(bytes, true, StandardCharsets.UTF_8),
+                Clock.systemUTC(), new LevelTable(null).with(logger, level), LogFormat.TEXT, "-"));
+        try {
+            task.run();
+        } finally {
+            LogOutput.replace(before);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     /** The lines so far, each with its level at the beginning. A test may remove them. */

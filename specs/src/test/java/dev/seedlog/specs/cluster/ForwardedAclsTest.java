@@ -5,9 +5,11 @@ import static dev.seedlog.specs.cluster.TopicRequests.createTopicThrough;
 import static dev.seedlog.specs.cluster.TopicRequests.tryCreateTopic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.logging.CollectedLog;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
@@ -22,6 +24,7 @@ import dev.seedlog.wire.message.CreateAclsResponse;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DeleteAclsRequest;
+import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
@@ -198,5 +201,23 @@ class ForwardedAclsTest {
         return cluster.call(address, Api.ALTER_CONFIGS, 2,
                 AlterConfigsRequest.builder().resources(List.of(group)).build(), AlterConfigsResponse::read)
                 .responses().get(0).errorCode();
+    }
+
+    @Test
+    void aForwardedChangeIsAuditedOnBothNodesEvenIfTheClientDisconnects() {
+        createTopicThrough(broker, "t");
+        try (CollectedLog log = new CollectedLog("audit")) {
+            cluster.node(1).pause();
+            WireClient client = broker.connect();
+            client.send(Api.DELETE_TOPICS, 5,
+                    DeleteTopicsRequest.builder().topicNames(List.of("t")).timeoutMs(30_000).build());
+            cluster.runFor(Duration.ofMillis(100));
+            client.close();
+            cluster.runFor(Duration.ofMillis(100));
+            cluster.node(1).resume();
+            cluster.runFor(Duration.ofSeconds(1));
+            assertLinesMatch(List.of(".*CHANGE.*address=\"client\" listener=\"PLAINTEXT\".*TOPIC:t.*UNKNOWN.*",
+                    ".*CHANGE.*address=\"client\" listener=\"CONTROLLER\".*TOPIC:t.*SUCCESS.*"), log.lines());
+        }
     }
 }

@@ -14,6 +14,7 @@ import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import dev.seedlog.wire.metadata.RemoveAccessControlEntryRecord;
@@ -84,7 +85,7 @@ class AuthorizerMatchesKafkaTest {
             MetadataImage[] image = {applier.apply(MetadataImage.EMPTY, MetadataRecord.of(
                     dev.seedlog.wire.metadata.ProducerIdsRecord.builder().nextProducerId(1).build()), 0)};
             StandardAuthorizer ours = new StandardAuthorizer(() -> image[0], Set.of("User:root", "User:other"),
-                    allowsWithoutAcl, CLOCK, Probes.NONE,
+                    allowsWithoutAcl, new AuditLog(CLOCK, new TimerQueue(CLOCK)), Probes.NONE,
                     new MemoryBudget(100_000, new TimerQueue(CLOCK), Probes.NONE));
             List<Uuid> ids = new ArrayList<>();
             for (int change = 0; change < CHANGES; change++) {

@@ -1,0 +1,33 @@
+package dev.seedlog.server.audit;
+
+import dev.seedlog.server.security.AuditEvent;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A requested change to one resource.
+ *
+ * @param key identifies the change's result in the response
+ * @param name the resource name, which is not copied because many changes can share a long group id
+ * @param details describes the change without secrets; consumed only if the change is logged
+ * @param isAuthorized false if any client can request the change, because only the controller can find the resource
+ */
+record AuditedChange(String key, String type, String name, Supplier<Stream<String>> details, boolean isAuthorized) {
+
+    /** A change whose result has the resource name as its key. */
+    static AuditedChange of(String type, String name, Supplier<Stream<String>> details) {
+        return new AuditedChange(name, type, name, details, true);
+    }
+
+    AuditedChange withKey(String resultKey) {
+        return new AuditedChange(resultKey, type, name, details, isAuthorized);
+    }
+
+    AuditedChange unresolved() {
+        return new AuditedChange(key, type, name, details, false);
+    }
+
+    String resource() {
+        return type + ":" + name.substring(0, Math.min(name.length(), AuditEvent.MAX_VALUE_LENGTH));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.seedlog.server.security;
+
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.Principal;
+import dev.seedlog.request.RequestContext;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * An immutable audit log entry. The event is the only argument of its SLF4J call, so a logging backend can either print
+ * the event as text or write its fields as JSON. The backend adds the time and the node id.
+ *
+ * @param operation the ACL operation that was allowed or denied; empty for other kinds of events
+ * @param resource the resource type and name, such as {@code TOPIC:orders}
+ * @param details describes the change or the failure, without secrets
+ */
+public record AuditEvent(Kind kind, Source source, String operation, String resource, String outcome,
+        List<String> details) {
+
+    /** Longer values are truncated, because clients control their length. */
+    public static final int MAX_VALUE_LENGTH = 512;
+
+    /** The type of an event. */
+    public enum Kind {
+        /** An authorized administrative change that was applied, or may have been applied. */
+        CHANGE,
+        /** An administrative change that failed for a reason other than authorization. */
+        REJECTED,
+        /** An offset commit from outside the group: an offset reset, or a consumer with a manual assignment. */
+        OFFSET_COMMIT,
+        /** A failed SASL or TLS authentication. */
+        AUTHENTICATION,
+        /** An operation that the authorizer denied. */
+        DENIED,
+        /** An operation that the authorizer allowed. */
+        ALLOWED
+    }
+
+    /**
+     * The client and request that caused an event. Unknown values are empty.
+     *
+     * @param request the API name, authentication mechanism or offline command
+     */
+    public record Source(String principal, String address, String listener, String clientId, String request) {
+
+        /** Truncates the values that clients control. */
+        public Source {
+            principal = truncate(principal);
+            address = truncate(address);
+            clientId = truncate(clientId);
+        }
+
+        /** The original client of a request, even if the request was forwarded. */
+        public static Source of(RequestContext context) {
+            ClientInfo client = context.client();
+            return new Source(client.requirePrincipal().inAcls(), client.address().host(), client.listenerName(),
+                    Objects.toString(context.clientId(), ""), context.api().apiName());
+        }
+    }
+
+    /** Truncates the values that clients control. */
+    public AuditEvent {
+        resource = truncate(resource);
+        details = details.stream().map(AuditEvent::truncate).toList();
+    }
+
+    private static String truncate(String text) {
+        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
+    }
+
+    /** The user whose limits this event counts against: the authenticated principal, or else the client address. */
+    public String user() {
+        return kind == Kind.AUTHENTICATION || source.principal().equals(Principal.ANONYMOUS.inAcls())
+                ? source.address() : source.principal();
+    }
+
+    /** The event as a single-line JSON object. */
+    public String toJson(String time, int nodeId) {
+        return "{\"time\":" + quote(time) + ",\"node\":" + nodeId + "," + format(",", name -> quote(name) + ":") + "}";
+    }
+
+    @Override
+    public String toString() {
+        return format(" ", name -> name + "=");
+    }
+
+    private String format(String separator, UnaryOperator<String> label) {
+        StringJoiner line = new StringJoiner(separator);
+        BiConsumer<String, String> field = (name, value) -> {
+            if (!value.isEmpty()) {
+                line.add(label.apply(name) + quote(value));
+            }
+        };
+        field.accept("event", kind.name());
+        field.accept("principal", source.principal());
+        field.accept("address", source.address());
+        field.accept("listener", source.listener());
+        field.accept("clientId", source.clientId());
+        field.accept("request", source.request());
+        field.accept("operation", operation);
+        field.accept("resource", resource);
+        field.accept("outcome", outcome);
+        if (!details.isEmpty()) {
+            line.add(label.apply("details") + details.stream().map(AuditEvent::quote).toList());
+        }
+        return line.toString();
+    }
+
+    /** Returns a JSON string in printable ASCII, so that a client cannot forge fields, lines or terminal commands. */
+    private static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (character == '"' || character == '\\') {
+                quoted.append('\\').append(character);
+            } else if (character < ' ' || character > '~') {
+                quoted.append("\\u").append(HexFormat.of().toHexDigits(character));
+            } else {
+                quoted.append(character);
+            }
+        }
+        return quoted.append('"').toString();
+    }
+}
