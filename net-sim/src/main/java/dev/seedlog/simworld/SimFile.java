@@ -41,6 +41,8 @@ final class SimFile extends Inode {
     private @Nullable DiskLock lock;
     private final List<Corruption> corruptions = new ArrayList<>(0);
 
+    /** Corrupt ranges that were truncated and then written again. The new bytes can equal the corrupt bytes by chance. */
+    private final List<Corruption> rewritten = new ArrayList<>(0);
     /** The positions of the sectors that cannot be read until they are written. */
     private final TreeSet<Long> badSectors = new TreeSet<>();
 
@@ -130,6 +132,11 @@ final class SimFile extends Inode {
         if (!badSectors.isEmpty()) {
             badSectors.subSet(position - position % SECTOR_BYTES, position + length).clear();
         }
+        for (int i = 0; i < corruptions.size(); i++) {
+            if (corruptions.get(i).position >= size && corruptions.get(i).touches(position, length)) {
+                rewritten.add(corruptions.get(i));
+            }
+        }
         size = Math.max(size, position + length);
     }
 
@@ -171,6 +178,7 @@ final class SimFile extends Inode {
 
     /** Undoes a truncation that no flush has covered. */
     void untruncate(Truncation before) {
+        rewritten.clear();
         pages.write(size, before.tail, 0, before.tail.length);
         size = before.size;
         durableSize = before.durableSize;
@@ -265,6 +273,7 @@ final class SimFile extends Inode {
     void powerCut(RandomSource random, DiskLosses losses) {
         boolean tailBack = cutTail != null && random.nextInt(2) == 0;
         if (tailBack) {
+            rewritten.clear();
             losses.truncationUndone();
         }
         long endOfSectors = cutEnd(random);
@@ -349,6 +358,7 @@ final class SimFile extends Inode {
             repairImages(corruption);
         }
         corruptions.clear();
+        rewritten.clear();
         badSectors.clear();
     }
 
@@ -367,6 +377,9 @@ final class SimFile extends Inode {
 
     /** The number of corrupt bytes that were not overwritten. */
     private int leftOf(Corruption corruption) {
+        if (rewritten.contains(corruption)) {
+            return 0;
+        }
         int length = (int) Math.max(0, Math.min(corruption.corrupted.length, size - corruption.position));
         byte[] there = pages.read(corruption.position, length);
         return Arrays.equals(there, 0, length, corruption.corrupted, 0, length) ? length : 0;

@@ -124,6 +124,19 @@ class DiskFaultsTest {
     }
 
     @Test
+    void aRewrittenByteIsNotCorruptEvenIfItEqualsTheCorruptByte() {
+        stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 4)));
+        Runnable repair = node.disk().media().rot(PATH, 50, 1);
+        stage.run(node, env -> {
+            DiskFile file = env.disk().open(PATH, OpenMode.READ_WRITE);
+            file.truncate(0);
+            Files.append(file, Stages.filled(100, 5));
+        });
+        repair.run();
+        assertArrayEquals(Stages.filled(100, 5), node.disk().content(PATH));
+    }
+
+    @Test
     void bitRotCountsWhenReadAndIsRepairedAfterARename() {
         byte[] sound = Stages.filled(100, 1);
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), sound));
