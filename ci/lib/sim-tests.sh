@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 
 # The module whose tests contain the program
-test_module=sim
+export test_module=sim
 
 # build_sim_tests LOG: builds the tests and their class path
 build_sim_tests() {

@@ -108,6 +108,23 @@ class KnownTransactionBugsTest {
         }
     }
 
+    /** KAFKA-18575: the marker of the previous transaction carries the epoch of the next transaction. */
+    @Test
+    void aMarkerOfThePreviousTransactionDoesNotInvalidateAVerification() {
+        try (TransactionFixture t = new TransactionFixture()) {
+            ProducerSession first = t.writer("writer", 60_000).session;
+            // The transaction is empty, so the test decides when the partition gets its marker.
+            ProducerSession second = t.late.endForNext("writer", first, false);
+            SingleRequests coordinator = t.anotherClient();
+            t.cluster.runFor(Duration.ofSeconds(1));
+            slowInside(t, 200);
+            var waiting = t.late.beginProduce("writer", second, 0);
+            t.cluster.runFor(Duration.ofMillis(50));
+            assertEquals(ErrorCode.NONE, coordinator.endMarker(PARTITION, second, false));
+            assertEquals(ErrorCode.NONE, t.late.await(waiting), "the next transaction's batch is appended");
+        }
+    }
+
     /** KAFKA-17507: otherwise the next transaction would read the same records again. */
     @Test
     void theOffsetsOfATransactionAreKnownWhenItsMarkerGetsAResponse() {

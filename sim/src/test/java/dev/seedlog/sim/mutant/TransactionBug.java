@@ -19,8 +19,8 @@ enum TransactionBug {
             "the repeated marker is accepted"),
     /** The marker of a transaction voids the verification of the next one (KAFKA-18575). */
     VOID_BY_EARLIER_MARKER(Bug.in("replica.leader.TransactionVerification", "onTransactionEnded/1",
-            PlantedTransactionBugs.AlwaysVoid.class), "aTransactionBeginsWhileTheMarkersOfTheLastOneAreWritten",
-            "both transactions are visible"),
+            PlantedTransactionBugs.AlwaysVoid.class), "aMarkerOfThePreviousTransactionDoesNotInvalidateAVerification",
+            "the next transaction's batch is appended"),
     /** A group coordinator acknowledges a marker without applying the offsets of the transaction (KAFKA-17507). */
     OFFSETS_STAY_PENDING(Bug.in("group.machine.GroupStateMachine", "transactionEnded/2", PlantedBugs.Nothing.class),
             "theOffsetsOfATransactionAreKnownWhenItsMarkerGetsAResponse",
