@@ -3,7 +3,6 @@ package dev.seedlog.metric;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,8 +57,13 @@ public final class MetricTable {
     long trimTo(long maxBytes) {
         Map<String, Long> bytesByTag = new LinkedHashMap<>();
         long totalBytes = 0;
+        Map<String, Integer> labelBytes = new LinkedHashMap<>();
         for (Row row : rows) {
-            long rowBytes = (long) row.values.length * (SERIES_BYTES + PrometheusText.maxBytes(Arrays.asList(row.tags)));
+            long seriesBytes = SERIES_BYTES;
+            for (String tag : row.tags) {
+                seriesBytes += labelBytes.computeIfAbsent(tag, unseen -> PrometheusText.maxBytes(List.of(unseen)));
+            }
+            long rowBytes = row.values.length * seriesBytes;
             bytesByTag.merge(row.tags[0], rowBytes, Long::sum);
             totalBytes += rowBytes;
         }

@@ -88,7 +88,8 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
         image.configs().byResource().forEach((resource, values) -> {
             if (resource.type() == ConfigResource.TOPIC) {
                 defaults.withValid(values,
-                        why -> topicsByProblem.computeIfAbsent(why, unseen -> new ArrayList<>()).add(resource.name()));
+                        why -> topicsByProblem.computeIfAbsent(why, unseen -> new ArrayList<>()).add(resource.name()))
+                        .parseAll();
             } else if (resource.type() == ConfigResource.BROKER) {
                 String source = "set for " + (resource.name().isEmpty() ? "all brokers" : "broker " + resource.name());
                 values.forEach((name, value) -> checkDynamic(new ConfigEntry(name, value, source)));

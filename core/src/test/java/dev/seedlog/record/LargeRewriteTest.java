@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.record.TestBatches.Plain;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,23 @@ class LargeRewriteTest {
             BadBatchException rejection = assertThrows(BadBatchException.class,
                     () -> limited.rewrite(small, Compression.NONE, Integer.MAX_VALUE));
             assertEquals(BatchError.EXCEEDS_HEAP, rejection.error());
+        }
+    }
+
+    @Test
+    void freeingIdleMemoryDoesNotDisturbABatchInProgress() {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
+            BatchRewriter sliced = new BatchRewriter(codecs, new CompressionLevels(1, 1, 22),
+                    RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
+            BufferSlice zstd = BufferSlice.of(sliced.rewrite(small, Compression.ZSTD, MAX_BATCH_BYTES).toByteArray());
+            codecs.freeIdleMemory();
+            sliced.begin(new RecordBatch().wrap(zstd.buffer(), zstd.offset()), Compression.ZSTD, MAX_BATCH_BYTES);
+            BufferSlice result = null;
+            while (result == null) {
+                result = sliced.advance(0);
+                codecs.freeIdleMemory();
+            }
+            assertArrayEquals(zstd.toByteArray(), result.toByteArray());
         }
     }
 

@@ -66,7 +66,7 @@ public final class TopicConfig {
     public TopicConfig with(Map<String, String> overrides) {
         List<String> problems = new ArrayList<>();
         TopicConfig config = withValid(overrides, problems::add);
-        config.values.keySet().forEach(config::ownValue);
+        config.parseAll();
         if (!problems.isEmpty()) {
             throw new ConfigException(problems);
         }
@@ -79,7 +79,8 @@ public final class TopicConfig {
      * ignored. Values that contradict each other are kept.
      *
      * @param overrides the values by name, as text
-     * @param onIgnored receives the reason for each ignored value
+     * @param onIgnored receives the reason for each ignored value; for a long value, only when it is read or by
+     *     {@link #parseAll}
      */
     public TopicConfig withValid(Map<String, String> overrides, Consumer<String> onIgnored) {
         if (overrides.isEmpty()) {
@@ -91,6 +92,11 @@ public final class TopicConfig {
             own.put(name, text != null && text.length() > ConfigKey.MAX_SCALAR_LENGTH ? value : value.tryParse());
         });
         return new TopicConfig(this, own);
+    }
+
+    /** Parses the long values that {@link #withValid} has deferred, so that invalid values are reported. */
+    public void parseAll() {
+        values.keySet().forEach(this::ownValue);
     }
 
     private @Nullable Object ownValue(String name) {

@@ -3,6 +3,8 @@ package dev.seedlog.replica.throttle;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The throttled partitions of a topic on one broker.
@@ -13,20 +15,20 @@ import java.util.TreeSet;
 record ThrottledPartitions(boolean all, int[] numbers) {
 
     private static final String ALL = "*";
-    private static final int MAX_DIGITS = 9;
+    /** A longer number is not a valid partition. */
+    private static final Pattern REPLICA = Pattern.compile("([0-9]{1,9}):([0-9]+)");
 
-    /** Parses the topic's configuration: {@code *}, or {@code PARTITION:BROKER,...}. */
+    /** Parses the topic's configuration: {@code *}, or {@code PARTITION:BROKER,...}. Ignores malformed items. */
     static ThrottledPartitions of(String list, int brokerId) {
         Set<Integer> numbers = new TreeSet<>();
+        Matcher replica = REPLICA.matcher("");
+        String broker = String.valueOf(brokerId);
         for (String item : list.split(",")) {
-            String replica = item.trim();
-            int colon = replica.indexOf(':');
-            // A longer number is not a valid partition.
-            if (colon > 0 && colon <= MAX_DIGITS && replica.substring(colon + 1).equals(String.valueOf(brokerId))) {
-                numbers.add(Integer.parseInt(replica.substring(0, colon)));
+            if (replica.reset(item.strip()).matches() && replica.group(2).equals(broker)) {
+                numbers.add(Integer.valueOf(replica.group(1)));
             }
         }
-        return new ThrottledPartitions(list.trim().equals(ALL), numbers.stream().mapToInt(Integer::intValue).toArray());
+        return new ThrottledPartitions(list.strip().equals(ALL), numbers.stream().mapToInt(Integer::intValue).toArray());
     }
 
     boolean isEmpty() {

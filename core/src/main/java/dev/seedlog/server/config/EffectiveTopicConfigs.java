@@ -106,7 +106,7 @@ public final class EffectiveTopicConfigs {
     void validateDefaults(TreePMap<String, String> after, TreePMap<String, String> before) {
         node.topicDefaults().withValid(changed(topicDefaults(after), topicDefaults(before)), why -> {
             throw new ConfigException(why);
-        });
+        }).parseAll();
     }
 
     private static Map<String, String> topicDefaults(TreePMap<String, String> ofBroker) {
@@ -115,7 +115,7 @@ public final class EffectiveTopicConfigs {
             ConfigKey topicKey = DYNAMIC.get(name);
             if (topicKey != null) {
                 // As in Kafka, any negative retention time of a broker means no limit.
-                boolean unlimited = topicKey.equals(TopicConfigKeys.RETENTION_MS) && value.trim().startsWith("-");
+                boolean unlimited = topicKey.equals(TopicConfigKeys.RETENTION_MS) && value.strip().startsWith("-");
                 defaults.put(topicKey.name(), unlimited ? "-1" : value);
             }
         });

@@ -49,6 +49,9 @@ final class GroupKeys {
                         + ": it must be latest, earliest or by_duration:PnDTnHnMn.nS");
             } else if (name.equals(DEAD_LETTER_TOPIC) && value.strip().startsWith("__")) {
                 problems.add(name + ": DLQ topic name must not start with '__'");
+            } else if (name.equals(DEAD_LETTER_TOPIC) && !value.strip().trim().equals(value.strip())) {
+                // A Kafka broker would trim the name, and write to a topic whose ACLs were not checked.
+                problems.add(name + ": DLQ topic name must not contain control characters");
             }
         });
         for (String kind : KINDS) {

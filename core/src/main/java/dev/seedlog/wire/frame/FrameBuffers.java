@@ -3,7 +3,7 @@ package dev.seedlog.wire.frame;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HeapBudget;
-import dev.seedlog.env.HeapReservation;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
@@ -37,6 +37,7 @@ public final class FrameBuffers implements FrameMemory {
     private static final long RETRY_NANOS = 10_000_000_000L;
     private static final long KEPT_BYTES = 8L * 1024 * 1024;
     private static final int LARGE_FRAMES_HEAP_DIVISOR = 4;
+    private static final long LARGE_FRAME_RETRY_NANOS = Nanos.ofMillis(10);
 
     private final long budgetBytes;
     private final List<ArrayDeque<MutableDirectBuffer>> kept = new ArrayList<>();
@@ -51,6 +52,8 @@ public final class FrameBuffers implements FrameMemory {
     /** Null unless {@link #limitLargeFrames} was called. */
     private @Nullable Shards node;
     private long largeFrameBytes;
+    /** Runs after this pool has used the last of the node's limit, so that waiting shards get the memory first. */
+    private final Timer yielding;
     /** Released memory is kept for the waiting frames. Otherwise a fast peer would overtake them. */
     private boolean isReserved;
     /** An allocation has failed since the last release. Each one takes the JVM half a second. */
@@ -65,6 +68,7 @@ public final class FrameBuffers implements FrameMemory {
         this.budgetBytes = budgetBytes;
         this.memory = memory;
         this.wake = timers.create("frame memory", this::wakeWaiters);
+        this.yielding = timers.create("large frame pause", () -> {});
         for (int size = MIN_BYTES; size <= LARGEST_KEPT_BYTES; size *= 2) {
             kept.add(new ArrayDeque<>());
         }
@@ -96,13 +100,13 @@ public final class FrameBuffers implements FrameMemory {
                 < shards.memoryBytes() / LARGE_FRAMES_HEAP_DIVISOR;
     }
 
-    /** Counts a large buffer, or releases it if the capacity is negative. Returns whether the buffer is allowed. */
+    /** Counts a large buffer, or releases it if the capacity is negative. Returns false if the node was at its limit. */
     private boolean countLargeFrame(int capacity) {
         if (node == null || Math.abs(capacity) <= budgetBytes) {
             return true;
         }
         largeFrameBytes += capacity;
-        return isBelowNodeLimit(node, capacity);
+        return isBelowNodeLimit(node, capacity) && !yielding.armed();
     }
 
     @Override
@@ -126,9 +130,9 @@ public final class FrameBuffers implements FrameMemory {
         try {
             if (countLargeFrame(capacity)) {
                 buffer = reuseOrAllocate(capacity);
-            } else if (callbacks.isEmpty() && !isReserved) {
+            } else if (callbacks.isEmpty()) {
                 // The other shards do not report when they release memory.
-                wake.startIn(HeapReservation.RETRY_NANOS);
+                wake.startIn(LARGE_FRAME_RETRY_NANOS);
             }
         } finally {
             if (buffer == null) {
@@ -267,7 +271,9 @@ public final class FrameBuffers implements FrameMemory {
     private void keep(MutableDirectBuffer buffer) {
         int capacity = buffer.capacity();
         usedBytes -= capacity;
-        countLargeFrame(-capacity);
+        if (!countLargeFrame(-capacity)) {
+            yielding.startIn(2 * LARGE_FRAME_RETRY_NANOS);
+        }
         ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
         if (freeList != null && buffer.byteBuffer() != null && keptBytes + capacity <= maxKeptBytes) {
             keptBytes += capacity;

@@ -13,8 +13,10 @@ import dev.seedlog.base.config.StandaloneDefaults;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.tier.bucket.TopicDescription;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +28,27 @@ class BrokerConfigSchemaTest {
 
     private final BrokerConfigSchema schema =
             new BrokerConfigSchema(NodeConfig.of(Config.of(StandaloneDefaults.entries())));
+
+    @Test
+    void aLongValueIsRejectedUnlessItIsAlreadyStoredOrListsReplicas() {
+        TreePMap<String, String> padded = NOTHING.plus("segment.ms", "0".repeat(1_024) + "1");
+        assertEquals("The value of segment.ms has 1025 characters, but the limit is 1024",
+                assertThrows(RejectedException.class, () -> validate(ConfigResource.topic("t"), padded, NOTHING))
+                        .rejection().message());
+
+        String throttled = "leader.replication.throttled.replicas";
+        TreePMap<String, String> inherited = padded.plus(throttled, "0:1,".repeat(1_000) + "1:1");
+        validate(ConfigResource.topic("t"), inherited, padded);
+        assertEquals(Map.of("segment.ms", "1"), TopicDescription.compact(inherited));
+        assertThrows(RejectedException.class,
+                () -> validate(ConfigResource.topic("t"), padded.plus(throttled, "x".repeat(2_000)), padded));
+    }
+
+    @Test
+    void aDeadLetterTopicNameThatKafkaWouldTrimIsRejected() {
+        assertThrows(RejectedException.class, () -> validate(ConfigResource.group("g"),
+                NOTHING.plus("errors.deadletterqueue.topic.name", "\1dlq.other"), NOTHING));
+    }
 
     @Test
     void listenersAreNotChangedWhileABrokerRuns() {

@@ -6,17 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -78,6 +82,28 @@ class FrameAssemblerTest {
         FrameSizeException e = assertThrows(FrameSizeException.class,
                 () -> peer.deliver(new byte[] {0x16, 3, 1, 2}, 0));
         assertTrue(e.getMessage().contains("TLS"), e.getMessage());
+    }
+
+    @Test
+    void shardsTakeTurnsReceivingHugeFrames() {
+        AtomicLong total = new AtomicLong();
+        long heapBytes = 4L * LARGEST_BYTES;
+        Shards node = (Shards) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Shards.class},
+                (proxy, method, arguments) -> arguments == null ? heapBytes : total.addAndGet((long) arguments[1]));
+        FrameBuffers first = new FrameBuffers(8_192, timers).limitLargeFrames(node);
+        FrameBuffers second = new FrameBuffers(8_192, timers).limitLargeFrames(node);
+        List<MutableDirectBuffer> retried = new ArrayList<>();
+
+        MutableDirectBuffer held = first.acquire(LARGEST_BYTES, () -> {});
+        assertNull(second.acquire(LARGEST_BYTES, () -> retried.add(second.acquire(LARGEST_BYTES, () -> {}))));
+        assertTrue(first.isContended());
+        first.release(held);
+        first.endTurn();
+        assertNull(first.acquire(LARGEST_BYTES, () -> {}), "the previous holder yields");
+        clock.advanceMillis(11);
+        timers.expire();
+
+        assertEquals(retried.get(0).capacity(), total.get());
     }
 
     @Test

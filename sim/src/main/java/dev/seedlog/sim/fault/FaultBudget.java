@@ -193,7 +193,7 @@ public final class FaultBudget {
 
     private int minIsr(MetadataImage image, String topic) {
         String value = image.configs().value(ConfigResource.topic(topic), MIN_ISR);
-        return value == null ? defaultMinIsr : Integer.parseInt(value);
+        return value == null ? defaultMinIsr : Integer.parseInt(value.strip());
     }
 
     /** Whether another replica has every record. One in a directory that is gone may still be in the ELR. */

@@ -57,6 +57,6 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
     private int minIsr(String topic) {
         return Stream.of(ConfigResource.topic(topic), ConfigResource.ALL_BROKERS)
                 .flatMap(resource -> Stream.ofNullable(after.configs().value(resource, "min.insync.replicas")))
-                .findFirst().map(Integer::parseInt).orElse(1);
+                .findFirst().map(String::strip).map(Integer::parseInt).orElse(1);
     }
 }

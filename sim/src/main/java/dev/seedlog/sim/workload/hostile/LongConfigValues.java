@@ -2,11 +2,15 @@ package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ConfigType;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Generates configuration values that are very long but still valid, such as a number with leading zeros. */
 public final class LongConfigValues {
+
+    private static final String EM_SPACE = "\u2003";
+    private static final int SHORT_LENGTH = 10;
 
     private LongConfigValues() {
     }
@@ -15,10 +19,15 @@ public final class LongConfigValues {
     public static String of(ConfigKey key, int length) {
         String usual = key.defaultText() == null ? "2000000" : key.defaultText();
         String padding = " ".repeat(Math.max(0, length - usual.length()));
-        Stream<String> candidates = usual.isEmpty()
+        Stream<String> candidates = key.range().isPerPartition() || usual.isEmpty() && key.type() == ConfigType.LIST
                 ? Stream.of(list(length, index -> index + ":2"), list(length, index -> "0"))
                 : Stream.of(usual.replaceFirst("(?=[0-9])", padding.replace(' ', '0')));
         return candidates.filter(text -> !text.equals(usual) && isValid(key, text)).findFirst().orElse(usual + padding);
+    }
+
+    /** A short valid value in which each item is surrounded by whitespace that {@link String#trim} does not remove. */
+    public static String withUnicodeSpaces(ConfigKey key) {
+        return EM_SPACE + of(key, SHORT_LENGTH).strip().replace(",", EM_SPACE + "," + EM_SPACE) + EM_SPACE;
     }
 
     private static String list(int length, IntFunction<String> item) {

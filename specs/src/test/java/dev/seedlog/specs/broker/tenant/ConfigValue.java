@@ -23,16 +23,20 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
 
     /** The direction in which a value is pushed. */
     enum Extreme {
-        LONGEST, SMALLEST, LARGEST
+        LONGEST, SMALLEST, LARGEST, UNICODE_SPACES
     }
 
     static List<SizedInput> all() {
         List<SizedInput> all = new ArrayList<>();
-        all.add(new ConfigValue(List.copyOf(ConfigDefinition.TOPIC.keys()), Extreme.LONGEST));
         for (ConfigDefinition table : List.of(ConfigDefinition.TOPIC, ConfigDefinition.GROUP)) {
+            List<ConfigKey> withDefault = table.keys().stream().filter(key -> key.defaultText() != null).toList();
+            all.add(new ConfigValue(withDefault, Extreme.LONGEST));
+            all.add(new ConfigValue(withDefault, Extreme.UNICODE_SPACES));
             for (ConfigKey key : table.keys()) {
-                for (Extreme extreme : key.type().isNumber() ? List.of(Extreme.values()) : List.of(Extreme.LONGEST)) {
-                    all.add(new ConfigValue(List.of(key), extreme));
+                all.add(new ConfigValue(List.of(key), Extreme.LONGEST));
+                if (key.type().isNumber()) {
+                    all.add(new ConfigValue(List.of(key), Extreme.SMALLEST));
+                    all.add(new ConfigValue(List.of(key), Extreme.LARGEST));
                 }
             }
         }
@@ -41,7 +45,7 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
 
     @Override
     public List<Long> sizes() {
-        if (extreme == Extreme.LONGEST) {
+        if (extreme == Extreme.LONGEST || extreme == Extreme.UNICODE_SPACES) {
             return OversizedValues.STRING_BYTES;
         }
         // Broker settings limit the group configurations further than the key's own range does.
@@ -61,8 +65,11 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
     @Override
     public boolean store(Tenant tenant, long size, int copy) {
         Map<String, String> values = new TreeMap<>();
-        keys.forEach(key -> values.put(key.name(),
-                extreme == Extreme.LONGEST ? LongConfigValues.of(key, (int) size) : String.valueOf(size)));
+        keys.forEach(key -> values.put(key.name(), switch (extreme) {
+            case LONGEST -> LongConfigValues.of(key, (int) size);
+            case UNICODE_SPACES -> LongConfigValues.withUnicodeSpaces(key);
+            case SMALLEST, LARGEST -> String.valueOf(size);
+        }));
         String name = tenant.newName();
         if (keys.get(0).scope() == ConfigScope.GROUP) {
             return tenant.configureGroup(name, values) && useGroup(tenant, name);
@@ -70,7 +77,8 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
         boolean isTiered = copy % 2 == 0 || keys.contains(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS);
         (isTiered ? TenantCluster.TIERED : TenantCluster.COMPACTED)
                 .forEach(keys.size() > 1 ? values::put : values::putIfAbsent);
-        boolean isWide = copy == 0 && (keys.size() > 1 || "".equals(keys.get(0).defaultText()));
+        boolean isWide = copy == 0 && extreme == Extreme.LONGEST
+                && (keys.size() > 1 || "".equals(keys.get(0).defaultText()));
         int partitions = isWide ? MANY_PARTITIONS : copy < 2 ? TenantCluster.SHARDS : 1;
         if (!tenant.createTopic(name, partitions, values)) {
             return false;
@@ -81,8 +89,7 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
     }
 
     private boolean useGroup(Tenant tenant, String group) {
-        String type = keys.get(0).name().split("\\.")[0];
-        switch (type) {
+        switch (keys.size() > 1 ? "share" : keys.get(0).name().split("\\.")[0]) {
             case "consumer" -> tenant.call(Api.CONSUMER_GROUP_HEARTBEAT, tenant.values(group));
             case "streams" -> tenant.call(Api.STREAMS_GROUP_HEARTBEAT, tenant.values(group));
             default -> tenant.rejectRecords(group, tenant.user(), TenantCluster.PARTITIONS);
@@ -93,6 +100,6 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
     @Override
     public String toString() {
         return (keys.get(0).scope() + " config " + (keys.size() > 1 ? "all keys" : keys.get(0).name()) + ", " + extreme)
-                .toLowerCase(Locale.ROOT);
+                .toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -15,7 +15,8 @@ class SizeSweepTest {
     private static final List<SizedInput> INPUTS = SizeSweep.inputs();
 
     @ParameterizedTest
-    @ValueSource(strings = {"topic config all keys, longest", "JoinGroup JoinGroupRequest.protocolType"})
+    @ValueSource(strings = {"topic config all keys, longest", "topic config all keys, unicode spaces",
+            "OffsetCommit OffsetCommitRequest.groupId, many partitions", "JoinGroup JoinGroupRequest.protocolType"})
     void nodesStayWithinTheirLimits(String name) {
         SizedInput input = INPUTS.stream().filter(each -> each.toString().equals(name)).findFirst().orElseThrow();
         SizeTrial.Result result = SizeTrial.run(input);
