@@ -20,7 +20,12 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
 
     /** Truncates the client id under which usage is tracked, so long ids with a common prefix share a quota. */
     public ClientQuota {
-        clientId = clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_LENGTH));
+        clientId = truncate(clientId);
+    }
+
+    /** The prefix of a client id under which usage is tracked. */
+    public static String truncate(String clientId) {
+        return clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_LENGTH));
     }
 
     /** The same quota, shared by all of the user's client ids that the node has no capacity to track separately. */

@@ -114,7 +114,7 @@ public final class RecordReader {
         }
         int bodyBytes = beginBody();
         input.require(bodyBytes);
-        readFields(null);
+        readFields(null, null);
         headersOffset = input.position();
         skipHeaders();
         endBody();
@@ -127,7 +127,7 @@ public final class RecordReader {
             return false;
         }
         beginBody();
-        readFields(null);
+        readFields(null, null);
         skipHeaders();
         endBody();
         return true;
@@ -149,9 +149,17 @@ public final class RecordReader {
 
     /** Like {@link #skimPiece()}, but passes the key to a sink. A record of any size needs no additional memory. */
     public boolean skimPiece(@Nullable ByteSink key) {
+        return skimPiece(key, null);
+    }
+
+    /**
+     * Like {@link #skimPiece()}, but passes the key and the value to sinks. A sink may query the record's offset, and
+     * the length of its own field and of earlier fields.
+     */
+    public boolean skimPiece(@Nullable ByteSink key, @Nullable ByteSink value) {
         if (stoppedIn == Field.NONE) {
             if (beginBody() <= RecordWork.PIECE_BYTES) {
-                readFields(key);
+                readFields(key, value);
                 skipHeaders();
                 endBody();
                 return true;
@@ -162,7 +170,7 @@ public final class RecordReader {
         long pieceEnd = input.consumed() + RecordWork.PIECE_BYTES;
         while (stoppedIn != Field.NONE && input.consumed() < pieceEnd) {
             int partBytes = Math.min(fieldBytesLeft, RecordWork.PIECE_BYTES);
-            input.skip(partBytes, stoppedIn == Field.KEY ? key : null);
+            input.skip(partBytes, stoppedIn == Field.KEY ? key : stoppedIn == Field.VALUE ? value : null);
             fieldBytesLeft -= partBytes;
             if (fieldBytesLeft == 0) {
                 beginNextField();
@@ -259,14 +267,14 @@ public final class RecordReader {
         offsetDelta = input.readVarint();
     }
 
-    private void readFields(@Nullable ByteSink key) {
+    private void readFields(@Nullable ByteSink key, @Nullable ByteSink value) {
         readTimestampAndOffset();
         keyLength = Math.max(Varints.NULL_LENGTH, input.readVarint());
         keyOffset = input.position();
         skipWithinBody(keyLength, key);
         valueLength = Math.max(Varints.NULL_LENGTH, input.readVarint());
         valueOffset = input.position();
-        skipWithinBody(valueLength, null);
+        skipWithinBody(valueLength, value);
         readHeaderCount();
     }
 

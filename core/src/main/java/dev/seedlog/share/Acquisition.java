@@ -22,6 +22,7 @@ public final class Acquisition {
     private final InFlightRecords records;
     private final DeliveryRules rules;
     private final String memberId;
+    private final LockHolder holder;
     private final long deadlineNanos;
     private final int batchSize;
     private final List<StateBatch> acquired = new ArrayList<>(1);
@@ -48,10 +49,12 @@ public final class Acquisition {
     }
 
     /** Starts at the share partition's first available offset. */
-    public Acquisition(InFlightRecords records, DeliveryRules rules, String memberId, Limit limit, long nowNanos) {
+    public Acquisition(InFlightRecords records, DeliveryRules rules, String memberId, LockHolder holder, Limit limit,
+            long nowNanos) {
         this.records = records;
         this.rules = rules;
         this.memberId = memberId;
+        this.holder = holder;
         this.deadlineNanos = rules.lockDeadlineNanos(nowNanos);
         this.maxRecords = limit.maxRecords;
         this.mode = limit.mode;
@@ -108,7 +111,7 @@ public final class Acquisition {
         if (mode == Mode.RECORD_LIMIT) {
             last = Math.min(last, from + maxRecords - count - 1);
         }
-        records.lock(from, last, memberId, deadlineNanos);
+        records.lock(from, last, memberId, holder, deadlineNanos);
         add(from, last, deliveryCount + 1);
         return last + 1;
     }

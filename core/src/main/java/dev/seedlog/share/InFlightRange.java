@@ -15,6 +15,8 @@ final class InFlightRange {
     long cohortSize;
     /** The member that holds the lock; null unless ACQUIRED. */
     @Nullable String memberId;
+    /** The client that last acquired the records; unknown once they are done. */
+    LockHolder holder = LockHolder.UNKNOWN;
     long deadlineNanos;
     /** Whether a member has rejected the records, as opposed to using up their deliveries. */
     boolean isRejected;
@@ -38,6 +40,7 @@ final class InFlightRange {
         InFlightRange rest = new InFlightRange(offset, lastOffset, state, deliveryCount);
         rest.cohortSize = cohortSize;
         rest.memberId = memberId;
+        rest.holder = holder;
         rest.deadlineNanos = deadlineNanos;
         rest.isRejected = isRejected;
         rest.change = change;
@@ -55,10 +58,12 @@ final class InFlightRange {
             case ACQUIRED -> deadlineNanos == next.deadlineNanos && Objects.equals(memberId, next.memberId);
             case ACKNOWLEDGED, ARCHIVED -> true;
             case AVAILABLE, ARCHIVING -> isRejected == next.isRejected && cohortSize == next.cohortSize
-                    && Math.max(change, writtenChange) == Math.max(next.change, writtenChange);
+                    && Math.max(change, writtenChange) == Math.max(next.change, writtenChange)
+                    && (state == RecordState.AVAILABLE || holder.equals(next.holder));
         };
         if (isAlike) {
             lastOffset = next.lastOffset;
+            holder = holder.user().equals(next.holder.user()) ? holder : LockHolder.UNKNOWN;
             change = Math.max(change, next.change);
             cohortSize = state == RecordState.ACQUIRED ? Math.max(cohortSize, size()) : cohortSize;
         }

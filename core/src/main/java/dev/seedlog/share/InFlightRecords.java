@@ -64,7 +64,8 @@ public final class InFlightRecords {
      *
      * @param isRejected whether a member has rejected them; otherwise they have reached the delivery limit
      */
-    public record DeadLetters(long firstOffset, long lastOffset, int deliveryCount, boolean isRejected) {
+    public record DeadLetters(long firstOffset, long lastOffset, int deliveryCount, boolean isRejected,
+            LockHolder holder) {
     }
 
     /** Continues with a stored state. Offsets between its batches had only locks, so they are available. */
@@ -127,7 +128,7 @@ public final class InFlightRecords {
     }
 
     /** Locks available offsets. */
-    void lock(long firstOffset, long lastOffset, String memberId, long deadlineNanos) {
+    void lock(long firstOffset, long lastOffset, String memberId, LockHolder holder, long deadlineNanos) {
         for (InFlightRange range : ranges.exactly(firstOffset, lastOffset)) {
             Invariant.check(range.state == RecordState.AVAILABLE, "share-one-lock",
                     "attempted to lock a record that is not available");
@@ -136,6 +137,7 @@ public final class InFlightRecords {
             range.cohortSize = lastOffset - firstOffset + 1;
             range.memberId = memberId;
             range.deadlineNanos = deadlineNanos;
+            range.holder = holder;
         }
     }
 
@@ -248,27 +250,46 @@ public final class InFlightRecords {
         compact();
     }
 
-    /** The first records that are stored as ARCHIVING; null if there are none. */
-    public @Nullable DeadLetters nextDeadLetters(DeliveryRules rules) {
+    /** The first range that is stored as ARCHIVING, if any, and all later such ranges with the same lock holder. */
+    public List<DeadLetters> nextDeadLetters(DeliveryRules rules) {
+        List<DeadLetters> found = new ArrayList<>(0);
         for (InFlightRange range : ranges.all()) {
-            if (range.state == RecordState.ARCHIVING && range.change <= writtenChange) {
+            if (range.state == RecordState.ARCHIVING && range.change <= writtenChange
+                    && (found.isEmpty() || found.get(0).holder.equals(range.holder))) {
                 // The stored state has no cause.
-                return new DeadLetters(range.firstOffset, range.lastOffset, range.deliveryCount,
-                        range.isRejected || range.deliveryCount < rules.deliveryLimit());
+                found.add(new DeadLetters(range.firstOffset, range.lastOffset, range.deliveryCount,
+                        range.isRejected || range.deliveryCount < rules.deliveryLimit(), range.holder));
             }
         }
-        return null;
+        return found;
     }
 
-    /** Archives offsets of {@link #nextDeadLetters}, which the dead-letter topic has or cannot get. */
-    public void archiveDeadLetters(long firstOffset, long lastOffset) {
-        ranges.exactly(firstOffset, lastOffset).forEach(range -> change(range, RecordState.ARCHIVED));
+    /** Archives the ranges from {@link #nextDeadLetters} up to and including an offset. */
+    public void archiveDeadLetters(List<DeadLetters> letters, long lastOffset) {
+        for (DeadLetters each : letters) {
+            ranges.exactly(each.firstOffset, Math.min(each.lastOffset, lastOffset))
+                    .forEach(range -> change(range, RecordState.ARCHIVED));
+        }
         compact();
+    }
+
+    /** The estimated memory of the lock holders' names. Consecutive ranges usually refer to the same object. */
+    public long holderBytes() {
+        long bytes = 0;
+        LockHolder previous = LockHolder.UNKNOWN;
+        for (InFlightRange range : ranges.all()) {
+            if (range.holder != previous && range.holder != LockHolder.UNKNOWN) {
+                previous = range.holder;
+                bytes += previous.sizeBytes();
+            }
+        }
+        return bytes;
     }
 
     private void change(InFlightRange range, RecordState state) {
         range.state = state;
         range.memberId = null;
+        range.holder = state.isFinal() ? LockHolder.UNKNOWN : range.holder;
         range.change = ++lastChange;
     }
 

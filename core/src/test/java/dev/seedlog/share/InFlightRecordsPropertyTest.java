@@ -146,9 +146,10 @@ class InFlightRecordsPropertyTest {
         }
 
         private void write() {
-            InFlightRecords.DeadLetters letters = records.nextDeadLetters(rules);
-            if (letters != null) {
-                records.archiveDeadLetters(letters.firstOffset(), letters.lastOffset());
+            List<InFlightRecords.DeadLetters> pending = records.nextDeadLetters(rules);
+            if (!pending.isEmpty()) {
+                InFlightRecords.DeadLetters letters = pending.get(0);
+                records.archiveDeadLetters(pending, letters.lastOffset());
             }
             if (inFlight == null) {
                 inFlight = records.unwritten();
@@ -194,7 +195,7 @@ class InFlightRecordsPropertyTest {
         private void acquire(String member) {
             var limit = new Acquisition.Limit(1 + random.nextInt(20), 1 + random.nextInt(20),
                     Acquisition.Mode.values()[random.nextInt(2)]);
-            Acquisition acquisition = new Acquisition(records, rules, member, limit, nowNanos);
+            Acquisition acquisition = new Acquisition(records, rules, member, LockHolder.UNKNOWN, limit, nowNanos);
             for (int[] batch : batches) {
                 if (!acquisition.isComplete() && batch[1] >= acquisition.position()) {
                     acquisition.offer(batch[0], batch[1]);

@@ -13,6 +13,7 @@ import dev.seedlog.server.security.Permission;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.TopicSplitter;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.QuotaChargedField;
 import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
 import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
@@ -41,8 +42,10 @@ final class PartitionApis {
         apis.serve(Api.PRODUCE, ProduceRequest::read)
                 .ownedByShards(new ProduceSplitter())
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, ProduceRequest::transactionalId)
+                .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfCharged)
                 .needs(AclOperation.WRITE, ResourceType.TOPIC)
-                .countsAs(QuotaClass.PRODUCE).failsWith(ProduceHandler::failed)
+                .countsAs(QuotaClass.PRODUCE).exemptsFromQuotas(QuotaChargedField::isIn)
+                .failsWith(ProduceHandler::failed)
                 .handledBy(new ProduceHandler(partitions, shard.metadata(), shard.env().timers(), shard.verifier(),
                         new DeferredAppends(shard.replicas().appender(), shard.turnBudget(), partitions.grants()),
                         areInternalTopicsWritable)::handle);
@@ -106,5 +109,9 @@ final class PartitionApis {
 
     private static @Nullable String clusterIfFollower(FetchRequest request) {
         return FetchReader.isFollower(request) ? Permission.CLUSTER_NAME : null;
+    }
+
+    private static @Nullable String clusterIfCharged(ProduceRequest request) {
+        return QuotaChargedField.isIn(request) ? Permission.CLUSTER_NAME : null;
     }
 }

@@ -12,4 +12,9 @@ public interface ClientQuotas {
 
     /** The quotas of the client that sent a request; null if it has none. */
     @Nullable LimitedClient find(RequestContext context);
+
+    /** The quotas for writes on behalf of a client that may have disconnected; null if it has none. */
+    default @Nullable DeferredQuota findDeferred(String principalName, String clientId) {
+        return null;
+    }
 }

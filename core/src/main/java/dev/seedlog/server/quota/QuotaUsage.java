@@ -1,5 +1,6 @@
 package dev.seedlog.server.quota;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TokenBucket;
 import dev.seedlog.metadata.QuotaKey;
 import dev.seedlog.metric.MetricName;
@@ -10,11 +11,17 @@ import dev.seedlog.metric.RecentRate;
 /** The combined usage of all clients that share one quota. */
 final class QuotaUsage {
 
+    private static final long NOT_WAITING = Long.MAX_VALUE;
+
     private final UsageId id;
     private final TokenBucket bucket;
     private final RecentRate rate;
     private double unreported;
     private int throttleTimeMs;
+    /** The expected usage of the next deferred write. */
+    private double deferredAmount;
+    /** The time at which a waiting deferred write starts, even if the client has used up the quota again. */
+    private long deferredUntilNanos = NOT_WAITING;
 
     QuotaUsage(UsageId id, TokenBucket bucket, RecentRate rate) {
         this.id = id;
@@ -53,6 +60,22 @@ final class QuotaUsage {
         double taken = unreported;
         unreported = 0;
         return taken;
+    }
+
+    /**
+     * The delay for a deferred write. The write waits until the quota covers its expected usage, so a backlog of writes
+     * does not keep the client's own requests throttled. Later usage does not extend the wait, so the client's requests
+     * cannot starve the write either.
+     */
+    long deferredDelayNanos(long nowNanos) {
+        long owedNanos = Nanos.ofMillis(TokenBucket.toMillis(bucket.nanosOwedAfter(nowNanos, deferredAmount)));
+        deferredUntilNanos = Math.min(deferredUntilNanos, bucket.isFull(nowNanos) ? nowNanos : nowNanos + owedNanos);
+        return Math.max(0, deferredUntilNanos - nowNanos);
+    }
+
+    void onDeferredWrite(double amount) {
+        deferredAmount = amount;
+        deferredUntilNanos = NOT_WAITING;
     }
 
     /** The throttle time in the last response. */

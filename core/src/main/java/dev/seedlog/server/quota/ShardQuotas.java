@@ -88,6 +88,18 @@ public final class ShardQuotas implements ClientQuotas {
         return found.isLimited() ? found : null;
     }
 
+    @Override
+    public @Nullable DeferredQuota findDeferred(String principalName, String clientId) {
+        Limit produced = findLimit(QuotaKey.PRODUCER_BYTE_RATE, principalName, clientId);
+        Limit requests = findLimit(QuotaKey.REQUEST_PERCENTAGE, principalName, clientId);
+        return produced == null && requests == null ? null : new DeferredLimits(produced, requests);
+    }
+
+    private @Nullable Limit findLimit(QuotaKey key, String principalName, String clientId) {
+        ClientQuota quota = ClientQuota.find(metadata.image().security().quotas(), key, principalName, clientId);
+        return quota == null ? null : new Limit(usage(idOf(quota)), quota.limit());
+    }
+
     /** Adds the usage of another shard. */
     public void onReport(UsageReport other) {
         long now = clock.nanoTime();
@@ -178,8 +190,7 @@ public final class ShardQuotas implements ClientQuotas {
         }
 
         private @Nullable Limit find(QuotaKey key) {
-            ClientQuota quota = ClientQuota.find(quotas, key, client.requirePrincipal().name(), clientId);
-            return quota == null ? null : new Limit(usage(idOf(quota)), quota.limit());
+            return findLimit(key, client.requirePrincipal().name(), clientId);
         }
 
         private boolean isCurrent(ClientInfo ofRequest, String clientIdOfRequest) {
@@ -234,6 +245,25 @@ public final class ShardQuotas implements ClientQuotas {
         }
     }
 
+    /** The two quotas that apply to deferred writes. */
+    private record DeferredLimits(@Nullable Limit produced, @Nullable Limit requests) implements DeferredQuota {
+        @Override
+        public long delayNanos() {
+            return Math.max(produced == null ? 0 : produced.deferredDelayNanos(),
+                    requests == null ? 0 : requests.deferredDelayNanos());
+        }
+
+        @Override
+        public void charge(long bytes, long workNanos) {
+            if (produced != null && bytes > 0) {
+                produced.chargeDeferred(bytes);
+            }
+            if (requests != null && workNanos > 0) {
+                requests.chargeDeferred(workNanos * PERCENT_PER_NANO);
+            }
+        }
+    }
+
     /** A quota and its usage. */
     private final class Limit {
         private final QuotaUsage usage;
@@ -249,6 +279,17 @@ public final class ShardQuotas implements ClientQuotas {
             long now = clock.nanoTime();
             usage.bucket().limit(now, perSecond);
             return usage.bucket().nanosOwed(now) > windows.savingNanos();
+        }
+
+        private long deferredDelayNanos() {
+            long now = clock.nanoTime();
+            usage.bucket().limit(now, perSecond);
+            return usage.deferredDelayNanos(now);
+        }
+
+        private void chargeDeferred(double amount) {
+            charge(amount);
+            usage.onDeferredWrite(amount);
         }
 
         /** Returns the throttle time in milliseconds. */

@@ -8,6 +8,7 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.fetch.ConsumerRead;
 import dev.seedlog.share.Acquisition;
 import dev.seedlog.share.InFlightRecords;
+import dev.seedlog.share.LockHolder;
 import dev.seedlog.share.StateBatch;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -66,7 +67,8 @@ final class BatchAcquirer {
     }
 
     /** {@code mayCopy} tells whether records may be copied into the heap, if they are not in a local file. */
-    Result acquire(SharePartition partition, String memberId, AcquireLimits limits, BooleanSupplier mayCopy) {
+    Result acquire(SharePartition partition, String memberId, LockHolder holder, AcquireLimits limits,
+            BooleanSupplier mayCopy) {
         InFlightRecords records = partition.records();
         records.archiveBelow(partition.leader().log().tiers().startOffset());
         long offset = records.nextOffset(partition.settings().rules());
@@ -88,7 +90,7 @@ final class BatchAcquirer {
                 return Result.of(read.batches().mayGrow() ? Next.PARK : Next.RETRY_LATER);
             }
             return offer(partition, region, new AbortedBatches(read.aborted()), new Acquisition(records,
-                    partition.settings().rules(), memberId, limits.records(), context.nowNanos()));
+                    partition.settings().rules(), memberId, holder, limits.records(), context.nowNanos()));
         } finally {
             read.release();
         }

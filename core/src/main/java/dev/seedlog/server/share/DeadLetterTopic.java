@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 record DeadLetterTopic(String name, Config broker, BrokerShard shard) {
 
+    private static final int REQUEST_OVERHEAD_BYTES = 512;
+
     /** The metadata of the topic; null if it does not exist. */
     @Nullable TopicImage image() {
         return shard.metadata().image().topics().topic(name);
@@ -38,8 +40,10 @@ record DeadLetterTopic(String name, Config broker, BrokerShard shard) {
                 : "it does not have errors.deadletterqueue.group.enable=true";
     }
 
+    /** A broker closes the connection if a request is too large, which would look like a transient error. */
     int maxBatchBytes() {
-        return config().getInt(TopicConfigKeys.MAX_MESSAGE_BYTES);
+        return Math.min(config().getInt(TopicConfigKeys.MAX_MESSAGE_BYTES),
+                broker.getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES) - REQUEST_OVERHEAD_BYTES);
     }
 
     private TopicConfig config() {

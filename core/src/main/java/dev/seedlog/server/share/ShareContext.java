@@ -13,7 +13,8 @@ import dev.seedlog.server.service.ShareStateClient;
  * @param warnings rate-limits the log lines that clients can trigger
  */
 record ShareContext(BrokerShard shard, DynamicGroupConfig settings, ShareStateClient states, PartitionReader reader,
-        ShareMetrics metrics, RepeatedEvents warnings) {
+        ShareMetrics metrics, RepeatedEvents warnings, DeadLetterScheduler deadLetters,
+        DeadLetterSender deadLetterSender) {
 
     long nowNanos() {
         return shard.env().clock().nanoTime();

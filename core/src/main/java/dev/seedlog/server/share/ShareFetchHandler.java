@@ -76,7 +76,7 @@ final class ShareFetchHandler {
             reject(context, requireNonNullElse(invalid, INVALID));
             return;
         }
-        ShareRequest request = ShareRequest.of(sent, context.client());
+        ShareRequest request = ShareRequest.of(sent, context);
         ShareSession session = request.epoch() == ShareSession.OPEN_EPOCH ? open(context, request, sent.maxWaitMs())
                 : resume(context, request, sent);
         if (session == null) {
@@ -114,7 +114,7 @@ final class ShareFetchHandler {
             reject(context, requireNonNullElse(invalid, WRONG_EPOCH));
             return;
         }
-        ShareRequest request = ShareRequest.of(sent, context.client());
+        ShareRequest request = ShareRequest.of(sent, context);
         ShareSession session = resume(context, request, sent);
         if (session != null) {
             acknowledge(context, request, session).onPartComplete();

@@ -2,10 +2,11 @@ package dev.seedlog.server.share;
 
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.request.ClientInfo;
+import dev.seedlog.share.LockHolder;
 import dev.seedlog.share.SharePartitionKey;
 
 /** The share group member that sent a ShareFetch or ShareAcknowledge request. */
-record ShareMember(String groupId, String memberId, ClientInfo client) {
+record ShareMember(String groupId, String memberId, ClientInfo client, String clientId) {
 
     /**
      * The member id together with the principal. Sessions and locks belong to it, because a member id is no secret:
@@ -17,5 +18,9 @@ record ShareMember(String groupId, String memberId, ClientInfo client) {
 
     SharePartitionKey keyOf(TopicPartitionId id) {
         return new SharePartitionKey(groupId, id);
+    }
+
+    LockHolder lockHolder() {
+        return new LockHolder(client.user(), client.requirePrincipal().name(), clientId);
     }
 }

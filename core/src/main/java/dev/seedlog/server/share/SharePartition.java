@@ -288,17 +288,18 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
         }
     }
 
-    void chargeMemory() {
+    private void chargeMemory() {
         account.charge(OVERHEAD_BYTES + StateBudget.sizeBytes(key.groupId()) + (long) RANGE_BYTES * records.rangeCount()
-                + (deadLetters == null ? 0 : deadLetters.sizeBytes()) - account.bytes());
+                + records.holderBytes() - account.bytes());
     }
 
     private void writeDeadLetters() {
-        InFlightRecords.DeadLetters next = deadLetters == null ? records.nextDeadLetters(settings.rules()) : null;
-        if (next != null) {
+        List<InFlightRecords.DeadLetters> next =
+                deadLetters == null ? records.nextDeadLetters(settings.rules()) : List.of();
+        if (!next.isEmpty()) {
             deadLetters = new DeadLetterWrite(context, this, next, lastOffset -> {
                 deadLetters = null;
-                records.archiveDeadLetters(next.firstOffset(), lastOffset);
+                records.archiveDeadLetters(next, lastOffset);
                 advance();
             });
         }
@@ -333,6 +334,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
         }
         if (deadLetters != null) {
             deadLetters.cancel();
+            deadLetters = null;
         }
         lockTimer.stop();
         account.close();

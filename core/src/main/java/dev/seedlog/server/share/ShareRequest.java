@@ -1,10 +1,12 @@
 package dev.seedlog.server.share;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.ClientQuota;
 import dev.seedlog.metadata.TopicPartitionId;
-import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.RequestContext;
 import dev.seedlog.share.Acknowledgement;
 import dev.seedlog.wire.message.ShareAcknowledgeRequest;
 import dev.seedlog.wire.message.ShareFetchRequest;
@@ -28,8 +30,8 @@ record ShareRequest(ShareMember member, int epoch, List<TopicPartitionId> named,
         SortedMap<TopicPartitionId, List<Acknowledgement>> acknowledgements, Set<TopicPartitionId> malformed) {
 
     /** The ids of the request are not null. */
-    static ShareRequest of(ShareFetchRequest request, ClientInfo client) {
-        ShareRequest common = empty(request.groupId(), request.memberId(), client, request.shareSessionEpoch());
+    static ShareRequest of(ShareFetchRequest request, RequestContext context) {
+        ShareRequest common = empty(request.groupId(), request.memberId(), context, request.shareSessionEpoch());
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             TopicPartitionId id = common.name(topic.topicId(), partition.partitionIndex());
             partition.acknowledgementBatches().forEach(batch -> common.add(id, batch.firstOffset(), batch.lastOffset(),
@@ -39,8 +41,8 @@ record ShareRequest(ShareMember member, int epoch, List<TopicPartitionId> named,
     }
 
     /** The ids of the request are not null. */
-    static ShareRequest of(ShareAcknowledgeRequest request, ClientInfo client) {
-        ShareRequest common = empty(request.groupId(), request.memberId(), client, request.shareSessionEpoch());
+    static ShareRequest of(ShareAcknowledgeRequest request, RequestContext context) {
+        ShareRequest common = empty(request.groupId(), request.memberId(), context, request.shareSessionEpoch());
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             TopicPartitionId id = common.name(topic.topicId(), partition.partitionIndex());
             partition.acknowledgementBatches().forEach(batch -> common.add(id, batch.firstOffset(), batch.lastOffset(),
@@ -49,10 +51,11 @@ record ShareRequest(ShareMember member, int epoch, List<TopicPartitionId> named,
         return common;
     }
 
-    private static ShareRequest empty(@Nullable String groupId, @Nullable String memberId, ClientInfo client,
+    private static ShareRequest empty(@Nullable String groupId, @Nullable String memberId, RequestContext context,
             int epoch) {
-        return new ShareRequest(new ShareMember(requireNonNull(groupId), requireNonNull(memberId), client), epoch,
-                new ArrayList<>(), new TreeMap<>(), new TreeSet<>());
+        ShareMember member = new ShareMember(requireNonNull(groupId), requireNonNull(memberId), context.client(),
+                ClientQuota.truncate(requireNonNullElse(context.clientId(), "")));
+        return new ShareRequest(member, epoch, new ArrayList<>(), new TreeMap<>(), new TreeSet<>());
     }
 
     private TopicPartitionId name(Uuid topicId, int partition) {

@@ -50,7 +50,8 @@ public final class ShareService implements BrokerService {
         this.shard = shard;
         context = new ShareContext(shard,
                 new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of), states, reader,
-                new ShareMetrics(shard.env().clock()), new RepeatedEvents(LOG::warn));
+                new ShareMetrics(shard.env().clock()), new RepeatedEvents(LOG::warn),
+                new DeadLetterScheduler(shard.turnBudget()), new DeadLetterSender(shard.brokers()));
         mailbox = new ShareMessageChannel(shard.mailbox(), shard.env().timers(), this::dispatch);
         partitions = new SharePartitions(context);
         partitionSide = new PartitionSide(context, partitions, mailbox);

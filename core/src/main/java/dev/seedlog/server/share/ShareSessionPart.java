@@ -6,6 +6,7 @@ import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.request.grant.Grant;
+import dev.seedlog.share.LockHolder;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ final class ShareSessionPart {
     private final BatchAcquirer acquirer;
     private final Runnable announce;
     private final String lockOwner;
+    private final LockHolder holder;
     private final Map<TopicPartitionId, Subscription> subscriptions = new LinkedHashMap<>();
     /** A partition goes to the end of this set after it is read, so partitions are served round-robin. */
     private final Set<Subscription> ready = new LinkedHashSet<>();
@@ -74,6 +76,7 @@ final class ShareSessionPart {
         this.member = member;
         this.announce = announce;
         this.lockOwner = member.qualifiedId();
+        this.holder = member.lockHolder();
     }
 
     /** The locks in a forgotten partition stay until they are acknowledged or expire, as in Kafka. */
@@ -149,7 +152,7 @@ final class ShareSessionPart {
             return null;
         }
         long changeBefore = partition.records().lastChange();
-        BatchAcquirer.Result result = acquirer.acquire(partition, lockOwner, limits, mayCopy);
+        BatchAcquirer.Result result = acquirer.acquire(partition, lockOwner, holder, limits, mayCopy);
         if (result.batches() != null) {
             partition.onAcquired(member);
         }

@@ -122,6 +122,8 @@ public final class RequestChannel {
         long sizeBytes = outbound.sizeBytes();
         boolean taken = connection.trySend(outbound);
         outbound.clear();
+        // An idle channel must not retain the regions of its last request.
+        writer.wrap(encoded, 0);
         if (taken) {
             traffic.sent(sizeBytes);
             nextCorrelationId++;
