@@ -33,10 +33,10 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         String retentionMs = config.getOrDefault("retention.ms", broker.apply("log.retention.ms", ""));
         return new RetentionCheck(
                 config.getOrDefault("cleanup.policy", broker.apply("log.cleanup.policy", "delete")),
-                retentionMs.isEmpty() ? coarseRetentionMs(broker) : Long.parseLong(retentionMs),
-                Long.parseLong(
+                retentionMs.isEmpty() ? coarseRetentionMs(broker) : number(retentionMs),
+                number(
                         config.getOrDefault("retention.bytes", broker.apply("log.retention.bytes", "-1"))),
-                Long.parseLong(config.getOrDefault("delete.retention.ms",
+                number(config.getOrDefault("delete.retention.ms",
                         broker.apply("log.cleaner.delete.retention.ms", DAY_MS))));
     }
 
@@ -44,6 +44,10 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         String minutes = broker.apply("log.retention.minutes", "");
         return !minutes.isEmpty() ? Duration.ofMinutes(Long.parseLong(minutes)).toMillis()
                 : Duration.ofHours(Long.parseLong(broker.apply("log.retention.hours", WEEK_HOURS))).toMillis();
+    }
+
+    private static long number(String configValue) {
+        return Long.parseLong(configValue.strip());
     }
 
     boolean compacts() {
