@@ -37,8 +37,8 @@ def zstd_bomb(value_mib, window_log):
 
 
 # The C library's allocator treats buffers below 32 MiB differently from larger buffers.
-BOMBS = itertools.cycle([(QUEUE, zstd_bomb(127, 27)), ('tenant-compacted', zstd_bomb(20, 24)),
-                         ('tenant-recompressed', batch_of(gzip.compress(record_start(4) + bytes((4 << 20) + 1)), GZIP))])
+BOMBS = [(QUEUE, zstd_bomb(127, 27)), ('tenant-compacted', zstd_bomb(20, 24)),
+         ('tenant-recompressed', batch_of(gzip.compress(record_start(4) + bytes((4 << 20) + 1)), GZIP))]
 
 
 def compact_string(text):
@@ -79,8 +79,8 @@ def store_large_state(listener):
         call(connection, frame(INCREMENTAL_ALTER_CONFIGS, 0, array([pack('b', GROUP_CONFIG) + string(USER) + array(
             string('errors.deadletterqueue.' + key) + b'\0' + string(value)
             for key, value in (('topic.name', DEAD_LETTERS), ('copy.record.enable', 'true')))]) + b'\0'))
-        for partition in range(SHARDS):
-            call(connection, produce(QUEUE, partition, zstd_bomb(127, 27)))
+        for (topic, bomb), partition in itertools.product(BOMBS, range(SHARDS)):
+            call(connection, produce(topic, partition, bomb))
         reject_bombs(connection)
         # Quotes double the size of a metric label.
         for number in range(500):
@@ -134,7 +134,7 @@ def reject_bombs(connection):
 
 def compression_bombs(attacker):
     """Sends the next kind of bomb to all shards at the same time."""
-    topic, bomb = next(BOMBS)
+    topic, bomb = BOMBS[attacker.attempts % len(BOMBS)]
     connections = [log_in(attacker.anonymous(), USER) for _ in range(SHARDS)]
     for partition, connection in enumerate(connections):
         connection.sendall(produce(topic, partition, bomb))

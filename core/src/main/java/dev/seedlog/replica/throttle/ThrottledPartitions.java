@@ -28,7 +28,8 @@ record ThrottledPartitions(boolean all, int[] numbers) {
                 numbers.add(Integer.valueOf(replica.group(1)));
             }
         }
-        return new ThrottledPartitions(list.strip().equals(ALL), numbers.stream().mapToInt(Integer::intValue).toArray());
+        return new ThrottledPartitions(list.strip().equals(ALL),
+                numbers.stream().mapToInt(Integer::intValue).toArray());
     }
 
     boolean isEmpty() {

@@ -79,7 +79,8 @@ public final class BrokerConfigSchema implements ConfigSchema {
     }
 
     /** Long values that are already stored, perhaps by Apache Kafka, do not prevent other changes. */
-    private static void requireShortValues(ConfigDefinition keys, Map<String, String> after, Map<String, String> before) {
+    private static void requireShortValues(ConfigDefinition keys, Map<String, String> after,
+            Map<String, String> before) {
         after.forEach((name, value) -> {
             if (value.length() > ConfigKey.MAX_SCALAR_LENGTH && !value.equals(before.get(name))
                     && keys.find(name).filter(key -> !key.range().isPerPartition()).isPresent()) {
@@ -162,9 +163,10 @@ public final class BrokerConfigSchema implements ConfigSchema {
             inherited.clear();
         }
         for (ConfigKey key : ConfigDefinition.TOPIC.keys()) {
-            CreatableTopicConfigs described = ofTopic.containsKey(key.name()) ? describe(key, config, ConfigSource.TOPIC)
-                    : inherited.computeIfAbsent(key.name(),
-                            name -> describe(key, config, describer.topicSource(configs, ofTopic, key)));
+            CreatableTopicConfigs described =
+                    ofTopic.containsKey(key.name()) ? describe(key, config, ConfigSource.TOPIC)
+                            : inherited.computeIfAbsent(key.name(),
+                                    name -> describe(key, config, describer.topicSource(configs, ofTopic, key)));
             if (described.configSource() != ConfigSource.DEFAULT.id() || !InternalKeys.contains(key.name())) {
                 all.add(described);
             }

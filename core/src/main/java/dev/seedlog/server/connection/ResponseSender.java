@@ -27,7 +27,8 @@ final class ResponseSender {
      * These responses list what all users have stored on all shards, so one user could make them too large for a
      * shard's memory budget. Administrators would then be unable to find that user's groups or transactional ids.
      */
-    private static final List<Api> LISTINGS = List.of(Api.LIST_GROUPS, Api.LIST_TRANSACTIONS, Api.LIST_CONFIG_RESOURCES);
+    private static final List<Api> LISTINGS =
+            List.of(Api.LIST_GROUPS, Api.LIST_TRANSACTIONS, Api.LIST_CONFIG_RESOURCES);
     /** The encoding buffer grows in steps, and is copied into the send queue. */
     private static final int ENCODING_FACTOR = 3;
 

@@ -96,8 +96,8 @@ public final class FrameBuffers implements FrameMemory {
 
     /** Adds to the node's total, and returns whether the previous total was below the limit. */
     private static boolean isBelowNodeLimit(Shards shards, long addedBytes) {
-        return shards.addTo(NodeTotal.LARGE_FRAMES, addedBytes) - addedBytes
-                < shards.memoryBytes() / LARGE_FRAMES_HEAP_DIVISOR;
+        return shards.addTo(NodeTotal.LARGE_FRAMES, addedBytes) - addedBytes < shards.memoryBytes()
+                / LARGE_FRAMES_HEAP_DIVISOR;
     }
 
     /** Counts a large buffer, or releases it if the capacity is negative. Returns false if the node was at its limit. */

@@ -25,9 +25,9 @@ public final class LongConfigValues {
         return candidates.filter(text -> !text.equals(usual) && isValid(key, text)).findFirst().orElse(usual + padding);
     }
 
-    /** A short valid value in which each item is surrounded by whitespace that {@link String#trim} does not remove. */
+    /** A short valid value in which each item follows whitespace that {@link String#trim} does not remove. */
     public static String withUnicodeSpaces(ConfigKey key) {
-        return EM_SPACE + of(key, SHORT_LENGTH).strip().replace(",", EM_SPACE + "," + EM_SPACE) + EM_SPACE;
+        return EM_SPACE + of(key, SHORT_LENGTH).strip().replace(",", "," + EM_SPACE) + EM_SPACE;
     }
 
     private static String list(int length, IntFunction<String> item) {

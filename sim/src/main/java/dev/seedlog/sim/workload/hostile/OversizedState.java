@@ -88,8 +88,10 @@ final class OversizedState implements HostileAction {
             Map<String, String> configs, Consumer<WireMessage> onResponse) {
         ValidValues values = values(client, PREFIX);
         values.put(resourceType, "resourceType");
-        values.put(new TreeMap<>(configs).entrySet().stream().map(config -> IncrementalAlterConfigsRequest
-                .AlterableConfig.builder().name(config.getKey()).value(config.getValue()).build()).toList(), "configs");
+        values.put(
+                new TreeMap<>(configs).entrySet().stream().map(config -> IncrementalAlterConfigsRequest.AlterableConfig
+                        .builder().name(config.getKey()).value(config.getValue()).build()).toList(),
+                "configs");
         send(connection, Api.INCREMENTAL_ALTER_CONFIGS, values, onResponse);
     }
 
@@ -129,14 +131,15 @@ final class OversizedState implements HostileAction {
     private void rejectRecord(HostileClient client, HostileConnection connection, ValidValues values) {
         values.put(List.of(REJECT), "acknowledgeTypes");
         values.put(nextOffset, "firstOffset", "lastOffset");
-        send(connection, Api.SHARE_FETCH, values, fetched -> send(connection, Api.SHARE_ACKNOWLEDGE, values, response -> {
-            if (((ShareAcknowledgeResponse) response).responses().stream()
-                    .anyMatch(topic -> topic.partitions().get(0).errorCode() == 0)) {
-                client.env().probes().hit("hostile.bomb-rejected");
-                nextOffset++;
-            }
-            connection.close();
-        }));
+        send(connection, Api.SHARE_FETCH, values,
+                fetched -> send(connection, Api.SHARE_ACKNOWLEDGE, values, response -> {
+                    if (((ShareAcknowledgeResponse) response).responses().stream()
+                            .anyMatch(topic -> topic.partitions().get(0).errorCode() == 0)) {
+                        client.env().probes().hit("hostile.bomb-rejected");
+                        nextOffset++;
+                    }
+                    connection.close();
+                }));
     }
 
     private static void sendOversizedField(HostileClient client, HostileConnection connection) {

@@ -71,12 +71,14 @@ class NativeCodecMemoryTest extends SingleNodeTest {
 
     private static ErrorCode result(WireClient producer) {
         return ErrorCode.forCode(
-                DataPath.only(producer.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read)).errorCode());
+                DataPath.only(producer.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+                        .errorCode());
     }
 
     @Test
     void concurrentLargeWindowsStayWithinTheBudgetAndSucceedWhenRetried() {
-        List<WireClient> producers = IntStream.range(0, SHARDS).mapToObj(shard -> send(shard, MAX_WINDOW_LOG, 127)).toList();
+        List<WireClient> producers =
+                IntStream.range(0, SHARDS).mapToObj(shard -> send(shard, MAX_WINDOW_LOG, 127)).toList();
         assertEquals(Set.of(ErrorCode.NONE, ErrorCode.REQUEST_TIMED_OUT),
                 producers.stream().map(NativeCodecMemoryTest::result).collect(Collectors.toSet()));
         assertTrue(peakBytes <= 128 * MIB + Shards.DEFAULT_MEMORY_BYTES / 8, peakBytes + " bytes");

@@ -36,7 +36,8 @@ record RecordProperty(Part part, Compression compression) implements SizedInput 
     static List<SizedInput> all() {
         return Stream.<SizedInput>concat(
                 Stream.of(Part.values()).map(part -> new RecordProperty(part, Compression.ZSTD)),
-                Stream.of(Compression.values()).map(codec -> new RecordProperty(Part.VALUE, codec))).distinct().toList();
+                Stream.of(Compression.values()).map(codec -> new RecordProperty(Part.VALUE, codec))).distinct()
+                .toList();
     }
 
     @Override
@@ -75,7 +76,8 @@ record RecordProperty(Part part, Compression compression) implements SizedInput 
             switch (part) {
                 case KEY -> batch.append(timeMs, BufferSlice.of(new byte[sizeBytes]), KEY);
                 case VALUE -> batch.append(timeMs, KEY, BufferSlice.of(new byte[sizeBytes]));
-                case HEADER_KEY -> batch.append(timeMs, KEY, KEY, List.of(new RecordHeader("k".repeat(sizeBytes), null)));
+                case HEADER_KEY ->
+                        batch.append(timeMs, KEY, KEY, List.of(new RecordHeader("k".repeat(sizeBytes), null)));
                 case HEADER_VALUE -> batch.append(timeMs, KEY, KEY,
                         List.of(new RecordHeader("k", BufferSlice.of(new byte[sizeBytes]))));
                 case HEADER_COUNT -> batch.append(timeMs, KEY, KEY,

@@ -3,6 +3,7 @@ package dev.seedlog.specs.broker.tenant;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.sun.management.ThreadMXBean;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.logging.ThreadLog;
 import dev.seedlog.metric.PrometheusText;
 import dev.seedlog.sim.driver.SimulatedCluster;
@@ -39,14 +40,16 @@ final class ResourceUsage implements IoObserver, ThreadLog {
 
     /** What is measured, with the limit at which a trial fails. */
     enum Resource {
-        /** All three nodes together must fit into three quarters of one node's heap. */
+        /** The sum over all three nodes, excluding the memory that {@link #RESERVED} covers. */
         RETAINED("retained KiB", HEAP / 4 * 3 >> 10),
         ALLOCATED("KiB allocated in one iteration", HEAP >> 10),
         /** Depends on the host, so the limit is generous, and only the sweep enforces it. */
         CPU("CPU ms in one iteration", 2_000),
         /** Concurrent scrapes keep several responses in memory. */
         SCRAPE("KiB in one scrape", HEAP / 16 >> 10),
-        LOG("KiB logged", HEAP / 16 >> 10);
+        LOG("KiB logged", HEAP / 16 >> 10),
+        /** One node's reservations for large records. A batch in the heap can have a copy in direct memory. */
+        RESERVED("KiB reserved by one node", HEAP >> 10);
 
         final String title;
         final long limit;
@@ -81,7 +84,14 @@ final class ResourceUsage implements IoObserver, ThreadLog {
     long measureRetainedBytes() {
         allocatedSinceMeasurement = 0;
         long bytes = new RetainedMemory(cluster).bytes() - idleBytes;
-        record(Resource.RETAINED, bytes >> 10);
+        long reservedBytes = 0;
+        for (SimNode process : processes) {
+            long ofNode = !process.running() ? 0
+                    : process.total(NodeTotal.RESERVATIONS) + process.total(NodeTotal.LARGE_FRAMES);
+            record(Resource.RESERVED, ofNode >> 10);
+            reservedBytes += ofNode;
+        }
+        record(Resource.RETAINED, bytes - reservedBytes >> 10);
         return bytes;
     }
 

@@ -19,17 +19,18 @@ import java.util.stream.Stream;
 public final class SizeSweep {
 
     private static final int INPUTS_PER_RESOURCE = 5;
-    private static final String HEAD = """
-            # Size sweep
+    private static final String HEAD =
+            """
+                    # Size sweep
 
-            `ci/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled size. The
-            cluster accepted %d of these inputs in at least one of the tried sizes.
-            [The testing overview](../TESTING.md#size-sweep) describes what a run does and checks. The table shows the most
-            expensive inputs for each resource.
+                    `ci/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled size. The
+                    cluster accepted %d of these inputs in at least one of the tried sizes.
+                    [The testing overview](../TESTING.md#size-sweep) describes what a run does and checks. The table shows the most
+                    expensive inputs for each resource.
 
-            | Resource | Limit | Peak | Input | Accepted size | Copies | Phase |
-            |---|--:|--:|---|--:|--:|---|
-            """;
+                    | Resource | Limit | Peak | Input | Accepted size | Copies | Phase |
+                    |---|--:|--:|---|--:|--:|---|
+                    """;
 
     private SizeSweep() {
     }

@@ -16,7 +16,7 @@ class SizeSweepTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"topic config all keys, longest", "topic config all keys, unicode spaces",
-            "OffsetCommit OffsetCommitRequest.groupId, many partitions", "JoinGroup JoinGroupRequest.protocolType"})
+        "OffsetCommit OffsetCommitRequest.groupId, many partitions", "JoinGroup JoinGroupRequest.protocolType"})
     void nodesStayWithinTheirLimits(String name) {
         SizedInput input = INPUTS.stream().filter(each -> each.toString().equals(name)).findFirst().orElseThrow();
         SizeTrial.Result result = SizeTrial.run(input);

@@ -43,7 +43,8 @@ final class SizeTrial {
         List<String> violations(Set<Resource> checked) {
             return checked.stream().filter(resource -> peaks.get(resource).value() > resource.limit)
                     .map(resource -> peaks.get(resource).value() + " " + resource.title + " during "
-                            + peaks.get(resource).phase() + " (limit " + resource.limit + ")").toList();
+                            + peaks.get(resource).phase() + " (limit " + resource.limit + ")")
+                    .toList();
         }
     }
 
@@ -151,7 +152,8 @@ final class SizeTrial {
         for (Api api : List.of(Api.PRODUCE, Api.FETCH, Api.OFFSET_COMMIT, Api.SYNC_GROUP, Api.CONSUMER_GROUP_HEARTBEAT,
                 Api.STREAMS_GROUP_HEARTBEAT, Api.END_TXN)) {
             ValidValues values = neighbor.values(neighbor.newName());
-            ValidValues.stepsBefore(api).forEach(step -> values.learn(neighbor.call(step.api(), step.version(), values)));
+            ValidValues.stepsBefore(api)
+                    .forEach(step -> values.learn(neighbor.call(step.api(), step.version(), values)));
             require(neighbor, api, values, when);
         }
         assertTrue(neighbor.rejectRecords(neighbor.newName(), neighbor.user(), 1),

@@ -155,7 +155,8 @@ final class TenantCluster {
     private void awaitReplicated() {
         driver.awaitUntil("all replicas are in sync", () -> {
             driver.runFor(Duration.ofMillis(300));
-            return driver.metadata().topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
+            return driver.metadata().topics().byId().values().stream()
+                    .flatMap(topic -> topic.partitions().values().stream())
                     .allMatch(partition -> partition.isr().size() == partition.replicas().size());
         });
     }
