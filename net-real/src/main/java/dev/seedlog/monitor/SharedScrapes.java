@@ -19,7 +19,9 @@ final class SharedScrapes {
     private static final long MAX_SHARED_AGE_NANOS = 1_000_000_000;
     /** The maximum number of responses in memory. Beyond this, the oldest response's clients are disconnected. */
     private static final int MAX_TEXTS = 4;
-    /** The same limit in bytes. The newest response is always kept, so that two scrapers do not disconnect each other. */
+    /**
+     * The same limit in bytes. The newest response is always kept, so that two scrapers do not disconnect each other.
+     */
     private static final long MAX_TOTAL_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private final MonitoredNode node;

@@ -41,7 +41,9 @@ final class SimFile extends Inode {
     private @Nullable DiskLock lock;
     private final List<Corruption> corruptions = new ArrayList<>(0);
 
-    /** Corrupt ranges that were truncated and then written again. The new bytes can equal the corrupt bytes by chance. */
+    /**
+     * Corrupt ranges that were truncated and then written again. The new bytes can equal the corrupt bytes by chance.
+     */
     private final List<Corruption> rewritten = new ArrayList<>(0);
     /** The positions of the sectors that cannot be read until they are written. */
     private final TreeSet<Long> badSectors = new TreeSet<>();

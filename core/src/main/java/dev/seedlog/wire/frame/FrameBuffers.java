@@ -81,8 +81,9 @@ public final class FrameBuffers implements FrameMemory {
     }
 
     /**
-     * Makes a frame that exceeds the entire budget wait while such frames take a quarter of the node's memory. Otherwise,
-     * all shards could receive a huge batch at the same time. A frame is never rejected because of this limit.
+     * Makes a frame that exceeds the entire budget wait while such frames take a quarter of the node's memory.
+     * Otherwise, all shards could receive a huge batch at the same time. A frame is never rejected because of this
+     * limit.
      */
     public FrameBuffers limitLargeFrames(Shards shards) {
         node = shards;
@@ -100,7 +101,9 @@ public final class FrameBuffers implements FrameMemory {
                 / LARGE_FRAMES_HEAP_DIVISOR;
     }
 
-    /** Counts a large buffer, or releases it if the capacity is negative. Returns false if the node was at its limit. */
+    /**
+     * Counts a large buffer, or releases it if the capacity is negative. Returns false if the node was at its limit.
+     */
     private boolean countLargeFrame(int capacity) {
         if (node == null || Math.abs(capacity) <= budgetBytes) {
             return true;

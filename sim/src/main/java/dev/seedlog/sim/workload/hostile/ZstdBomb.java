@@ -10,7 +10,9 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Builds a tiny batch that fills a large zstd window when it is decompressed. No client library writes such a frame. */
+/**
+ * Builds a tiny batch that fills a large zstd window when it is decompressed. No client library writes such a frame.
+ */
 public final class ZstdBomb {
 
     private static final int MAGIC = 0xFD2FB528;

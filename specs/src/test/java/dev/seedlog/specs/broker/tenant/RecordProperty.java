@@ -67,7 +67,9 @@ record RecordProperty(Part part, Compression compression) implements SizedInput 
         return true;
     }
 
-    /** The first record is superseded, so that compaction rewrites the batch. Timestamp lookups find the last record. */
+    /**
+     * The first record is superseded, so that compaction rewrites the batch. Timestamp lookups find the last record.
+     */
     private byte[] batch(long timeMs, int sizeBytes) {
         try (Codecs codecs = new Codecs(CodecInstances.fastest())) {
             BatchBuilder batch = new BatchBuilder(codecs).begin(0, compression);

@@ -23,10 +23,10 @@ public final class SizeSweep {
             """
                     # Size sweep
 
-                    `ci/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled size. The
-                    cluster accepted %d of these inputs in at least one of the tried sizes.
-                    [The testing overview](../TESTING.md#size-sweep) describes what a run does and checks. The table shows the most
-                    expensive inputs for each resource.
+                    `ci/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled
+                    size. The cluster accepted %d of these inputs in at least one of the tried sizes.
+                    [The testing overview](../TESTING.md#size-sweep) describes what a run does and checks. The table
+                    shows the most expensive inputs for each resource.
 
                     | Resource | Limit | Peak | Input | Accepted size | Copies | Phase |
                     |---|--:|--:|---|--:|--:|---|

@@ -184,7 +184,9 @@ final class Tenant {
         produce(topic, partitions, smallBatch(2_000));
     }
 
-    /** Starts a share group that acquires and rejects the first records of each partition. Returns whether it got any. */
+    /**
+     * Starts a share group that acquires and rejects the first records of each partition. Returns whether it got any.
+     */
     boolean rejectRecords(String group, String topic, int partitions) {
         ValidValues values = values(group, topic);
         callForPartitions(Api.ALTER_SHARE_GROUP_OFFSETS, values, partitions);

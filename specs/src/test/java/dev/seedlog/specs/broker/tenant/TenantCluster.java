@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A simulated cluster with ACLs, quotas, client telemetry and tiered storage, and two tenants that have every permission
- * on their own prefix. One of the two brokers leads all partitions, so that clients need no routing.
+ * A simulated cluster with ACLs, quotas, client telemetry and tiered storage, and two tenants that have every
+ * permission on their own prefix. One of the two brokers leads all partitions, so that clients need no routing.
  *
  * <p>The oracles that read records are disabled, because their allocations would be attributed to the nodes.
  */
