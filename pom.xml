@@ -79,9 +79,11 @@
     <spring-kafka.version>4.2.0</spring-kafka.version>
     <zstd.version>1.6.0-3</zstd.version>
 
+    <!-- ci/coverage.sh sets this to the JaCoCo agent. -->
+    <test.agent></test.agent>
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
     <!-- Test JVMs end before the second compiler pays off: without it they take half of the CPU time. -->
-    <test.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
+    <test.jvm.flags>${test.agent} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
@@ -591,8 +593,8 @@
       </build>
     </profile>
     <profile>
-      <!-- NullAway checks src/main, and that each package is null-marked. ci/nullness.sh runs this profile. -->
-      <id>nullness</id>
+      <!-- Checks src/main with Error Prone, NullAway and doclint. ci/static-analysis.sh runs this profile. -->
+      <id>static-analysis</id>
       <build>
         <plugins>
           <plugin>
@@ -616,10 +618,11 @@
                     </path>
                   </annotationProcessorPaths>
                   <compilerArgs combine.children="append">
+                    <arg>-Xdoclint:reference/private</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- Generated readers and writers check nullness at run time, by the version of the message. -->
-                    <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckContracts=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.seedlog.base.LateInit</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckContracts=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.seedlog.base.LateInit</arg>
                     <arg>-J-Xmx1g</arg>
                     <arg>-J-XX:TieredStopAtLevel=1</arg>
                     <arg>-J-XX:+UseSerialGC</arg>

@@ -2,7 +2,6 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.call.TopicNames;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +68,7 @@ public final class LogFileNames {
     /** The suffix of quarantined directories and segments, which are never written to again. */
     public static final String STRAY = "-stray";
 
-    private static final String IGNORED_BY_KAFKA = TopicNames.CLUSTER_METADATA + "-0.";
+    private static final String IGNORED_BY_KAFKA = TopicPartition.METADATA_TOPIC + "-0.";
     private static final Pattern EARLIER_STRAY = Pattern.compile(".+-\\d+\\.[a-z-]+-[0-9a-f]{32}-stray");
     private static final String REFETCHED = LOG + ".refetched-";
     private static final Pattern STRAY_SEGMENT = Pattern.compile("(\\d{20})\\.log\\.[a-z-]+-([0-9a-f]{16}-stray)");

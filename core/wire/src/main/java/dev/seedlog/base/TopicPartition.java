@@ -13,7 +13,8 @@ import java.util.TreeMap;
  */
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
 
-    private static final String METADATA_TOPIC = "__cluster_metadata";
+    /** The topic name of the metadata log. */
+    public static final String METADATA_TOPIC = "__cluster_metadata";
 
     /** Whether this is the partition of the metadata log, which is not part of the metadata and never compacted. */
     public boolean isMetadata() {

@@ -1,10 +1,18 @@
 package dev.seedlog.specs.rules;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The project keeps its rules. {@link BrokenRulesTest} shows that each rule can fail. */
@@ -41,6 +49,22 @@ class HouseRulesTest {
     @Test
     void theLayersOfCoreUseOnlyLayersToTheirLeft() {
         HouseRules.layers().check(CORE);
+    }
+
+    @Test
+    void theSourcesOfCoreImportOnlyLayersToTheirLeft() throws IOException {
+        Pattern name = Pattern.compile("(?m)^(?:package|import|import static) ([\\w.]+);");
+        List<String> violations = new ArrayList<>();
+        for (String module : List.of("core", "core/wire")) {
+            try (Stream<Path> files = Files.walk(Project.ROOT.resolve(module + "/src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    List<String> names = name.matcher(Files.readString(file)).results().map(each -> each.group(1)).toList();
+                    names.stream().skip(1).filter(imported -> !LayerRule.mayImport(names.get(0), imported))
+                            .forEach(imported -> violations.add(file.getFileName() + " imports " + imported));
+                }
+            }
+        }
+        assertEquals(List.of(), violations);
     }
 
     @Test

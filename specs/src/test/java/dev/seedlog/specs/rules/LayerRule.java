@@ -62,9 +62,19 @@ final class LayerRule extends ArchCondition<JavaClass> {
         }
     }
 
+    /** Whether a package of core may import a name. Imports also reveal the constants that the compiler inlines. */
+    static boolean mayImport(String packageName, String imported) {
+        String layer = layerOf(packageName);
+        String used = layerOf(imported);
+        return used.isEmpty() || used.equals(layer) || USES.get(layer).contains(used);
+    }
+
     /** The package right below the root: {@code dev.seedlog.base.config} belongs to base. */
     private static String layerOf(JavaClass type) {
-        String name = type.getPackageName();
+        return layerOf(type.getPackageName());
+    }
+
+    private static String layerOf(String name) {
         if (!name.startsWith(ROOT_PACKAGE)) {
             return "";
         }
