@@ -23,9 +23,13 @@ public final class AuditRules {
             case DELETE_GROUPS -> GroupAuditRules.deleteGroups();
             case OFFSET_DELETE -> GroupAuditRules.offsetDelete();
             case OFFSET_COMMIT -> GroupAuditRules.offsetCommit();
+            case TXN_OFFSET_COMMIT -> GroupAuditRules.txnOffsetCommit();
             case ALTER_SHARE_GROUP_OFFSETS -> GroupAuditRules.alterShareGroupOffsets();
             case DELETE_SHARE_GROUP_OFFSETS -> GroupAuditRules.deleteShareGroupOffsets();
             case LEAVE_GROUP -> GroupAuditRules.leaveGroup();
+            case CONSUMER_GROUP_HEARTBEAT -> GroupAuditRules.consumerGroupHeartbeat();
+            case SHARE_GROUP_HEARTBEAT -> GroupAuditRules.shareGroupHeartbeat();
+            case STREAMS_GROUP_HEARTBEAT -> GroupAuditRules.streamsGroupHeartbeat();
             case ALTER_CONFIGS -> ClusterAuditRules.alterConfigs();
             case INCREMENTAL_ALTER_CONFIGS -> ClusterAuditRules.incrementalAlterConfigs();
             case ALTER_CLIENT_QUOTAS -> ClusterAuditRules.alterClientQuotas();
@@ -52,8 +56,7 @@ public final class AuditRules {
                     DESCRIBE_SHARE_GROUP_OFFSETS -> null;
             // Normal producer and consumer traffic.
             case PRODUCE, FIND_COORDINATOR, JOIN_GROUP, HEARTBEAT, SYNC_GROUP, INIT_PRODUCER_ID,
-                    ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, END_TXN, TXN_OFFSET_COMMIT, CONSUMER_GROUP_HEARTBEAT,
-                    PUSH_TELEMETRY, SHARE_GROUP_HEARTBEAT, SHARE_FETCH, SHARE_ACKNOWLEDGE, STREAMS_GROUP_HEARTBEAT,
+                    ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, END_TXN, PUSH_TELEMETRY, SHARE_FETCH, SHARE_ACKNOWLEDGE,
                     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> null;
             // Traffic between nodes.
             case VOTE, BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH, ALTER_PARTITION, FETCH_SNAPSHOT, BROKER_REGISTRATION,

@@ -2,9 +2,12 @@ package dev.seedlog.server.audit;
 
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ConfigTexts;
+import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.server.security.AuditEvent;
 import dev.seedlog.wire.message.AddRaftVoterRequest;
 import dev.seedlog.wire.message.AddRaftVoterResponse;
 import dev.seedlog.wire.message.AlterClientQuotasRequest;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 /** Audit rules for the APIs that change configurations, quotas, features and cluster membership. */
 final class ClusterAuditRules {
 
+    private static final String HIDDEN = "[hidden]";
+
     private ClusterAuditRules() {
     }
 
@@ -48,8 +53,7 @@ final class ClusterAuditRules {
     static AuditRule<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> incrementalAlterConfigs() {
         return new AuditRule<>((request, access) -> request.validateOnly() ? Stream.empty()
                 : request.resources().stream().map(resource -> config(resource.resourceType(), resource.resourceName(),
-                        () -> resource.configs().stream().map(each -> ConfigOperation.ofCode(each.configOperation())
-                                + " " + setting(resource.resourceType(), each.name(), each.value())))),
+                        () -> resource.configs().stream().map(each -> operation(resource.resourceType(), each)))),
                 (response, result) -> response.responses()
                         .forEach(each -> result.accept(each.resourceType() + ":" + each.resourceName(), each)));
     }
@@ -68,7 +72,7 @@ final class ClusterAuditRules {
     static AuditRule<UpdateFeaturesRequest, UpdateFeaturesResponse> updateFeatures() {
         return new AuditRule<>((request, access) -> request.validateOnly() ? Stream.empty()
                 : request.featureUpdates().stream().map(each -> AuditedChange.of("FEATURE", each.feature(),
-                        () -> Stream.of("level=" + each.maxVersionLevel()))),
+                        () -> Stream.of("level=" + each.maxVersionLevel(), "type=" + upgradeType(each)))),
                 (response, result) -> response.results()
                         .forEach(each -> result.accept(each.feature(), each)));
     }
@@ -82,11 +86,21 @@ final class ClusterAuditRules {
     }
 
     static AuditRule<AddRaftVoterRequest, AddRaftVoterResponse> addRaftVoter() {
-        return new AuditRule<>((request, access) -> node("CONTROLLER", request.voterId()));
+        return new AuditRule<>((request, access) -> Stream.of(AuditedChange.of("CONTROLLER",
+                Integer.toString(request.voterId()), () -> Stream.concat(
+                        Stream.of("directoryId=" + request.voterDirectoryId()),
+                        request.listeners().stream().map(each -> "endpoint=" + each.host() + ":" + each.port())))));
     }
 
     static AuditRule<RemoveRaftVoterRequest, RemoveRaftVoterResponse> removeRaftVoter() {
-        return new AuditRule<>((request, access) -> node("CONTROLLER", request.voterId()));
+        return new AuditRule<>((request, access) -> Stream.of(AuditedChange.of("CONTROLLER",
+                Integer.toString(request.voterId()), () -> Stream.of("directoryId=" + request.voterDirectoryId()))));
+    }
+
+    private static String operation(byte resourceType, IncrementalAlterConfigsRequest.AlterableConfig config) {
+        ConfigOperation operation = ConfigOperation.ofCode(config.configOperation());
+        String value = operation == ConfigOperation.DELETE ? null : config.value();
+        return operation + " " + setting(resourceType, config.name(), value);
     }
 
     /** Formats a setting. Hides passwords, URLs (which can contain credentials) and the values of unknown keys. */
@@ -98,7 +112,23 @@ final class ClusterAuditRules {
             default -> ConfigDefinition.BROKER.find(name).or(() -> ListenerKey.parse(name).map(ListenerKey::key));
         };
         boolean isShown = key.map(known -> !known.sensitive()).orElse(resourceType == ConfigResource.BROKER_LOGGER);
-        return value == null ? name : name + "=" + (isShown && !value.contains("://") ? value.strip() : "[hidden]");
+        return value == null ? name : name + "=" + (isShown && !value.contains("://") ? parsed(key, value) : HIDDEN);
+    }
+
+    /** The parsed value, so that padding such as leading zeros cannot push the value beyond the length limit. */
+    private static String parsed(Optional<ConfigKey> key, String value) {
+        try {
+            return key.map(known -> ConfigTexts.of(known.type().parse(value))).orElse(value.strip());
+        } catch (IllegalArgumentException e) {
+            // APPEND and SUBTRACT accept empty list items. Any other invalid value may be a misplaced secret.
+            return key.orElseThrow().type() != ConfigType.LIST ? HIDDEN : Stream.of(value.split(","))
+                    .map(String::strip).distinct().collect(Collectors.joining(","));
+        }
+    }
+
+    private static String upgradeType(UpdateFeaturesRequest.FeatureUpdateKey update) {
+        return update.allowDowngrade() ? "SAFE_DOWNGRADE"
+                : SecurityAuditRules.nameOf(update.upgradeType(), "UPGRADE", "SAFE_DOWNGRADE", "UNSAFE_DOWNGRADE");
     }
 
     private static AuditedChange config(byte type, String name, Supplier<Stream<String>> details) {
@@ -111,7 +141,7 @@ final class ClusterAuditRules {
             default -> "UNKNOWN";
         };
         return new AuditedChange(type + ":" + name, typeName, name, details,
-                new ConfigResource(type, name).isKnownType());
+                new ConfigResource(type, name).isKnownType(), AuditEvent.Kind.CHANGE);
     }
 
     private static <P> String entity(List<P> parts, Function<P, String> type, Function<P, @Nullable String> name) {

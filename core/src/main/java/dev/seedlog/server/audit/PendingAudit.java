@@ -4,7 +4,6 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.security.AuditEvent;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.ClientAccess;
-import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.CreateTopicsRequest;
@@ -31,7 +30,6 @@ public final class PendingAudit {
     private final AuditLog log;
     private final AuditRule<?, ?> rule;
     private final AuditEvent.Source source;
-    private final AuditEvent.Kind kind;
     /** Empty once the changes have been logged. */
     private List<AuditedChange> changes;
 
@@ -39,7 +37,6 @@ public final class PendingAudit {
         this.log = log;
         this.rule = rule;
         this.source = AuditEvent.Source.of(context);
-        this.kind = context.api() == Api.OFFSET_COMMIT ? AuditEvent.Kind.OFFSET_COMMIT : AuditEvent.Kind.CHANGE;
         this.changes = changes;
     }
 
@@ -70,14 +67,22 @@ public final class PendingAudit {
             overall.add(response);
             rule.forEachResult(response, (key, result) -> byKey.computeIfAbsent(key, k -> new Outcome()).add(result));
         }
-        finished.forEach(change -> log(change, byKey.getOrDefault(change.key(), overall)));
+        Map<String, List<String>> lastDetails = new TreeMap<>();
+        for (AuditedChange change : finished) {
+            describe(change, byKey.getOrDefault(change.key(), overall), event -> {
+                // Only a repetition of the key's previous event is omitted, because the order of changes can matter.
+                if (!event.details().equals(lastDetails.put(change.key(), event.details()))) {
+                    log.add(event);
+                }
+            });
+        }
     }
 
-    private void log(AuditedChange change, Outcome outcome) {
+    private void describe(AuditedChange change, Outcome outcome, Consumer<AuditEvent> events) {
         String text = outcome.toString();
         if (!outcome.errors.contains(ErrorCode.NONE) && !(change.isAuthorized() && outcome.isUncertain())) {
             // The details are omitted, because a rejected value may be a misplaced secret.
-            log.add(new AuditEvent(AuditEvent.Kind.REJECTED, source, "", change.resource(), text, List.of()));
+            events.accept(new AuditEvent(AuditEvent.Kind.REJECTED, source, "", change.resource(), text, List.of()));
             return;
         }
         Iterator<String> details =
@@ -87,8 +92,8 @@ public final class PendingAudit {
             while (details.hasNext() && part.size() < DETAILS_PER_EVENT) {
                 part.add(details.next());
             }
-            log.add(new AuditEvent(kind, source, "", change.resource(), text, part));
-        } while (details.hasNext() && kind == AuditEvent.Kind.CHANGE);
+            events.accept(new AuditEvent(change.kind(), source, "", change.resource(), text, part));
+        } while (details.hasNext() && change.kind() == AuditEvent.Kind.CHANGE);
     }
 
     /** The distinct error codes for a resource. A topic has several codes if its partitions had different results. */

@@ -107,7 +107,7 @@ final class SecurityAuditRules {
     }
 
     /** Names a protocol code, given the names of the codes from 1 upward. */
-    private static String nameOf(byte code, String... names) {
+    static String nameOf(byte code, String... names) {
         return code >= 1 && code <= names.length ? names[code - 1] : "UNKNOWN";
     }
 

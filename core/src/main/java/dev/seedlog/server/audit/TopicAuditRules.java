@@ -2,6 +2,7 @@ package dev.seedlog.server.audit;
 
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.server.security.ClientAccess;
+import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.extension.BalancerRequestField;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
@@ -20,10 +21,15 @@ import dev.seedlog.wire.message.ElectLeadersResponse;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
 import dev.seedlog.wire.message.WriteTxnMarkersResponse;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Audit rules for the APIs that change topics and partitions. */
 final class TopicAuditRules {
+
+    private static final Pattern UNSET_BALANCER_FIELD =
+            Pattern.compile("topic=|replicas=\\[]|(broker|partition|replicationFactor)=-1|(force|keepVoter)=false");
 
     private TopicAuditRules() {
     }
@@ -63,7 +69,7 @@ final class TopicAuditRules {
     static AuditRule<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> alterReplicaLogDirs() {
         return new AuditRule<>((request, access) -> request.dirs().stream()
                 .flatMap(dir -> dir.topics().stream().map(each -> topic(each.name(),
-                        () -> Stream.of(dir.path(), "partitions=" + each.partitions())))),
+                        () -> partitions("directory=" + dir.path(), each.partitions())))),
                 (response, result) -> response.results()
                         .forEach(each -> result.accept(each.topicName(), each)));
     }
@@ -86,8 +92,8 @@ final class TopicAuditRules {
         return new AuditRule<>((request, access) -> access.clientId().startsWith("broker-") && access.isNode()
                 ? Stream.empty()
                 : request.markers().stream().flatMap(marker -> marker.topics().stream()
-                        .map(each -> topic(each.name(), () -> Stream.of("producerId=" + marker.producerId(),
-                                "commit=" + marker.transactionResult(), "partitions=" + each.partitionIndexes())))),
+                        .map(each -> topic(each.name(), () -> partitions("producerId=" + marker.producerId()
+                                + " commit=" + marker.transactionResult(), each.partitionIndexes())))),
                 (response, result) -> response.markers().stream().flatMap(marker -> marker.topics().stream())
                         .forEach(each -> result.accept(each.name(), each)));
     }
@@ -112,7 +118,7 @@ final class TopicAuditRules {
         String type = request.electionType() == 0 ? "type=PREFERRED" : "type=UNCLEAN";
         var topics = request.topicPartitions();
         return topics == null ? Stream.of(topic("*", () -> Stream.of(type))) : topics.stream()
-                .map(each -> topic(each.topic(), () -> Stream.of(type, "partitions=" + each.partitions())));
+                .map(each -> topic(each.topic(), () -> partitions(type, each.partitions())));
     }
 
     private static Stream<AuditedChange> reassignments(AlterPartitionReassignmentsRequest request) {
@@ -125,7 +131,14 @@ final class TopicAuditRules {
         return !goal.isExecuted() ? Stream.empty() : Stream.of(AuditedChange.of("BALANCER", goal.action(),
                 () -> Stream.of("broker=" + goal.brokerId(), "topic=" + goal.topic(), "partition=" + goal.partition(),
                         "replicas=" + goal.replicas(), "replicationFactor=" + goal.replicationFactor(),
-                        "force=" + goal.isForced())));
+                        "force=" + goal.isForced(), "keepVoter=" + goal.keepsVoter())
+                        .filter(detail -> !UNSET_BALANCER_FIELD.matcher(detail).matches())));
+    }
+
+    /** Lists each partition as a separate detail, because a long list would be truncated. */
+    private static Stream<String> partitions(String action, IntList partitions) {
+        return Stream.concat(Stream.of(action),
+                IntStream.range(0, partitions.size()).mapToObj(i -> "partition=" + partitions.get(i)));
     }
 
     private static AuditedChange topic(String name, Supplier<Stream<String>> details) {

@@ -57,6 +57,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private boolean readsHeld;
     private boolean draining;
     private boolean closed;
+    /** The reason to audit if the connection closes with a TLS failure. */
+    private String tlsFailure = "the TLS handshake or session failed or timed out";
     private @Nullable Timer muted;
     /** The frame that is read again when the connection is no longer muted. */
     private @Nullable BufferSlice postponed;
@@ -277,11 +279,16 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     @Override
+    public void onRejected(String reason) {
+        tlsFailure = reason;
+    }
+
+    @Override
     public void onClosed(CloseReason why) {
         if (!closed) {
             if (why == CloseReason.TLS_FAILED) {
                 metrics.authentications().failed(false);
-                host.authenticationFailed(this, "", "TLS", "the TLS handshake or session failed");
+                host.authenticationFailed(this, "", "TLS", tlsFailure);
             }
             ended();
         }

@@ -21,8 +21,10 @@ import java.util.function.UnaryOperator;
 public record AuditEvent(Kind kind, Source source, String operation, String resource, String outcome,
         List<String> details) {
 
-    /** Longer values are truncated, because clients control their length. */
+    /** The maximum length of a value after escaping. Longer values are truncated, because clients control them. */
     public static final int MAX_VALUE_LENGTH = 512;
+
+    private static final int UNICODE_ESCAPE_LENGTH = 6;
 
     /** The type of an event. */
     public enum Kind {
@@ -32,6 +34,8 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
         REJECTED,
         /** An offset commit from outside the group: an offset reset, or a consumer with a manual assignment. */
         OFFSET_COMMIT,
+        /** A group member's departure, requested by the member itself or by any client that knows its member id. */
+        MEMBER_LEAVE,
         /** A failed SASL or TLS authentication. */
         AUTHENTICATION,
         /** An operation that the authorizer denied. */
@@ -69,7 +73,21 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
     }
 
     private static String truncate(String text) {
-        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
+        int escapedLength = 0;
+        for (int i = 0; i < text.length(); i++) {
+            escapedLength += escapedLength(text.charAt(i));
+            if (escapedLength > MAX_VALUE_LENGTH) {
+                return text.substring(0, i) + "...";
+            }
+        }
+        return text;
+    }
+
+    private static int escapedLength(char character) {
+        if (character == '"' || character == '\\') {
+            return 2;
+        }
+        return character < ' ' || character > '~' ? UNICODE_ESCAPE_LENGTH : 1;
     }
 
     /** The user whose limits this event counts against: the authenticated principal, or else the client address. */
@@ -115,12 +133,10 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
         StringBuilder quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
-            if (character == '"' || character == '\\') {
-                quoted.append('\\').append(character);
-            } else if (character < ' ' || character > '~') {
-                quoted.append("\\u").append(HexFormat.of().toHexDigits(character));
-            } else {
-                quoted.append(character);
+            switch (escapedLength(character)) {
+                case 1 -> quoted.append(character);
+                case 2 -> quoted.append('\\').append(character);
+                default -> quoted.append("\\u").append(HexFormat.of().toHexDigits(character));
             }
         }
         return quoted.append('"').toString();

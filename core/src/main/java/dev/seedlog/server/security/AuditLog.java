@@ -9,7 +9,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.collections.IntHashSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * a separate limit for each combination of user, API and event kind. For example, a flood of denied Metadata requests
  * hides neither another user's denials nor the same user's denied DeleteTopics request. Duplicates and events above the
  * limit are counted, and summarized after at most a minute.
+ *
+ * <p>Offset commits and member departures change a group, so they are also limited and summarized per group. The
+ * summary describes the last suppressed event, so earlier harmless commits do not hide an offset reset.
  *
  * <p>Timers and return values do not depend on the log level, so the log level cannot change a simulation.
  */
@@ -35,6 +40,9 @@ public final class AuditLog {
     private static final Logger AUDIT = LoggerFactory.getLogger(AUDIT_LOGGER);
     private static final int MAX_EVENTS_PER_ACCOUNT = 100;
     private static final int MAX_ACCOUNTS = 256;
+    private static final int MAX_COMMITS_PER_GROUP = 5;
+    private static final int MAX_GROUPS_PER_ACCOUNT = 100;
+    private static final int MAX_GROUP_ACCOUNTS = 512;
     private static final long PERIOD_NANOS = Nanos.ofSeconds(60);
 
     private final Clock clock;
@@ -42,23 +50,43 @@ public final class AuditLog {
     /** The accounts of the current period, least recently used first. */
     private final Map<String, Account> accounts = new LinkedHashMap<>();
     private long periodEndNanos = Long.MIN_VALUE;
+    /** The number of group accounts that were created in the current period. */
+    private int groupAccounts;
 
-    /** The rate limit state for one user, API and event kind. */
+    /** The rate limit state for one user, API and event kind, and optionally for one group. */
     private static final class Account {
         private final AuditEvent.Kind kind;
-        private final AuditEvent.Source source;
-        /** Hashes of the logged events, so that the account retains no resource names. */
+        /** The group's resource name, or empty if the account covers many resources. */
+        private final String group;
+        private final Map<String, Account> groups = new TreeMap<>();
+        /** Hashes of the logged events, so that the account retains no details. */
         private final IntHashSet logged = new IntHashSet();
         private long suppressed;
+        /** The summary of the suppressed events, or null if there are none. */
+        private @Nullable AuditEvent summary;
 
-        private Account(AuditEvent first) {
-            kind = first.kind();
-            source = first.source();
+        private Account(AuditEvent.Kind kind, String group) {
+            this.kind = kind;
+            this.group = group;
+        }
+
+        private boolean admit(AuditEvent event) {
+            int limit = kind == AuditEvent.Kind.OFFSET_COMMIT && !group.isEmpty() ? MAX_COMMITS_PER_GROUP
+                    : MAX_EVENTS_PER_ACCOUNT;
+            if (logged.size() < limit && logged.add(hash(event))) {
+                return true;
+            }
+            suppressed++;
+            String count = "count=" + suppressed;
+            summary = new AuditEvent(kind, event.source(), "", group, "SUPPRESSED", group.isEmpty() ? List.of(count)
+                    : List.of(count, "last=" + event.outcome() + " " + event.details()));
+            return false;
         }
 
         private void summarize() {
-            if (suppressed > 0) {
-                log(new AuditEvent(kind, source, "", "", "SUPPRESSED", List.of("count=" + suppressed)));
+            groups.values().forEach(Account::summarize);
+            if (summary != null) {
+                log(summary);
             }
         }
     }
@@ -87,6 +115,7 @@ public final class AuditLog {
     public void flush() {
         accounts.values().forEach(Account::summarize);
         accounts.clear();
+        groupAccounts = 0;
         summary.stop();
     }
 
@@ -96,23 +125,31 @@ public final class AuditLog {
             flush();
             periodEndNanos = nowNanos + PERIOD_NANOS;
         }
-        Account account = accountOf(event);
-        if (account.logged.size() < MAX_EVENTS_PER_ACCOUNT && account.logged.add(hash(event))) {
+        if (groupAccountOf(accountOf(event), event).admit(event)) {
             return true;
         }
-        account.suppressed++;
         if (!summary.armed()) {
             summary.startIn(periodEndNanos - nowNanos);
         }
         return false;
     }
 
-    /** Ignores committed offsets, which differ in every commit from a consumer. */
     private static int hash(AuditEvent event) {
-        String details = event.kind() == AuditEvent.Kind.OFFSET_COMMIT ? "" : event.details().toString();
         return Hashing.xxh3_64().hashCharsToInt(
                 String.join(" ", event.source().address(), event.operation(), event.resource(), event.outcome(),
-                        details));
+                        event.details().toString()));
+    }
+
+    /** The account for an event's group. Falls back to the parent for other events, or if there are too many groups. */
+    private Account groupAccountOf(Account parent, AuditEvent event) {
+        boolean isPerGroup =
+                event.kind() == AuditEvent.Kind.OFFSET_COMMIT || event.kind() == AuditEvent.Kind.MEMBER_LEAVE;
+        if (isPerGroup && groupAccounts < MAX_GROUP_ACCOUNTS && parent.groups.size() < MAX_GROUPS_PER_ACCOUNT
+                && !parent.groups.containsKey(event.resource())) {
+            parent.groups.put(event.resource(), new Account(event.kind(), event.resource()));
+            groupAccounts++;
+        }
+        return parent.groups.getOrDefault(event.resource(), parent);
     }
 
     /** A full table evicts an account, because rejecting the new account would hide that user's events. */
@@ -121,7 +158,7 @@ public final class AuditLog {
                 event.source().principal());
         Account account = accounts.remove(key);
         if (account == null) {
-            account = new Account(event);
+            account = new Account(event.kind(), "");
         }
         if (accounts.size() == MAX_ACCOUNTS) {
             Iterator<Account> oldest = accounts.values().iterator();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.logging.CollectedLog;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
@@ -52,6 +53,21 @@ class ChangingVotersTest {
         assertNotEquals(lost, voters.directory(broker, 2));
         cluster.node(1).powerCut();
         createTopicThrough(cluster.node(4), "second");
+    }
+
+    @Test
+    void voterChangesAreAudited() {
+        start();
+        try (CollectedLog log = new CollectedLog("audit")) {
+            add(2);
+            Uuid directory = voters.directory(broker, 2);
+            voters.remove(broker, 2, directory);
+            for (String api : List.of("AddRaftVoter", "RemoveRaftVoter")) {
+                String expected = ".*" + api + ".*CONTROLLER:2.*SUCCESS.*directoryId=" + directory + ".*";
+                assertEquals(2, log.lines().stream().filter(line -> line.matches(expected)).count(),
+                        "the broker and the controller each record the change: " + log.lines());
+            }
+        }
     }
 
     @Test

@@ -12,11 +12,13 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.logging.CollectedLog;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.server.audit.AuditRules;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.workload.hostile.ExtremeValues;
@@ -103,6 +105,40 @@ class EveryVersionTest {
     @Test
     void validRequestsToAControllerSucceed() {
         assertValidRequestsSucceed(controller());
+    }
+
+    @Test
+    void everyAuditedRequestIsRecordedWithItsResource() {
+        List<String> missing = new ArrayList<>();
+        for (ValidValues.Step step : served(broker())) {
+            if (AuditRules.of(step.api()) == null && auditDetail(step.api()).isEmpty()) {
+                continue;
+            }
+            ValidValues values = prepared(broker(), step.api());
+            values.put(-1, step.api().apiName() + ".memberEpoch");
+            boolean isRejected = unavoidableError(broker(), step) != ErrorCode.NONE;
+            // Identical rejections are only recorded once a minute.
+            cluster.runFor(Duration.ofSeconds(isRejected ? 60 : 0));
+            String expected = ".*User:admin.*request=\"" + step.api().apiName() + "\" resource=\"[A-Z_]+:[^\"].*"
+                    + auditDetail(step.api()) + ".*";
+            try (CollectedLog log = new CollectedLog("audit")) {
+                send(broker(), step.api(), step.version(), values);
+                if (log.lines().stream().noneMatch(line -> line.matches(expected))) {
+                    missing.add(step + ": " + log.lines());
+                }
+            }
+        }
+        assertEquals("", String.join("\n", missing));
+    }
+
+    private static String auditDetail(Api api) {
+        return switch (api) {
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT, OFFSET_DELETE -> "SUCCESS.*topic=orders.*partition=0";
+            case LEAVE_GROUP, CONSUMER_GROUP_HEARTBEAT -> "SUCCESS.*memberId=";
+            case ALTER_REPLICA_LOG_DIRS -> "SUCCESS.*directory=/data.*partition=0";
+            case UPDATE_FEATURES -> "SUCCESS.*level=.*type=UPGRADE";
+            default -> "";
+        };
     }
 
     @Test

@@ -19,20 +19,27 @@ import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterConfigsRequest;
 import dev.seedlog.wire.message.AlterConfigsResponse;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import dev.seedlog.wire.message.CreateDelegationTokenRequest;
 import dev.seedlog.wire.message.CreateDelegationTokenResponse;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.ExpireDelegationTokenRequest;
 import dev.seedlog.wire.message.ExpireDelegationTokenResponse;
+import dev.seedlog.wire.message.LeaveGroupRequest;
+import dev.seedlog.wire.message.LeaveGroupResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetCommitResponse;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -176,5 +183,64 @@ class AuditLogTest extends SingleNodeTest {
         assertLinesMatch(List.of(".*DEBUG.*ALLOWED.*WRITE.*TOPIC:t.*", ".*DEBUG.*ALLOWED.*READ.*TOPIC:t.*"),
                 CollectedLog.printed(AuditLog.AUTHORIZER_LOGGER, Level.DEBUG, work).lines()
                         .filter(line -> line.contains("User:admin")).toList());
+    }
+
+    @Test
+    void duplicatesInARequestAreMerged() {
+        var member = LeaveGroupRequest.MemberIdentity.builder().memberId("").groupInstanceId("i").build();
+        try (CollectedLog log = new CollectedLog("audit")) {
+            connect("admin", "x").call(Api.LEAVE_GROUP, 3, LeaveGroupRequest.builder().groupId("g")
+                    .members(Collections.nCopies(30, member)).build(), LeaveGroupResponse::read);
+            assertLines(1, log, "CHANGE", "GROUP:g", "instanceId=i");
+        }
+    }
+
+    @Test
+    void aLeavingHeartbeatIsRecorded() {
+        try (CollectedLog log = new CollectedLog("audit")) {
+            for (int epoch : List.of(1, -1)) {
+                connect("admin", "x").call(Api.CONSUMER_GROUP_HEARTBEAT, 1, ConsumerGroupHeartbeatRequest.builder()
+                        .groupId("g").memberId("m" + epoch).memberEpoch(epoch).build(),
+                        ConsumerGroupHeartbeatResponse::read);
+            }
+            assertLines(1, log, "GROUP:g");
+            assertLines(1, log, "MEMBER_LEAVE", "memberId=m-1");
+        }
+    }
+
+    @Test
+    void earlierCommitsDoNotHideAnOffsetReset() {
+        WireClient admin = connect("admin", "x");
+        describe(admin, Stream.of("t"));
+        try (CollectedLog log = new CollectedLog("audit")) {
+            IntStream.range(1, 200).forEach(offset -> commit(admin, "busy", offset));
+            commit(admin, "busy", 0);
+            commit(admin, "quiet", 7);
+            commit(admin, "quiet", 0);
+            assertLines(1, log, "GROUP:quiet", "offset=0");
+            cluster.runFor(Duration.ofSeconds(61));
+            assertLines(1, log, "GROUP:busy", "SUPPRESSED", "count=195", "offset=0");
+        }
+    }
+
+    private static void commit(WireClient from, String group, long offset) {
+        var partition = OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedOffset(offset).build();
+        var topic = OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(partition));
+        from.call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId(group).topics(List.of(topic.build()))
+                .build(), OffsetCommitResponse::read);
+    }
+
+    @Test
+    void paddingDoesNotHideAConfigurationValue() {
+        WireClient admin = connect("admin", "x");
+        describe(admin, Stream.of("t"));
+        var config = AlterConfigsRequest.AlterableConfig.builder().name("retention.ms").value("0".repeat(600) + "1");
+        var topic = AlterConfigsRequest.AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC)
+                .resourceName("t").configs(List.of(config.build())).build();
+        try (CollectedLog log = new CollectedLog("audit")) {
+            admin.call(Api.ALTER_CONFIGS, 2, AlterConfigsRequest.builder().resources(List.of(topic)).build(),
+                    AlterConfigsResponse::read);
+            assertLines(1, log, "CLIENTS", "\"retention.ms=1\"");
+        }
     }
 }
