@@ -5,7 +5,10 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.node.DiscardCorruptProgram;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,8 +49,10 @@ public final class DiscardCorruptCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         return OfflineTool.exitStatusOf(spec, () -> {
             NodeConfig config = options.configure(System.getenv(), spec.commandLine().getErr());
+            List<String> output = new CopyOnWriteArrayList<>();
+            Consumer<String> print = out::println;
             OfflineTool.runAudited("discard-corrupt", "PARTITION:" + partition, execute, config,
-                    new DiscardCorruptProgram(config, partition, execute, out::println));
+                    new DiscardCorruptProgram(config, partition, execute, print.andThen(output::add)), output);
         });
     }
 }

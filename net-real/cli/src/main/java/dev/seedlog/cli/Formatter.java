@@ -28,7 +28,7 @@ final class Formatter {
      * @throws IOException if formatting fails
      */
     static void format(NodeConfig config, FormatProgram program) throws IOException {
-        OfflineTool.runAudited("format", "NODE:" + config.nodeId(), true, config, program);
+        OfflineTool.runAudited("format", "NODE:" + config.nodeId(), true, config, program, List.of());
     }
 
     /** Whether a node has been formatted. */

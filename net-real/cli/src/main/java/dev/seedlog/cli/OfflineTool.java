@@ -13,12 +13,14 @@ import dev.seedlog.server.security.AuditEvent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs an offline tool on a stopped node's log directories. */
 final class OfflineTool {
 
     private static final long TIMEOUT_MS = 600_000;
+    private static final int MAX_AUDITED_LINES = 200;
 
     /** The body of an offline command. */
     interface Work {
@@ -74,22 +76,32 @@ final class OfflineTool {
         }
     }
 
-    /** Like {@link #run}, but also records the command in the audit log unless the command is a dry run. */
-    static void runAudited(String name, String resource, boolean isExecuted, NodeConfig config, NodeProgram program)
-            throws IOException {
+    /**
+     * Like {@link #run}, but also records the command in the audit log unless the command is a dry run.
+     *
+     * @param output a thread-safe list to which the program adds its output, which becomes the event's details
+     */
+    static void runAudited(String name, String resource, boolean isExecuted, NodeConfig config, NodeProgram program,
+            List<String> output) throws IOException {
         if (!isExecuted || config.config().getString(BrokerConfigKeys.SEEDLOG_AUDIT_LOG_DIR) == null) {
             run(name, config, program);
             return;
         }
         AuditOutput audit = AuditOutput.open(config);
         String outcome = "FAILED";
+        String failure = "";
         try {
             run(name, config, program);
             outcome = "SUCCESS";
+        } catch (IOException | ConfigException e) {
+            failure = String.valueOf(e.getMessage());
+            throw e;
         } finally {
             AuditEvent.Source source =
                     new AuditEvent.Source("OS:" + System.getProperty("user.name"), "local", "", "", "seedlog " + name);
-            AuditOutput.offer(new AuditEvent(AuditEvent.Kind.CHANGE, source, "", resource, outcome, List.of()));
+            List<String> details = Stream.concat(output.stream().limit(MAX_AUDITED_LINES), Stream.of(failure))
+                    .map(String::strip).filter(line -> !line.isEmpty()).toList();
+            AuditOutput.offer(new AuditEvent(AuditEvent.Kind.CHANGE, source, "", resource, outcome, details));
             audit.close();
         }
     }

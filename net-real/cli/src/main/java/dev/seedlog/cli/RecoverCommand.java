@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,8 +73,10 @@ public final class RecoverCommand implements Callable<Integer> {
             NodeConfig config = options.configure(environment, err);
             RecoverOptions recover = new RecoverOptions(sources.stream().map(each -> named(each, config)).toList(),
                     chosen == null ? null : named(chosen, config), execute);
+            List<String> output = new CopyOnWriteArrayList<>();
+            Consumer<String> print = out::println;
             OfflineTool.runAudited("recover", "NODE:" + config.nodeId(), execute, config,
-                    new RecoverProgram(config, CodecInstances.fastest(), recover, out::println));
+                    new RecoverProgram(config, CodecInstances.fastest(), recover, print.andThen(output::add)), output);
         });
     }
 

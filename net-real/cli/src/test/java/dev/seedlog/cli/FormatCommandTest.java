@@ -63,6 +63,16 @@ class FormatCommandTest {
     }
 
     @Test
+    void aFailedOfflineCommandIsAuditedWithItsReason() throws IOException {
+        for (String cluster : List.of("first", "second")) {
+            format("--cluster-id", cluster, "--dir", folder.resolve("data").toString(), "-o",
+                    "seedlog.audit.log.dir=" + folder);
+        }
+        assertLinesMatch(List.of(".*OS:.*NODE:2.*SUCCESS.*", ".*FAILED.*already formatted.*"),
+                Files.readAllLines(folder.resolve("changes.log")));
+    }
+
+    @Test
     void theFeaturesAreThoseOfTheReleaseUnlessTheyAreSet() throws IOException {
         long asNew = formattedSize("a");
         long withoutStreams = formattedSize("b", "--feature", "streams.version=0");
