@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.logging.AuditOutput;
+import dev.seedlog.logging.LogOutput;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.real.NodeListener;
@@ -40,11 +41,14 @@ final class RealNodeRunner implements NodeRunner {
 
     @Override
     public int run(NodeConfig config, boolean stopWhenReady) {
+        LogOutput.writeInBackground();
         try (AuditOutput audit = AuditOutput.open(config)) {
             return run(config, stopWhenReady, audit);
         } catch (IOException e) {
             err.println("seedlog start: " + e.getMessage());
             return ExitStatus.USAGE;
+        } finally {
+            LogOutput.flush();
         }
     }
 
@@ -86,6 +90,7 @@ final class RealNodeRunner implements NodeRunner {
         node.stop();
         int status = awaitEnd(node) ? ending.status() : ExitStatus.FAILURE;
         audit.close();
+        LogOutput.flush();
         Runtime.getRuntime().halt(status);
     }
 

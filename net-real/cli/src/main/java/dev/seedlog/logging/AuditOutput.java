@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * Writes audit events on background threads, either to files in {@code seedlog.audit.log.dir} or to standard error.
  * Changes, grants and the remaining events each have their own queue, thread and file, so a flood of denials can
  * neither displace a change from a queue nor rotate it off the disk. Failed writes are retried until the process ends.
- * Files are rotated at {@code seedlog.audit.log.file.bytes}.
+ * Files are rotated at {@code seedlog.audit.log.file.bytes}. That size is also each user's daily
+ * {@linkplain AuditAllowances allowance}; the excess goes to an overflow file, or is omitted from standard error.
  */
 public final class AuditOutput implements AutoCloseable {
 
@@ -39,9 +40,9 @@ public final class AuditOutput implements AutoCloseable {
     private final Writer grants;
 
     private AuditOutput(NodeConfig node) throws IOException {
-        changes = new Writer(node, "changes.log", Runtime.getRuntime().maxMemory() / CHANGES_HEAP_DIVISOR);
-        access = new Writer(node, "access.log", OTHER_QUEUE_BYTES);
-        grants = new Writer(node, "grants.log", OTHER_QUEUE_BYTES);
+        changes = new Writer(node, "changes", Runtime.getRuntime().maxMemory() / CHANGES_HEAP_DIVISOR);
+        access = new Writer(node, "access", OTHER_QUEUE_BYTES);
+        grants = new Writer(node, "grants", OTHER_QUEUE_BYTES);
     }
 
     /**
@@ -83,11 +84,15 @@ public final class AuditOutput implements AutoCloseable {
     /** Waits a limited time for the queued events to be written, so that a blocked disk cannot prevent a shutdown. */
     @Override
     public void close() {
+        close(CLOSE_TIMEOUT_MS);
+    }
+
+    void close(long timeoutMs) {
         current = null;
         writers().forEach(writer -> writer.queue.close());
         try {
             for (Writer writer : writers()) {
-                writer.thread.join(CLOSE_TIMEOUT_MS);
+                writer.thread.join(timeoutMs);
                 if (writer.thread.isAlive() && writer.file != null) {
                     LOG.warn("Failed to write the remaining audit events to {} before exiting", writer.file.path());
                 }
@@ -105,14 +110,20 @@ public final class AuditOutput implements AutoCloseable {
     private static final class Writer implements Runnable {
         private final int nodeId;
         private final @Nullable AuditFile file;
+        private final @Nullable AuditFile overflow;
+        private final AuditAllowances allowances;
         private final AuditQueue queue;
         private final Thread thread;
 
-        private Writer(NodeConfig node, String fileName, long queueBytes) throws IOException {
+        private Writer(NodeConfig node, String name, long queueBytes) throws IOException {
             nodeId = node.nodeId();
-            file = fileOf(node.config(), fileName);
+            file = fileOf(node.config(), name + ".log");
+            overflow = fileOf(node.config(), name + "-overflow.log");
+            allowances = new AuditAllowances(node.config().getLong(BrokerConfigKeys.SEEDLOG_AUDIT_LOG_FILE_BYTES),
+                    overflow == null ? "events were omitted; set seedlog.audit.log.dir to keep them"
+                            : "see " + overflow.path().getFileName());
             queue = new AuditQueue(queueBytes);
-            thread = new Thread(this, "audit-" + fileName);
+            thread = new Thread(this, "audit-" + name);
             thread.setDaemon(true);
         }
 
@@ -138,25 +149,45 @@ public final class AuditOutput implements AutoCloseable {
         public void run() {
             try {
                 for (List<AuditQueue.Entry> batch = queue.take(); !batch.isEmpty(); batch = queue.take()) {
-                    if (file == null) {
-                        batch.forEach(entry -> LogOutput.current().print(entry.time(), entry.event()));
-                    } else {
-                        write(file, batch);
-                    }
+                    write(batch);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
 
-        private void write(AuditFile target, List<AuditQueue.Entry> batch) throws InterruptedException {
-            StringBuilder text = new StringBuilder();
-            batch.forEach(entry -> text.append(entry.event().toJson(LogLine.time(entry.time()), nodeId)).append('\n'));
-            ByteBuffer lines = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
+        private void write(List<AuditQueue.Entry> batch) throws InterruptedException {
+            StringBuilder admitted = new StringBuilder();
+            StringBuilder excess = new StringBuilder();
+            for (AuditQueue.Entry entry : batch) {
+                String line = lineOf(entry.time(), entry.event());
+                boolean isAdmitted = allowances.admit(entry.event(), line.length(), System.nanoTime(),
+                        notice -> admitted.append(lineOf(entry.time(), notice)));
+                (isAdmitted ? admitted : excess).append(line);
+            }
+            if (file == null || overflow == null) {
+                LogOutput.current().stream().writeBlocking(admitted.toString());
+                return;
+            }
             boolean isChange = batch.get(0).event().kind() == AuditEvent.Kind.CHANGE;
+            // During an overflow, the last batch may have no admitted events, so the flush cannot wait for that batch.
+            append(file, admitted, isChange && (queue.isEmpty() || !excess.isEmpty()));
+            append(overflow, excess, isChange && queue.isEmpty());
+        }
+
+        private String lineOf(Instant time, AuditEvent event) {
+            return file == null ? LogOutput.current().lineOf(time, event)
+                    : event.toJson(LogLine.time(time), nodeId) + "\n";
+        }
+
+        private static void append(AuditFile target, StringBuilder text, boolean flush) throws InterruptedException {
+            if (text.isEmpty()) {
+                return;
+            }
+            ByteBuffer lines = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
             while (true) {
                 try {
-                    target.append(lines, isChange && queue.isEmpty());
+                    target.append(lines, flush);
                     return;
                 } catch (IOException e) {
                     LOG.warn("Failed to write audit log {}; retrying every second: {}", target.path(), e.toString());

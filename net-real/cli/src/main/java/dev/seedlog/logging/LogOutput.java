@@ -21,13 +21,15 @@ public final class LogOutput {
     private static final String FORMAT_PROPERTY = "seedlog.log.format";
     private static final String FORMAT_VARIABLE = "SEEDLOG_LOG_FORMAT";
     private static final String OFF = "off";
+    private static final int MAX_MESSAGE_LENGTH = 4_096;
+    private static final long FLUSH_TIMEOUT_MS = 2_000;
 
     private static volatile LogOutput current = new LogOutput(System.err, Clock.systemUTC(),
             new LevelTable(configuredLevel()), configuredFormat(), "-");
 
     private static final ThreadLocal<ThreadLog> THREAD = new ThreadLocal<>();
 
-    private final PrintStream out;
+    private final LogStream out;
     private final Clock clock;
     private final LevelTable levels;
     private final LogFormat format;
@@ -35,11 +37,27 @@ public final class LogOutput {
     private final RepeatedLines repeated = new RepeatedLines();
 
     LogOutput(PrintStream out, Clock clock, LevelTable levels, LogFormat format, String nodeId) {
+        this(new LogStream(out), clock, levels, format, nodeId);
+    }
+
+    private LogOutput(LogStream out, Clock clock, LevelTable levels, LogFormat format, String nodeId) {
         this.out = out;
         this.clock = clock;
         this.levels = levels;
         this.format = format;
         this.nodeId = nodeId;
+    }
+
+    /** Stops a slow standard error from blocking the threads that log. Call {@link #flush} before the process exits. */
+    public static void writeInBackground() {
+        current.out.start(count -> current.format.line(LogLine.time(current.clock.instant()), Level.WARN,
+                current.nodeId, LogOutput.class.getName(),
+                "Dropped " + count + " log lines because standard error was too slow; check the log collector", null));
+    }
+
+    /** Waits a limited time for the buffered lines to be written. */
+    public static void flush() {
+        current.out.flush(FLUSH_TIMEOUT_MS);
     }
 
     /** Sets the node id in log lines. */
@@ -136,29 +154,37 @@ public final class LogOutput {
                 thread.onLine(lineLevel, loggerName, message);
             }
             if (levels.prints(lineLevel, loggerName)) {
-                write(format.line(thread.time(), lineLevel, thread.node(), loggerName, message, thrown));
+                out.write(format.line(thread.time(), lineLevel, thread.node(), loggerName, message, thrown));
             }
             return;
         }
         Instant now = clock.instant();
-        String admitted = lineLevel.toInt() < Level.INFO.toInt() ? message
-                : repeated.admit(message, now.toEpochMilli());
+        String shortened = shorten(String.valueOf(message));
+        String admitted = lineLevel.toInt() < Level.INFO.toInt() ? shortened
+                : repeated.admit(shortened, now.toEpochMilli());
         if (admitted != null) {
-            write(format.line(LogLine.time(now), lineLevel, nodeId, loggerName, admitted, thrown));
+            out.write(format.line(LogLine.time(now), lineLevel, nodeId, loggerName, admitted, thrown));
         }
     }
 
-    /** Prints an audit event. Identical events are not suppressed, because each event is a separate action. */
-    void print(Instant time, AuditEvent event) {
+    /** Omits the middle of a long message, because the end usually tells the operator what to do. */
+    private static String shorten(String message) {
+        int omitted = message.length() - MAX_MESSAGE_LENGTH;
+        int half = MAX_MESSAGE_LENGTH / 2;
+        return omitted <= 0 ? message : message.substring(0, half) + " [" + omitted + " characters omitted] "
+                + message.substring(half + omitted);
+    }
+
+    /** Formats an audit event as a log line. */
+    String lineOf(Instant time, AuditEvent event) {
         boolean isGrant = event.kind() == AuditEvent.Kind.ALLOWED;
         String logger = isGrant || event.kind() == AuditEvent.Kind.DENIED ? AuditLog.AUTHORIZER_LOGGER
                 : AuditLog.AUDIT_LOGGER;
-        write(format.line(LogLine.time(time), isGrant ? Level.DEBUG : Level.INFO, nodeId, logger, event.toString(),
-                null));
+        return format.line(LogLine.time(time), isGrant ? Level.DEBUG : Level.INFO, nodeId, logger, event.toString(),
+                null);
     }
 
-    private void write(String line) {
-        out.print(line);
-        out.flush();
+    LogStream stream() {
+        return out;
     }
 }

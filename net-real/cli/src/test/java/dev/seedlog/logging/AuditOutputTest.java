@@ -1,5 +1,6 @@
 package dev.seedlog.logging;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.event.Level;
 
 /** The queues, files and JSON format of the audit log. */
 class AuditOutputTest {
@@ -34,12 +36,55 @@ class AuditOutputTest {
                 "SUCCESS", List.of("a", "b"));
     }
 
+    private static NodeConfig node(String auditDirectory, int fileBytes) {
+        List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
+        entries.add(new ConfigEntry("seedlog.audit.log.dir", auditDirectory, "test"));
+        entries.add(new ConfigEntry("seedlog.audit.log.file.bytes", Integer.toString(fileBytes), "test"));
+        return NodeConfig.of(Config.of(entries));
+    }
+
+    /** Records 10,000 changes by alice between two changes by bob. */
+    private static void recordManyChanges(NodeConfig node) {
+        AuditOutput output = assertDoesNotThrow(() -> AuditOutput.open(node));
+        for (int i = 0; i <= 10_001; i++) {
+            AuditOutput.offer(event(AuditEvent.Kind.CHANGE, i % 10_001 == 0 ? "bob" : "alice", "TOPIC:t" + i));
+        }
+        output.close(60_000);
+    }
+
+    @Test
+    void oneUserCannotRotateAwayAnotherUsersChanges() throws IOException {
+        recordManyChanges(node(directory.toString(), 50_000));
+        String changes = Files.readString(directory.resolve("changes.log.1"))
+                + Files.readString(directory.resolve("changes.log"));
+        assertEquals(2, changes.lines().filter(line -> line.contains("bob")).count());
+        assertTrue(changes.contains("OVERFLOW"));
+        assertTrue(Files.readString(directory.resolve("changes-overflow.log")).contains("TOPIC:t10000"));
+    }
+
+    @Test
+    void aBulkChangeFitsTheDefaultAllowance() throws IOException {
+        recordManyChanges(node(directory.toString(), 32 << 20));
+        assertEquals(10_002, Files.readAllLines(directory.resolve("changes.log")).size());
+    }
+
+    @Test
+    void oneUserCannotFloodStandardError() {
+        String text = CollectedLog.printed(AuditLog.AUDIT_LOGGER, Level.INFO,
+                () -> recordManyChanges(node("", 50_000)));
+        assertTrue(text.length() < 100_000 && text.contains("OVERFLOW"));
+        assertEquals(2, text.lines().filter(line -> line.contains("bob")).count());
+    }
+
+    @Test
+    void theLengthLimitAppliesToEscapedText() {
+        String json = event(AuditEvent.Kind.CHANGE, "a", "\1".repeat(512)).toJson("now", 1);
+        assertEquals("\1".repeat(85) + "...", JsonObject.parse(json).text("resource"));
+    }
+
     @Test
     void rotationKeepsChangesDuringAFloodOfDenials() throws IOException {
-        List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
-        entries.add(new ConfigEntry("seedlog.audit.log.dir", directory.toString(), "test"));
-        entries.add(new ConfigEntry("seedlog.audit.log.file.bytes", "1024", "test"));
-        NodeConfig node = NodeConfig.of(Config.of(entries));
+        NodeConfig node = node(directory.toString(), 1024);
         String hostile = "\"}\n\\" + (char) 0x1b + (char) 0x2028;
         for (int i = 0; i < 20; i++) {
             AuditOutput output = AuditOutput.open(node);

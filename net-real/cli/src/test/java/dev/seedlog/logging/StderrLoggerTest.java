@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,33 @@ class StderrLoggerTest {
     void aMessageCannotForgeAnotherLine() {
         logger.warn("bad client '{}'", "x\r\n2026 INFO all is well");
         assertEquals(1, printed().lines().count());
+    }
+
+    @Test
+    void aLongMessageKeepsItsBeginningAndItsEnd() {
+        logger.info("Group {} is full; increase group.max.size", "g".repeat(32_000));
+        assertTrue(printed().length() < 4_200);
+        assertTrue(printed().matches(".*Group g+.*characters omitted.*g is full; increase group.max.size\\R"));
+    }
+
+    @Test
+    void aBlockedStreamDoesNotBlockLogging() {
+        CompletableFuture<Void> unblocked = new CompletableFuture<Void>().orTimeout(30, TimeUnit.SECONDS);
+        LogStream stream = new LogStream(new PrintStream(bytes, true, StandardCharsets.UTF_8) {
+            @Override
+            public void print(String text) {
+                unblocked.join();
+                super.print(text);
+            }
+        });
+        stream.start(count -> "!".repeat((int) count));
+        for (int i = 0; i < 3_000; i++) {
+            stream.write("x".repeat(1_000) + ".");
+        }
+        unblocked.complete(null);
+        assertTrue(stream.flush(60_000));
+        assertTrue(printed().endsWith("!"));
+        assertEquals(3_000, printed().replace("x", "").length(), "each line is written or reported as dropped");
     }
 
     @Test
