@@ -6,6 +6,7 @@ import dev.seedlog.log.LogReader.Purpose;
 import dev.seedlog.log.config.TieringConfig;
 import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;

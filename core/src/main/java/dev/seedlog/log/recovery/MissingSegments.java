@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects segments that have disappeared from a log or have lost batches. The segments on disk are compared with the
- * log start offset and the log's stored segment list ({@link Inventory}). An offset gap between two segments also
+ * log start offset and the log's stored segment list ({@code Inventory}). An offset gap between two segments also
  * indicates a loss, unless compaction or a power failure explains the gap.
  */
 final class MissingSegments {
