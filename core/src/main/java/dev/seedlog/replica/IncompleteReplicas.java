@@ -104,11 +104,9 @@ final class IncompleteReplicas {
         return replica.assignedDirectory().equals(DirectoryIds.UNASSIGNED);
     }
 
-    /**
-     * Sends the controller any reports that are due for a replica with a log. Returns whether the replica may lead or
-     * follow.
-     */
-    boolean update(Replica replica, PartitionImage partition) {
+    /** Sends the controller any reports that are due for a replica with a log, and removes obsolete marker files. */
+    void sendReports(Replica replica) {
+        PartitionImage partition = replica.metadata();
         PartitionLog log = replica.requireLog();
         if (partition.mayBeElected(brokerId)) {
             log.corruption().setOutdated(false);
@@ -116,9 +114,9 @@ final class IncompleteReplicas {
         if (replica.lossReport() == LossReport.DEFERRED) {
             updateDeferred(replica, partition);
         }
-        if (log.corruption().isEndMissing() && mustReport(partition)) {
+        if (hasUnrecordedLoss(replica)) {
             report(replica, "its log has lost records");
-            return false;
+            return;
         }
         log.corruption().removeMissingEnd();
         boolean isIncomplete = partition.isIncomplete(brokerId);
@@ -131,12 +129,11 @@ final class IncompleteReplicas {
         if (isIncomplete && partition.elr().containsInt(brokerId)) {
             // A Kafka controller leaves the replica in the ELR, so only the INCOMPLETE directory prevents a premature
             // election.
-            return partition.isLedByOtherThan(brokerId);
+            return;
         }
         if (isIncomplete ? partition.hasLeader() : replica.lossReport() != LossReport.DEFERRED) {
             reportDirectory(replica);
         }
-        return !isIncomplete;
     }
 
     private void reportDirectory(Replica replica) {
@@ -151,6 +148,11 @@ final class IncompleteReplicas {
         boolean mayHaveOutdatedFiles = isUnassigned(replica) && (log.corruption().isOutdated() || !log.isAppendable());
         // An offline directory is reported too. Otherwise the controller could elect a replica without a usable log.
         return mayHaveOutdatedFiles && log.isOnline() ? replica.assignedDirectory() : moves.directoryOf(replica);
+    }
+
+    /** Whether the replica's log has lost records, and the controller has yet to record that in the metadata. */
+    boolean hasUnrecordedLoss(Replica replica) {
+        return replica.requireLog().corruption().isEndMissing() && mustReport(replica.metadata());
     }
 
     private boolean mustReport(PartitionImage partition) {

@@ -91,7 +91,8 @@ final class MissingDirectories {
         waiting.remove(replica);
     }
 
-    private static String markerOf(LogStore directory) {
+    /** The path of the file with which an operator confirms that a disk is lost. */
+    static String markerOf(LogStore directory) {
         return directory.path() + "/" + LogFileNames.REPLACED;
     }
 }

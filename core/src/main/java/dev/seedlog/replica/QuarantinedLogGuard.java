@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +44,12 @@ final class QuarantinedLogGuard {
         this.directories = directories;
     }
 
-    /** Whether an empty log may be created for a replica that has no log. */
-    boolean mayCreateLog(Replica replica) {
+    /** The path of a quarantined log that an empty log must not replace; null if the replica may start empty. */
+    @Nullable String findBlockingLog(Replica replica) {
         PartitionImage partition = replica.metadata();
         if (!replica.isOlderThanProcess() || !partition.mayBeElected(brokerId)
                 || partition.isLedByOtherThan(brokerId)) {
-            return true;
+            return null;
         }
         for (LogStore directory : directories.all()) {
             List<String> found = find(replica, directory);
@@ -56,10 +57,10 @@ final class QuarantinedLogGuard {
                 String path = directory.path() + "/" + found.get(0);
                 directory.probes().report(LOG, new ReplicaEvent.AwaitsQuarantinedLog(replica.name(), path,
                         directory.path() + "/" + replica.name()));
-                return false;
+                return path;
             }
         }
-        return true;
+        return null;
     }
 
     /** Renames the quarantined logs of a replica that has a log. If a crash undoes this, the next start repeats it. */

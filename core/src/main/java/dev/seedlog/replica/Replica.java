@@ -21,25 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The role that the controller assigns cannot always be taken immediately. The log may not exist yet, may have lost
  * records, or may be in the middle of a truncation. This class therefore keeps the assigned state ({@link #metadata()})
- * separate from the actual state, which is one of the following:
- *
- * <ul>
- *   <li><b>No log:</b> creation is queued in the {@link LogBacklog}, or {@link ReplicaLogOpener} could not safely open
- *       or create the log.
- *   <li><b>No role:</b> for example, the log directory is offline or the replica has lost records
- *       ({@link IncompleteReplicas}).
- *   <li><b>Follower:</b> {@link #follower()} serves consumers. A fetcher replicates the log if the partition has a
- *       leader.
- *   <li><b>Elected but waiting:</b> {@link #awaitingLead()} is set until a truncation is durable, tiered storage is
- *       ready, or the controller has handled a corrupt replica's request to resign the leadership.
- *   <li><b>Leader:</b> {@link #leader()} serves producers, consumers and followers.
- * </ul>
+ * separate from the actual {@link ReplicaState}, which {@link LeaderEligibility} decides.
  *
  * <p>For example, a follower that is elected during a truncation stops following, returns NOT_LEADER_OR_FOLLOWER until
  * the truncation is durable, and only then starts to lead. {@link ReplicaRoles} makes these transitions.
  *
- * <p>Invariants: at most one of {@code leader}, {@code follower} and {@code awaitingLead} is set, and only if the
- * replica has a log. Ending a role notifies every request that waits on it. Only the owning shard accesses an instance.
+ * <p>Invariants: {@code leader} and {@code follower} are set only in states with the corresponding role, and only if
+ * the replica has a log. Ending a role notifies every request that waits on it. Only the owning shard accesses an
+ * instance.
  */
 public final class Replica {
 
@@ -60,12 +49,12 @@ public final class Replica {
     /** The partition's latest committed metadata, which may be ahead of the actual role. */
     @LateInit
     private PartitionImage metadata;
-    /** The metadata that elected this replica, while the replica is not ready to lead. */
-    private @Nullable PartitionImage awaitingLead;
-    /** Set when a leader could not repair the log. Cleared once the log is intact. */
-    private boolean repairFailed;
-    /** Set when the controller does not support our request to leave the ISR. */
-    private boolean resignationRejected;
+    /** The state that was decided last. */
+    private ReplicaState state = ReplicaState.OPENING;
+    /** For a state without a log, the file or directory that an operator has to act on; otherwise empty. */
+    private String problemPath = "";
+    /** Set while the log is being repaired. */
+    private @Nullable RepairProgress repair;
     /** The directory in the metadata, which may be a reserved id or differ from the log's actual directory. */
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
@@ -162,15 +151,23 @@ public final class Replica {
      * controller, which would never elect another leader.
      */
     boolean awaitsResignation(int brokerId, BrokerRegistrations brokers) {
-        return !resignationRejected && shouldResign(brokerId, brokers);
+        return (repair == null || !repair.isResignationUnsupported()) && shouldResign(brokerId, brokers);
     }
 
-    /**
-     * Records whether the controller rejected our request to leave the ISR. Apache Kafka controllers do not support
-     * that request.
-     */
-    void setResignationRejected(boolean rejected) {
-        resignationRejected = rejected;
+    @Nullable RepairProgress repair() {
+        return repair;
+    }
+
+    /** Returns the current repair, or starts a repair if there is none. */
+    RepairProgress beginRepair() {
+        if (repair == null) {
+            repair = new RepairProgress();
+        }
+        return repair;
+    }
+
+    void endRepair() {
+        repair = null;
     }
 
     /**
@@ -178,7 +175,8 @@ public final class Replica {
      * corrupt replicas would pass the leadership back and forth forever.
      */
     private boolean mayRepairThis(int otherBrokerId) {
-        return !repairFailed || leader == null || !leader.isKnownCorrupt(otherBrokerId);
+        return repair == null || repair.refetch() == RepairProgress.Refetch.FIRST_ATTEMPT
+                || leader == null || !leader.isKnownCorrupt(otherBrokerId);
     }
 
     /**
@@ -191,11 +189,6 @@ public final class Replica {
                 .anyMatch(id -> metadata.isInSyncOrEligible(id) || leader != null && leader.isInMaximalIsr(id));
         return log != null && log.sizeBytes() > 0
                 && (!hasInSyncSuccessor || metadata.recovery() == LeaderRecoveryState.RECOVERING);
-    }
-
-    /** Records whether this replica has followed a leader that could not repair the current corruption. */
-    void setRepairFailed(boolean failed) {
-        repairFailed = failed;
     }
 
     /**
@@ -229,23 +222,29 @@ public final class Replica {
 
     void lead(PartitionLeader newLeader) {
         leader = newLeader;
-        awaitingLead = null;
     }
 
-    /** Makes this broker the leader as soon as the log is appendable. */
-    void awaitLead(PartitionImage image) {
-        awaitingLead = image;
+    ReplicaState state() {
+        return state;
     }
 
-    /** The metadata that elected this replica, if the replica is still waiting to lead; otherwise null. */
-    @Nullable PartitionImage awaitingLead() {
-        return awaitingLead;
+    String problemPath() {
+        return problemPath;
+    }
+
+    void setState(ReplicaState next, String path) {
+        state = next;
+        problemPath = path;
+    }
+
+    /** Whether the replica is elected, and will start to lead as soon as it is ready. */
+    boolean isWaitingToLead() {
+        return state.role() == ReplicaState.Role.ELECTED;
     }
 
     /** Ends the current role. Waiting requests get the error. */
     void end(ErrorCode why) {
         unavailable = why;
-        awaitingLead = null;
         PartitionLeader ended = leader;
         leader = null;
         if (ended != null) {

@@ -12,7 +12,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicTombstones;
-import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.replica.LeaderEligibility.Fact;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +35,7 @@ final class ReplicaLogOpener {
     private final IncompleteReplicas incomplete;
     private final DirectoryReports reports;
     private final MissingDirectories missing;
-    private final QuarantinedLogGuard disowned;
+    private final QuarantinedLogGuard quarantinedLogs;
     private RecoveredLogs recovered = new RecoveredLogs();
 
     ReplicaLogOpener(int brokerId, ReplicaManager replicas, ReplicaRoles roles, LogDirectories directories,
@@ -50,7 +50,7 @@ final class ReplicaLogOpener {
         this.incomplete = incomplete;
         this.reports = reports;
         this.missing = new MissingDirectories(brokerId, directories);
-        this.disowned = new QuarantinedLogGuard(brokerId, directories);
+        this.quarantinedLogs = new QuarantinedLogGuard(brokerId, directories);
     }
 
     MissingDirectories missingDirectories() {
@@ -73,7 +73,7 @@ final class ReplicaLogOpener {
             recovered.failed(name);
         }
         if (log == null && recovered.hasFailed(name)) {
-            unusable(replica);
+            unusable(replica, directories.isOffline(assigned) ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
             return;
         }
         try {
@@ -93,7 +93,6 @@ final class ReplicaLogOpener {
                 log.rememberTopicId(replica.topicId());
             }
             if (log == null) {
-                unusable(replica);
                 return;
             }
             boolean isMoving = copy != null && !copy.isClosed();
@@ -106,11 +105,11 @@ final class ReplicaLogOpener {
             if (isMoving) {
                 moves.resume(replica, requireNonNull(copy));
             }
-            disowned.supersede(replica);
+            quarantinedLogs.supersede(replica);
         } catch (LogDirectoryOffline e) {
             // If the replica has a log, only the log directory move failed, and the replica is still usable.
             if (replica.log() == null) {
-                unusable(replica);
+                unusable(replica, Fact.DIRECTORY_OFFLINE, "");
             }
         }
     }
@@ -127,28 +126,40 @@ final class ReplicaLogOpener {
     }
 
     /**
-     * Creates an empty log, or returns null if that is not currently safe or possible. If a disk fails, another
-     * directory is tried. An unfinished copy whose original log is missing is quarantined.
+     * Creates an empty log. If that is not currently safe or possible, takes the replica offline and returns null. If a
+     * disk fails, another directory is tried. An unfinished copy whose original log is missing is quarantined.
      */
     private @Nullable PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition,
             @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
                 replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId));
-        if (assigned == null || recovered.hasFailed(name) || !missing.mayCreateLog(replica, assigned)
-                || !disowned.mayCreateLog(replica)) {
+        if (assigned == null || recovered.hasFailed(name)) {
+            unusable(replica, assigned == null ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
+            return null;
+        }
+        if (!missing.mayCreateLog(replica, assigned)) {
+            unusable(replica, Fact.DIRECTORY_MISSING, MissingDirectories.markerOf(assigned));
+            return null;
+        }
+        String quarantined = quarantinedLogs.findBlockingLog(replica);
+        if (quarantined != null) {
+            unusable(replica, Fact.LOG_QUARANTINED, quarantined);
             return null;
         }
         if (copy != null && !directories.quarantine(copy, QuarantineReason.UNFINISHED_COPY)) {
             recovered.failed(name);
+            unusable(replica, Fact.LOAD_FAILED, copy.directory());
             return null;
         }
         if (!incomplete.mayCreateLog(replica, partition, directories.isGone(replica.assignedDirectory()))) {
+            unusable(replica, Fact.LOG_MISSING, "");
             return null;
         }
         LogStore directory = moves.takePreferred(name, assigned);
         if (directory.hasDirectoryOf(name)) {
             LOG.error("Partition {}: {} has a log of this name that was not loaded; restart the broker", replica,
                     directory.path());
+            unusable(replica, Fact.LOAD_FAILED, directory.path() + "/" + name);
             return null;
         }
         try {
@@ -163,8 +174,8 @@ final class ReplicaLogOpener {
      * Marks a replica whose log cannot be loaded or may be in an offline directory. If the controller could still elect
      * it, an offline directory is reported.
      */
-    private void unusable(Replica replica) {
-        roles.end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
+    private void unusable(Replica replica, Fact reason, String path) {
+        roles.takeOffline(replica, reason, path);
         Uuid assigned = replica.assignedDirectory();
         if (replica.lossReport() != LossReport.SENT && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
             reports.assign(replica.id(), DirectoryIds.LOST);
@@ -192,7 +203,7 @@ final class ReplicaLogOpener {
     void quarantine(PartitionLog log, QuarantineReason reason) {
         try {
             directories.of(log).quarantine(log, reason);
-            disowned.onLogQuarantined();
+            quarantinedLogs.onLogQuarantined();
         } catch (LogDirectoryOffline e) {
             LOG.warn("Failed to quarantine the log {}: {}", log.directory(), e.getMessage());
         }

@@ -290,8 +290,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         moves.directoryOffline(directory);
         for (Replica replica : all()) {
             if (replica.log() != null && directories.of(replica.log()) == directory) {
-                roles.end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
-                replication.following().unfollow(replica.log());
+                roles.takeOffline(replica, LeaderEligibility.Fact.DIRECTORY_OFFLINE, "");
             }
         }
     }
@@ -304,7 +303,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         replication.following().stop();
         replication.proposals().stop();
         replication.directories().stop();
-        all().forEach(replica -> roles.end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER));
+        all().forEach(replica -> roles.stop(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER));
     }
 
     /** Ends an event loop iteration: writes the queued appends, completes waiting requests and sends fetches. */
@@ -481,7 +480,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
     }
 
     private void remove(Replica replica, ErrorCode why, Consumer<PartitionLog> dispose) {
-        roles.end(replica, why);
+        roles.stop(replica, why);
         PartitionLog log = replica.log();
         backlog.cancel(replica);
         moves.cancel(replica);

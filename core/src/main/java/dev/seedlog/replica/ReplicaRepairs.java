@@ -22,9 +22,9 @@ import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.leader.IsrResponse;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterPartitionResponse;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,12 +51,6 @@ public final class ReplicaRepairs implements CorruptionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
-    /** A corrupt range is re-read at every 25th check, in case an operator has restored the file. */
-    private static final int CHECKS_PER_READ = 25;
-    /**
-     * A deferred repair is retried every ten seconds. Each failure tells the leader that the follower is still corrupt.
-     */
-    private static final int CHECKS_PER_RETRY = 50;
 
     private final ShardEnv env;
     private final int brokerId;
@@ -66,26 +60,11 @@ public final class ReplicaRepairs implements CorruptionListener {
     private final LogScrubber scrubber;
     private final Consumer<PartitionLog> onRepaired;
     private final Timer timer;
-    private final Map<Replica, Repair> repairs = new LinkedHashMap<>();
+    /** The replicas that have a {@link RepairProgress}. */
+    private final Set<Replica> repairing = new LinkedHashSet<>();
     private final RepeatedEvents waits = new RepeatedEvents(LOG::warn);
     private boolean checkDue;
     private boolean stopped;
-
-    /** The state of one replica's repair. */
-    private static final class Repair {
-        /** Set when the corrupt ranges have changed since the fetcher started. */
-        private boolean outdated;
-        /** Counts changes of the corrupt ranges. A resignation sent before a change does not permit a truncation. */
-        private int changes;
-        private int checks;
-        /** The number of checks since the fetcher deferred the repair. */
-        private int deferredChecks;
-        private boolean resigning;
-        /** The number of checks to wait before resigning again, after a Kafka controller rejected the request. */
-        private int checksUntilResignation;
-        /** The last leader epoch in which the operator was warned that this leader cannot resign. */
-        private int warnedLeaderEpoch = -1;
-    }
 
     /**
      * @param resignations sends resignations to the controller, separately from the leaders' ISR proposals
@@ -111,9 +90,8 @@ public final class ReplicaRepairs implements CorruptionListener {
 
     @Override
     public void onCorruptionChanged(Replica replica) {
-        Repair repair = repairs.computeIfAbsent(replica, any -> new Repair());
-        repair.outdated = true;
-        repair.changes++;
+        repairing.add(replica);
+        replica.beginRepair().onRangesChanged();
         checkDue = true;
         if (!stopped) {
             timer.startIn(0);
@@ -124,8 +102,8 @@ public final class ReplicaRepairs implements CorruptionListener {
     public void endTurn() {
         if (checkDue && !stopped) {
             checkDue = false;
-            List.copyOf(repairs.keySet()).forEach(this::check);
-            if (!repairs.isEmpty() && !timer.armed()) {
+            List.copyOf(repairing).forEach(this::check);
+            if (!repairing.isEmpty() && !timer.armed()) {
                 timer.startIn(CHECK_INTERVAL_NANOS);
             }
         }
@@ -135,7 +113,7 @@ public final class ReplicaRepairs implements CorruptionListener {
     private void check(Replica replica) {
         PartitionLog log = replica.requireLog();
         if (!isUsable(log)) {
-            repairs.remove(replica);
+            end(replica);
             return;
         }
         if (log.corruption().isEndMissing()) {
@@ -145,46 +123,49 @@ public final class ReplicaRepairs implements CorruptionListener {
         if (replica.metadata().replicas().size() == 1) {
             acceptHoles(log);
         }
-        Repair repair = requireNonNull(repairs.get(replica));
+        RepairProgress repair = requireNonNull(replica.repair());
         RangeRepair first = RangeRepair.ofFirstRange(log);
-        if (first != null && ++repair.checks % CHECKS_PER_READ == 0) {
+        if (first != null && repair.pollReread()) {
             first.endIfRestored();
         }
         if (log.corruption().isEmpty()) {
             env.probes().report(LOG, new RepairEvent.Repaired(replica.name()));
-            repairs.remove(replica);
-            replica.setRepairFailed(false);
-            replica.setResignationRejected(false);
+            end(replica);
             onRepaired.accept(log);
         } else {
             retryIfDeferred(replica, repair);
         }
-        if (repair.outdated && isUsable(log)) {
-            repair.outdated = false;
+        if (isUsable(log) && repair.pollRangesChanged()) {
             // Recovery distinguishes corruption from a torn write only below the recovery point.
             log.requestFlush();
             following.unfollow(log);
             replicas.roles().update(replica);
-        } else if (replica.awaitingLead() != null) {
+        } else if (replica.isWaitingToLead()) {
             replicas.roles().update(replica);
         }
         boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId)
                 && hasSpaceToRefetch(log);
-        repair.checksUntilResignation = Math.max(0, repair.checksUntilResignation - 1);
-        if (!repair.resigning && (truncates || repair.checksUntilResignation == 0 && !following.isRepairDeferred(log)
+        boolean hasBackoffEnded = repair.pollBackoffEnded();
+        if (!repair.isResigning() && (truncates || hasBackoffEnded && !following.isRepairDeferred(log)
                 && replica.shouldResign(brokerId, replicas))) {
             resign(replica, repair, truncates);
         }
     }
 
-    private void retryIfDeferred(Replica replica, Repair repair) {
+    private void end(Replica replica) {
+        repairing.remove(replica);
+        replica.endRepair();
+    }
+
+    /** Each retry tells the leader that the follower is still corrupt. */
+    private void retryIfDeferred(Replica replica, RepairProgress repair) {
         PartitionLog log = replica.requireLog();
-        repair.deferredChecks = following.isRepairDeferred(log) ? repair.deferredChecks + 1 : 0;
-        if (repair.deferredChecks == 1) {
+        boolean isDeferred = following.isRepairDeferred(log);
+        if (isDeferred && repair.refetch() != RepairProgress.Refetch.DEFERRED) {
             env.probes().report(LOG, new RepairEvent.PostponedRepair(replica.name(), replica.metadata().leader(),
                     log.corruption().all().get(0).toString(), brokerId));
-            replica.setRepairFailed(true);
-        } else if (repair.deferredChecks > 0 && repair.deferredChecks % CHECKS_PER_RETRY == 0) {
+        }
+        if (repair.pollRetry(isDeferred)) {
             following.retryRepair(log);
         }
     }
@@ -218,16 +199,15 @@ public final class ReplicaRepairs implements CorruptionListener {
         return !log.isClosed() && log.isOnline();
     }
 
-    private void resign(Replica replica, Repair repair, boolean truncates) {
+    private void resign(Replica replica, RepairProgress repair, boolean truncates) {
         PartitionImage partition = replica.metadata();
-        int changes = repair.changes;
-        repair.resigning = true;
+        int rangesVersion = repair.rangesVersion();
+        repair.onResignationSent();
         resignations.propose(new IsrProposal(replica.topicId(), replica.partition(), partition.leaderEpoch(),
                 partition.partitionEpoch(), List.of(), new IsrResponse() {
                     @Override
                     public void committed(AlterPartitionResponse.PartitionData state) {
-                        repair.resigning = false;
-                        replica.setResignationRejected(false);
+                        repair.onResignationResponse(ErrorCode.NONE);
                         env.probes().report(LOG,
                                 new RepairEvent.Resigned(replica.name(), brokerId, state.leaderId(), state.isr()));
                         if (mayTruncate()) {
@@ -237,12 +217,10 @@ public final class ReplicaRepairs implements CorruptionListener {
 
                     @Override
                     public void rejected(ErrorCode error) {
-                        repair.resigning = false;
+                        repair.onResignationResponse(error);
                         if (error != ErrorCode.INVALID_REQUEST) {
                             return;
                         }
-                        repair.checksUntilResignation = CHECKS_PER_RETRY;
-                        replica.setResignationRejected(true);
                         warnIfLeader(replica, repair);
                         if (mayTruncate() && !replica.metadata().isr().containsInt(brokerId)) {
                             truncateUnconfirmed(replica);
@@ -250,16 +228,15 @@ public final class ReplicaRepairs implements CorruptionListener {
                     }
 
                     private boolean mayTruncate() {
-                        return truncates && changes == repair.changes && isRefetchable(replica.requireLog())
+                        return truncates && rangesVersion == repair.rangesVersion() && isRefetchable(replica.requireLog())
                                 && following.epochOf(replica.requireLog()) == partition.leaderEpoch();
                     }
                 }));
     }
 
-    private void warnIfLeader(Replica replica, Repair repair) {
+    private void warnIfLeader(Replica replica, RepairProgress repair) {
         PartitionImage partition = replica.metadata();
-        if (partition.leader() == brokerId && repair.warnedLeaderEpoch != partition.leaderEpoch()) {
-            repair.warnedLeaderEpoch = partition.leaderEpoch();
+        if (partition.leader() == brokerId && repair.pollWarning(partition.leaderEpoch())) {
             env.probes().report(LOG, new RepairEvent.FailedToResign(replica.name(), brokerId));
         }
     }
@@ -308,7 +285,7 @@ public final class ReplicaRepairs implements CorruptionListener {
     /** Reports the scrubber metrics and the number of corrupt replicas. */
     public void report(MetricReport report) {
         scrubber.report(report);
-        report.gauge(MetricName.of("kafka.server", "ReplicaManager", "CorruptReplicaCount"), repairs.size());
+        report.gauge(MetricName.of("kafka.server", "ReplicaManager", "CorruptReplicaCount"), repairing.size());
     }
 
     /** Stops permanently. */

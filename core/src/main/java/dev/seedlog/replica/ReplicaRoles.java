@@ -1,31 +1,31 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.env.event.ReplicaEvent;
-import dev.seedlog.log.BatchPosition;
-import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.replica.LeaderEligibility.Fact;
 import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.follower.FollowerReads;
 import dev.seedlog.replica.leader.LeaderContext;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes replicas leaders or followers, ends their roles, and notifies the {@link LeadershipListener}s. A replica has no
- * role while it is marked as having lost records ({@link IncompleteReplicas}) or its log directory is offline.
+ * Carries out the decisions of {@link LeaderEligibility}. This is the only class that changes a replica's state: it
+ * makes replicas leaders or followers, ends their roles, and notifies the {@link LeadershipListener}s.
  */
 final class ReplicaRoles {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRoles.class);
 
     private final int brokerId;
-    private final LogDirectories directories;
+    private final ReplicaFacts facts;
     private final TopicConfigs configs;
     private final Replication replication;
     private final IncompleteReplicas incomplete;
@@ -36,7 +36,7 @@ final class ReplicaRoles {
     ReplicaRoles(int brokerId, LogDirectories directories, TopicConfigs configs, Replication replication,
             IncompleteReplicas incomplete, LeaderContext context) {
         this.brokerId = brokerId;
-        this.directories = directories;
+        this.facts = new ReplicaFacts(brokerId, directories, incomplete, context.brokers());
         this.configs = configs;
         this.replication = replication;
         this.incomplete = incomplete;
@@ -51,25 +51,72 @@ final class ReplicaRoles {
     void update(Replica replica) {
         PartitionImage partition = replica.metadata();
         replica.requireLog().setFullyReplicated(partition.isr().size() == partition.replicas().size());
-        boolean isComplete = incomplete.update(replica, partition);
-        boolean isOnline = directories.of(replica.requireLog()).health().isOnline();
-        if (!isOnline || !isComplete) {
-            end(replica, isOnline ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
+        incomplete.sendReports(replica);
+        if (partition.leader() == brokerId) {
             replication.following().unfollow(replica.requireLog());
-        } else if (partition.leader() == brokerId) {
-            replication.following().unfollow(replica.requireLog());
-            lead(replica, partition);
-        } else {
-            if (replica.follower() == null || replica.follower().leaderEpoch() != partition.leaderEpoch()) {
-                end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-                replica.follow(
-                        new FollowerReadView(replica.requireLog(), partition.leaderEpoch(), followerReads::awaited));
+        }
+        decide(replica);
+    }
+
+    private void decide(Replica replica) {
+        Set<Fact> known = facts.of(replica);
+        ReplicaState next = LeaderEligibility.stateOf(known);
+        if (next == ReplicaState.CHECKING_OBJECT_STORE) {
+            end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            // The check can report progress immediately, which must not start a second transition.
+            enter(replica, ReplicaState.OPENING, "");
+            if (listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
+                known.add(Fact.OBJECT_STORE_CHECKED);
+                next = LeaderEligibility.stateOf(known);
             }
-            followLeader(replica, partition);
+        }
+        enter(replica, next, "");
+        switch (next.role()) {
+            case LEADER -> lead(replica, replica.metadata());
+            case FOLLOWER -> follow(replica, replica.metadata());
+            default -> stopServing(replica);
         }
     }
 
-    private void followLeader(Replica replica, PartitionImage partition) {
+    /**
+     * Takes a replica out of service, because it has no usable log.
+     *
+     * @param path the file or directory that an operator has to act on; empty if there is none
+     */
+    void takeOffline(Replica replica, Fact reason, String path) {
+        enter(replica, LeaderEligibility.stateOf(EnumSet.of(reason)), path);
+        stopServing(replica);
+    }
+
+    /**
+     * Ends the role of a replica that was removed, or whose broker is shutting down. Waiting requests get the error.
+     */
+    void stop(Replica replica, ErrorCode why) {
+        enter(replica, ReplicaState.STOPPED, "");
+        end(replica, why);
+    }
+
+    private void enter(Replica replica, ReplicaState next, String path) {
+        if (next == ReplicaState.AHEAD_OF_METADATA) {
+            replica.requireLog().probes().report(LOG, new ReplicaEvent.AheadOfMetadata(replica.name(),
+                    replica.requireLog().leaderEpochs().latestEpoch(), replica.metadata().leaderEpoch()));
+        }
+        replica.setState(next, path);
+    }
+
+    private void stopServing(Replica replica) {
+        end(replica, replica.state().role() == ReplicaState.Role.OFFLINE ? ErrorCode.KAFKA_STORAGE_ERROR
+                : ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        if (replica.log() != null) {
+            replication.following().unfollow(replica.log());
+        }
+    }
+
+    private void follow(Replica replica, PartitionImage partition) {
+        if (replica.follower() == null || replica.follower().leaderEpoch() != partition.leaderEpoch()) {
+            end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            replica.follow(new FollowerReadView(replica.requireLog(), partition.leaderEpoch(), followerReads::awaited));
+        }
         if (!partition.hasLeader()) {
             replication.following().unfollow(replica.requireLog());
         } else if (replication.following().epochOf(replica.requireLog()) != partition.leaderEpoch()) {
@@ -91,43 +138,10 @@ final class ReplicaRoles {
             }
             return;
         }
-        end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        if (hasLaterBatches(replica.requireLog(), partition.leaderEpoch())) {
-            // A leader would treat these batches as corrupt, and its followers would truncate them.
-            replica.requireLog().probes().report(LOG, new ReplicaEvent.AheadOfMetadata(replica.name(),
-                    replica.requireLog().leaderEpochs().latestEpoch(), partition.leaderEpoch()));
-            return;
-        }
-        if (!replica.requireLog().isAppendable() || replica.awaitsResignation(brokerId, context.brokers())
-                || !listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
-            // A truncation must be durable before the log gets new records. A corrupt log leads only as a last resort.
-            replica.awaitLead(partition);
-            return;
-        }
         replica.requireLog().probes().report(LOG, new ReplicaEvent.BecameLeader(replica.name(), brokerId,
                 partition.leaderEpoch(), replica.requireLog().extent()));
         replica.lead(new PartitionLeader(replica.requireLog(), partition, configs.settings(replica.topic()), context));
         listeners.forEach(listener -> listener.onLeading(replica));
-    }
-
-    /**
-     * Whether the log ends with several batches from a later leader epoch. The batch checksum does not cover the epoch,
-     * so a single such batch may just be a flipped bit.
-     */
-    private static boolean hasLaterBatches(PartitionLog log, int leaderEpoch) {
-        if (log.leaderEpochs().epochOf(log.logEndOffset() - 1) <= leaderEpoch) {
-            return false;
-        }
-        try {
-            BatchPosition last = log.batchAt(log.logEndOffset() - 1);
-            if (last != null) {
-                last.region().release();
-            }
-            return last != null && log.leaderEpochs().epochOf(last.baseOffset() - 1) > leaderEpoch;
-        } catch (CorruptFileException | LogDirectoryOffline e) {
-            // A repair or the directory's listener ends this role.
-            return false;
-        }
     }
 
     /** The replica's log has changed: its leader checks the high watermark and the waiting requests. */
@@ -143,7 +157,7 @@ final class ReplicaRoles {
     }
 
     /** Ends the replica's role. Waiting requests get the error. */
-    void end(Replica replica, ErrorCode why) {
+    private void end(Replica replica, ErrorCode why) {
         boolean led = replica.leader() != null;
         replica.end(why);
         if (led) {
@@ -153,8 +167,8 @@ final class ReplicaRoles {
 
     /** Retries a pending transition to leader, for example after a truncation has become durable. */
     void onAppendable(Replica replica) {
-        if (replica.awaitingLead() != null) {
-            lead(replica, replica.awaitingLead());
+        if (replica.isWaitingToLead()) {
+            decide(replica);
         }
     }
 

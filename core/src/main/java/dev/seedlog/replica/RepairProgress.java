@@ -1,0 +1,125 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.wire.ErrorCode;
+
+/**
+ * The progress of one replica's repair, from the detection of corruption until the log is intact. The {@link Replica}
+ * holds this object, and {@link ReplicaRepairs} advances it in periodic checks.
+ *
+ * <p>Two things progress independently: the request to leave the ISR, and the fetch of the corrupt range.
+ */
+final class RepairProgress {
+
+    /** A corrupt range is re-read at every 25th check, in case an operator has restored the file. */
+    private static final int CHECKS_PER_READ = 25;
+    /** A rejected resignation and a deferred fetch are retried after this many checks, which is ten seconds. */
+    private static final int CHECKS_PER_RETRY = 50;
+
+    /** The state of the request to leave the ISR. */
+    private enum Resignation {
+        /** No request is in flight. Sending a request leads to SENT. */
+        IDLE,
+        /** A request is in flight. The response leads to IDLE or UNSUPPORTED. */
+        SENT,
+        /** The controller runs Apache Kafka, which does not support the request. A retry leads to RETRIED. */
+        UNSUPPORTED,
+        /** A retry is in flight. Only success leads to IDLE; any error leads to UNSUPPORTED. */
+        RETRIED
+    }
+
+    /** The state of the fetch of the corrupt range. */
+    enum Refetch {
+        /** No leader has failed to supply the range. */
+        FIRST_ATTEMPT,
+        /** The current leader cannot supply the range, so the fetcher has deferred the repair. */
+        DEFERRED,
+        /** The repair was deferred earlier, and is being tried again, perhaps with another leader. */
+        LATER_ATTEMPT
+    }
+
+    private Resignation resignation = Resignation.IDLE;
+    private Refetch refetch = Refetch.FIRST_ATTEMPT;
+    /** Counts changes of the corrupt ranges. A resignation sent before a change does not permit a truncation. */
+    private int rangesVersion;
+    /** The value of {@link #rangesVersion} when the fetcher last started. */
+    private int fetcherVersion;
+    /** The number of checks that found a corrupt range. */
+    private int rangeChecks;
+    /** The number of checks since the state became DEFERRED. */
+    private int deferredChecks;
+    /** The number of checks to wait before resigning again. */
+    private int backoffChecks;
+    /** The last leader epoch in which the operator was warned that this leader cannot resign. */
+    private int warnedLeaderEpoch = -1;
+
+    void onRangesChanged() {
+        rangesVersion++;
+    }
+
+    int rangesVersion() {
+        return rangesVersion;
+    }
+
+    /** Returns true once after each change of the corrupt ranges, because the fetcher must then restart. */
+    boolean pollRangesChanged() {
+        boolean hasChanged = fetcherVersion != rangesVersion;
+        fetcherVersion = rangesVersion;
+        return hasChanged;
+    }
+
+    /** Counts a check, and returns whether to read the corrupt range again. */
+    boolean pollReread() {
+        return ++rangeChecks % CHECKS_PER_READ == 0;
+    }
+
+    Refetch refetch() {
+        return refetch;
+    }
+
+    /** Counts a check with the fetcher's current state, and returns whether to retry a deferred fetch. */
+    boolean pollRetry(boolean isDeferred) {
+        if (isDeferred) {
+            refetch = Refetch.DEFERRED;
+            return ++deferredChecks % CHECKS_PER_RETRY == 0;
+        }
+        refetch = refetch == Refetch.DEFERRED ? Refetch.LATER_ATTEMPT : refetch;
+        deferredChecks = 0;
+        return false;
+    }
+
+    /** Counts a check, and returns whether the backoff after an unsupported resignation has ended. */
+    boolean pollBackoffEnded() {
+        backoffChecks = Math.max(0, backoffChecks - 1);
+        return backoffChecks == 0;
+    }
+
+    boolean isResigning() {
+        return resignation == Resignation.SENT || resignation == Resignation.RETRIED;
+    }
+
+    boolean isResignationUnsupported() {
+        return resignation == Resignation.UNSUPPORTED || resignation == Resignation.RETRIED;
+    }
+
+    void onResignationSent() {
+        resignation = isResignationUnsupported() ? Resignation.RETRIED : Resignation.SENT;
+    }
+
+    /** A Kafka controller responds with INVALID_REQUEST. Other errors say nothing about the controller's software. */
+    void onResignationResponse(ErrorCode error) {
+        if (error == ErrorCode.INVALID_REQUEST) {
+            resignation = Resignation.UNSUPPORTED;
+            backoffChecks = CHECKS_PER_RETRY;
+        } else {
+            resignation = error != ErrorCode.NONE && isResignationUnsupported() ? Resignation.UNSUPPORTED
+                    : Resignation.IDLE;
+        }
+    }
+
+    /** Returns true once per leader epoch. */
+    boolean pollWarning(int leaderEpoch) {
+        boolean isFirst = warnedLeaderEpoch != leaderEpoch;
+        warnedLeaderEpoch = leaderEpoch;
+        return isFirst;
+    }
+}
