@@ -31,10 +31,11 @@ public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMa
      * @throws RejectedException with Kafka's error code
      */
     public static ClientMetricsConfig parse(TreePMap<String, String> settings) {
-        settings.keySet()
-                .forEach(name -> ConfigDefinition.CLIENT_METRICS.find(name)
-                        .orElseThrow(() -> new RejectedException(ErrorCode.INVALID_REQUEST,
-                                "Unknown client metrics configuration: " + name)));
+        for (String name : settings.keySet()) {
+            if (ConfigDefinition.CLIENT_METRICS.find(name).isEmpty()) {
+                throw new RejectedException(ErrorCode.INVALID_REQUEST, "Unknown client metrics configuration: " + name);
+            }
+        }
         return new ClientMetricsConfig(list("metrics", settings), (Integer) value("interval.ms", settings),
                 ClientMatcher.parse(list("match", settings)));
     }

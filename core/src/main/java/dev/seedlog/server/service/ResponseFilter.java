@@ -21,6 +21,7 @@ public interface ResponseFilter<Q extends WireMessage, A extends WireMessage> ex
     A visible(ClientAccess access, A response);
 
     @Override
+    @SuppressWarnings("FunctionalInterfaceMethodChanged") // The two kinds of lambda have different parameters.
     default void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
             FailureResponse<Q> failure) {
         PartialRequest.<Q, A>handle(context, request, next, response -> visible(access, response));
