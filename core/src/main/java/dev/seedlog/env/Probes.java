@@ -30,6 +30,11 @@ public interface Probes {
         // Only the simulator keeps a timeline.
     }
 
+    /** The hooks for the fetch path. */
+    default FetchProbes fetches() {
+        return FetchProbes.NONE;
+    }
+
     /** An unexpected exception has failed a request ({@link RequestFailures}). */
     default void requestFailed(Throwable cause) {
         // Only the simulator ends its run.

@@ -1,10 +1,12 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.Event;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Counts how often each rare code path runs, and forwards partition log and memory budget events to observers. */
 public final class SimProbes {
@@ -13,6 +15,7 @@ public final class SimProbes {
     private final Map<String, long[]> counts = new TreeMap<>();
     private LogObserver logs = LogObserver.NONE;
     private MemoryObserver memory = MemoryObserver.NONE;
+    private Function<SimNode, FetchProbes> fetchObservers = node -> FetchProbes.NONE;
 
     SimProbes(SimContext context) {
         this.context = context;
@@ -39,6 +42,11 @@ public final class SimProbes {
         } else {
             turn.afterTurn(action);
         }
+    }
+
+    /** Sets the factory that creates a fetch observer for each process. */
+    public void observeFetches(Function<SimNode, FetchProbes> factory) {
+        fetchObservers = factory;
     }
 
     /** Sets the observer of all memory budgets. */
@@ -71,6 +79,18 @@ public final class SimProbes {
     /** The probes of a node's program. */
     Probes of(SimNode node) {
         return new Probes() {
+            private FetchProbes fetches = FetchProbes.NONE;
+            private int incarnation = -1;
+
+            @Override
+            public FetchProbes fetches() {
+                if (incarnation != node.incarnation()) {
+                    incarnation = node.incarnation();
+                    fetches = fetchObservers.apply(node);
+                }
+                return fetches;
+            }
+
             @Override
             public void hit(String id) {
                 node.rarePathRan(ran(id));

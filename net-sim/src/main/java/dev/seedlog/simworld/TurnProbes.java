@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.Event;
 import java.util.ArrayDeque;
@@ -32,6 +33,11 @@ final class TurnProbes implements Probes {
     @Override
     public void memoryChecked(long excessBytes, long leakedBytes) {
         node.memoryChecked(excessBytes, leakedBytes);
+    }
+
+    @Override
+    public FetchProbes fetches() {
+        return node.fetches();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.MemoryRegion;
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.segment.AbortedTransaction;
@@ -36,6 +37,8 @@ public final class FetchedPartition {
     private int coldWaitMs = PendingFetch.COLD_WAIT_MS;
     private boolean throttled;
     private boolean readerInSync;
+    /** Whether other partitions left too little space in the response. */
+    private boolean isCrowdedOut;
     /** The aborted transactions; null unless the reader uses read_committed. */
     private @Nullable List<AbortedTransaction> aborted;
     private long highWatermark = UNKNOWN;
@@ -215,6 +218,16 @@ public final class FetchedPartition {
                 && requested.hasStaleOffsets(highWatermark, logStartOffset);
     }
 
+    /** Notes that the partition was read after other partitions had used part of the response. */
+    void onReadAfterOthers() {
+        isCrowdedOut = error == ErrorCode.NONE && (read == null || LogRead.TOO_LARGE.equals(read));
+    }
+
+    FetchProbes.Status status() {
+        return sizeBytes() > 0 ? FetchProbes.Status.SERVED
+                : isCrowdedOut ? FetchProbes.Status.WAITING : FetchProbes.Status.IDLE;
+    }
+
     /** Whether the records were not truncated since they were read. */
     boolean isValid() {
         return records() == null || records().valid();
@@ -224,6 +237,7 @@ public final class FetchedPartition {
     void dropRecords() {
         release();
         read = null;
+        isCrowdedOut = true;
         aborted = aborted == null ? null : List.of();
     }
 

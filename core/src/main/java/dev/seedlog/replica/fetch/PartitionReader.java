@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
@@ -41,15 +42,17 @@ public final class PartitionReader {
 
     private final PartitionLookup lookup;
     private final ReplicaSelector selector;
+    private final FetchProbes probes;
     private final BrokerTopicMetrics metrics;
     private final DelayedFetchMetrics delayed;
     private final Predicate<String> topicExists;
     private final SessionPart noSession = new SessionPart();
 
     /** A reader of this shard's partitions. */
-    public PartitionReader(PartitionLookup lookup, ReplicaSelector selector) {
+    public PartitionReader(PartitionLookup lookup, ReplicaSelector selector, FetchProbes probes) {
         this.lookup = lookup;
         this.selector = selector;
+        this.probes = probes;
         this.metrics = lookup.topicMetrics();
         this.delayed = new DelayedFetchMetrics(lookup.clock());
         this.topicExists = topic -> lookup.image().topics().topic(topic) != null;
@@ -289,6 +292,9 @@ public final class PartitionReader {
             if (partition.isReadable()) {
                 readWithin(request, partition, request.maxBytes() - result.sizeBytes(), result.sizeBytes() == 0,
                         result.heapBytes());
+                if (result.sizeBytes() > 0) {
+                    partition.onReadAfterOthers();
+                }
             }
             if (partition.error() == ErrorCode.NONE) {
                 PartitionLog log = partition.requireServed().log();
@@ -440,6 +446,23 @@ public final class PartitionReader {
                 }
             }
         }
+    }
+
+    /**
+     * Reports a response to the simulator's starvation check. Without a session, the client must rotate the partitions
+     * itself (KIP-74). Only followers are known to do so, and their connection then stands in for the session.
+     */
+    void probeResponse(FetchReader reader, int sessionId, List<FetchedPartition> found) {
+        if (sessionId == FetchSession.NOT_KEPT && !reader.isFollower()) {
+            return;
+        }
+        FetchProbes.Kind kind = reader.isFollower() ? FetchProbes.Kind.FOLLOWER : FetchProbes.Kind.CONSUMER;
+        long id = sessionId != FetchSession.NOT_KEPT ? sessionId
+                : -((long) reader.brokerId() << Integer.SIZE | reader.client().address().port());
+        for (int i = 0; i < found.size(); i++) {
+            probes.onPartition(kind, id, found.get(i).target(), found.get(i).status());
+        }
+        probes.onResponse(kind, id);
     }
 
     /** Counts a response's records, including records read by other shards. The topic may have been deleted since. */

@@ -227,6 +227,7 @@ public final class PendingFetch implements Waiter {
         partitions.countRead(reader, own);
         limitBytes(found);
         partitions.countSent(reader, found);
+        partitions.probeResponse(reader, session.id(), found);
         List<FetchedPartition> returned = new ArrayList<>(found.size());
         for (FetchedPartition partition : found) {
             if (mustReturn(partition)) {

@@ -29,7 +29,7 @@ public final class PartitionService implements BrokerService {
                 shard.node().config().getLong(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS), shard.owners(), env,
                 shard.memory());
         reader = new PartitionReader(shard.partitions(),
-                new ReplicaSelector(shard.node(), shard.metadata(), env.probes()));
+                new ReplicaSelector(shard.node(), shard.metadata(), env.probes()), shard.env().probes().fetches());
         fetches = new ShardFetches(shard.mailbox(), new PartitionOwnership(shard.owners(), shard.metadata()), reader,
                 sessions, env, shard.failures());
         listOffsets = new ListOffsetsHandler(shard);

@@ -2,6 +2,7 @@ package dev.seedlog.server.share;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -25,6 +26,7 @@ final class PartitionSide {
     private final BatchAcquirer acquirer;
     private final ShareMessageChannel mailbox;
     private final CopiesInTransit copies;
+    private final FetchProbes probes;
     /** By session id. Their memory is charged to the sessions. */
     private final Long2ObjectHashMap<ShareSessionPart> parts = new Long2ObjectHashMap<>();
 
@@ -34,19 +36,24 @@ final class PartitionSide {
         this.acquirer = new BatchAcquirer(context);
         this.mailbox = mailbox;
         this.copies = new CopiesInTransit(context.shard().env().shards());
+        this.probes = context.shard().env().probes().fetches();
     }
 
     void onMessage(int from, ShareMessage.ToPartitions message) {
         if (message instanceof ShareMessage.Acquire acquire) {
-            ShareMessage.Acquired result = requireNonNull(parts.get(acquire.sessionId())).acquire(acquire,
-                    () -> from == mailbox.self() || copies.hasSpace());
+            ShareSessionPart part = requireNonNull(parts.get(acquire.sessionId()));
+            if (probes != FetchProbes.NONE) {
+                part.probeReady();
+            }
+            ShareMessage.Acquired result = part.acquire(acquire, () -> from == mailbox.self() || copies.hasSpace());
             copies.change(result.heapBytes());
             mailbox.send(from, result);
         } else if (message instanceof ShareMessage.Acknowledge acknowledge) {
             acknowledge(from, acknowledge);
         } else if (message instanceof ShareMessage.Update update) {
             parts.computeIfAbsent(update.sessionId(), id -> new ShareSessionPart(lookup, partitions, acquirer,
-                    update.member(), () -> mailbox.send(from, new ShareMessage.Ready(id))))
+                    update.member(), () -> mailbox.send(from, new ShareMessage.Ready(id)),
+                    (partition, status) -> probes.onPartition(FetchProbes.Kind.SHARE_CONSUMER, id, partition, status)))
                     .update(update.added(), update.forgotten());
         } else if (message instanceof ShareMessage.Close close) {
             requireNonNull(parts.remove(close.sessionId())).close(close.releasesLocks());

@@ -1,5 +1,6 @@
 package dev.seedlog.server.share;
 
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.request.RequestOrigin;
@@ -153,15 +154,24 @@ final class ShareSession implements MemoryAccount.Owner {
     BitSet begin(PendingShareFetch next) {
         endWait();
         fetch = next;
+        for (int owner = due.nextSetBit(0); owner >= 0; owner = due.nextSetBit(owner + 1)) {
+            probe(owner, FetchProbes.Status.WAITING);
+        }
         return (BitSet) due.clone();
     }
 
     void onComplete(PendingShareFetch complete) {
         fetch = fetch == complete ? null : fetch;
+        shard.env().probes().fetches().onResponse(FetchProbes.Kind.SHARE_CONSUMER, id);
     }
 
     void onAcquired(int from, ShareMessage.Acquired result) {
         due.set(from, !result.isIdle());
+        probe(from, FetchProbes.Status.IDLE);
+    }
+
+    private void probe(int owner, FetchProbes.Status status) {
+        shard.env().probes().fetches().onPartition(FetchProbes.Kind.SHARE_CONSUMER, id, owner, status);
     }
 
     void onReady(int from) {

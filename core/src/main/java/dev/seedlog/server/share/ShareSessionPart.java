@@ -1,5 +1,6 @@
 package dev.seedlog.server.share;
 
+import dev.seedlog.env.FetchProbes.Status;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class ShareSessionPart {
     private final SharePartitions partitions;
     private final BatchAcquirer acquirer;
     private final Runnable announce;
+    private final BiConsumer<TopicPartitionId, Status> probe;
     private final String lockOwner;
     private final LockHolder holder;
     private final Map<TopicPartitionId, Subscription> subscriptions = new LinkedHashMap<>();
@@ -67,14 +70,15 @@ final class ShareSessionPart {
         }
     }
 
-    /** {@code announce} sends {@link ShareMessage.Ready} to the session. */
+    /** {@code announce} sends {@link ShareMessage.Ready} to the session. {@code probe} informs the simulator. */
     ShareSessionPart(PartitionLookup lookup, SharePartitions partitions, BatchAcquirer acquirer, ShareMember member,
-            Runnable announce) {
+            Runnable announce, BiConsumer<TopicPartitionId, Status> probe) {
         this.lookup = lookup;
         this.partitions = partitions;
         this.acquirer = acquirer;
         this.member = member;
         this.announce = announce;
+        this.probe = probe;
         this.lockOwner = member.qualifiedId();
         this.holder = member.lockHolder();
     }
@@ -88,6 +92,7 @@ final class ShareSessionPart {
                 removed.unsubscribe();
                 ready.remove(removed);
                 failed.remove(removed);
+                probe.accept(id, Status.IDLE);
             }
         }
     }
@@ -101,6 +106,11 @@ final class ShareSessionPart {
             }
             each.unsubscribe();
         }
+    }
+
+    /** Reports the partitions that compete for the next acquisition. */
+    void probeReady() {
+        ready.forEach(each -> probe.accept(each.id, Status.WAITING));
     }
 
     /** Acquires within the limits of a request. {@code mayCopy} tells whether records may be copied into the heap. */
@@ -139,7 +149,9 @@ final class ShareSessionPart {
                 ready.remove(each);
             } else if (bytes < minBytes) {
                 partition.park(each);
-                bytes += acquirer.availableBytes(partition, minBytes);
+                long available = acquirer.availableBytes(partition, minBytes);
+                probe.accept(each.id, available > 0 ? Status.WAITING : Status.IDLE);
+                bytes += available;
             }
         }
         return bytes;
@@ -161,6 +173,7 @@ final class ShareSessionPart {
             partition.advance();
         }
         count(partition, result);
+        probe.accept(subscription.id, statusAfter(result, limits));
         if (result.error() != ErrorCode.NONE) {
             errors.put(subscription.id, Rejection.of(result.error()));
         }
@@ -173,6 +186,12 @@ final class ShareSessionPart {
             partition.park(subscription);
         }
         return result.batches();
+    }
+
+    private static Status statusAfter(BatchAcquirer.Result result, AcquireLimits limits) {
+        boolean isCrowdedOut = result.next() == BatchAcquirer.Next.RETRY_LATER && result.error() == ErrorCode.NONE
+                && !limits.isEmpty();
+        return result.batches() != null ? Status.SERVED : isCrowdedOut ? Status.WAITING : Status.IDLE;
     }
 
     private void count(SharePartition partition, BatchAcquirer.Result result) {
@@ -199,6 +218,7 @@ final class ShareSessionPart {
         if (error != null) {
             subscription.unsubscribe();
             errors.put(id, error);
+            probe.accept(id, Status.IDLE);
             failed.add(subscription);
             return null;
         }
@@ -209,6 +229,7 @@ final class ShareSessionPart {
         }
         if (!partition.hasRecordsFor(subscription.ticket)) {
             partition.park(subscription);
+            probe.accept(id, Status.IDLE);
             return null;
         }
         return partition;

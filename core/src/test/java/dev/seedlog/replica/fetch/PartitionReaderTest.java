@@ -6,6 +6,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.metadata.MetadataImage;
@@ -31,7 +32,7 @@ class PartitionReaderTest {
     private final PartitionLookup lookup = new PartitionLookup(topic.replicas(), () -> image,
             new Grants(Authorizer.NONE, () -> image, topic.clock()));
     private final PartitionReader reader = new PartitionReader(lookup, new ReplicaSelector(
-            NodeConfig.of(Config.of(StandaloneDefaults.entries())), () -> image, Probes.NONE));
+            NodeConfig.of(Config.of(StandaloneDefaults.entries())), () -> image, Probes.NONE), FetchProbes.NONE);
 
     /** The number of meters that the topic has. */
     private long meters() {

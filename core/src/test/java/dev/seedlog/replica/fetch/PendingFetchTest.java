@@ -10,6 +10,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
 import dev.seedlog.env.Faults;
+import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
@@ -69,7 +70,7 @@ class PendingFetchTest {
         NodeConfig node = NodeConfig.of(Config.of(StandaloneDefaults.entries()));
         Grants grants = new Grants(Authorizer.NONE, topic::image, topic.clock());
         partitions = new PartitionReader(new PartitionLookup(topic.replicas(), topic::image, grants),
-                new ReplicaSelector(node, topic::image, Probes.NONE));
+                new ReplicaSelector(node, topic::image, Probes.NONE), FetchProbes.NONE);
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.plan.BalancerGenerator;
 import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.RunSettings;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -92,6 +93,8 @@ public final class ClusterOracle {
         store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
         world.probes().observeMemory(new MemoryWatch(recorder));
+        world.probes().observeFetches(node -> new StarvationWatch(node.name(), cluster.named(node.name())
+                .map(server -> Integer.parseInt(server.setting(RunSettings.SHARDS, "1"))).orElse(1), recorder));
     }
 
     /** Checks a node's event. Called during the node's event loop iteration. */

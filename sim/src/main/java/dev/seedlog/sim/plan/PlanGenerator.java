@@ -33,6 +33,7 @@ public final class PlanGenerator {
     private static final int AUTHORIZED_RUNS = 3;
     /** In one of so many runs, clients have quotas. */
     private static final int QUOTA_RUNS = 4;
+    private static final int SMALL_REPLICA_FETCH_RUNS = 6;
     /** One in so many runs within the fault budget has stubborn clients. */
     private static final int STUBBORN_RUNS = 5;
 
@@ -101,6 +102,10 @@ public final class PlanGenerator {
         if (quorum.nextInt(3) == 0) {
             // With one batch per fetch, the logs of the voters differ more often.
             node.put("controller.quorum.fetch.max.bytes", "1");
+        }
+        if (root.fork("small replica fetches").nextInt(SMALL_REPLICA_FETCH_RUNS) == 0) {
+            // Partitions compete for space in the responses whenever a follower catches up.
+            node.put("replica.fetch.response.max.bytes", "1000");
         }
         generateRareSettings(root.fork("rare settings"), node);
         if (mix.mean(FaultKind.BIT_ROT) > 0 || mix.mean(FaultKind.MISDIRECTED_WRITE) > 0) {

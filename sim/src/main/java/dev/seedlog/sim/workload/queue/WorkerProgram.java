@@ -60,6 +60,8 @@ public final class WorkerProgram implements KillableProgram {
     private final class Shard extends ClientShard implements ShareListener {
 
         private static final long LOOK_NANOS = 500_000_000;
+        /** A pause in fetching, during which the consumer sends its acknowledgements. */
+        private static final long PAUSE_NANOS = 1_000_000;
         private static final int FINAL_MAX_RECORDS = 500;
         /** The share of its records that a worker keeps for another round. */
         private static final int UNFINISHED_PERCENT = 20;
@@ -67,7 +69,10 @@ public final class WorkerProgram implements KillableProgram {
         private final WorkerBehavior habits;
         private final Timer look;
         private final Timer round;
+        private final Timer resume;
         private final List<Job> jobs = new ArrayList<>();
+        /** Whether acknowledgements always get their own request, as with commitSync() in Kafka's client. */
+        private final boolean isSynchronous;
         private @Nullable ShareConsumer consumer;
         private long deathNanos;
         private boolean isClosing;
@@ -75,8 +80,11 @@ public final class WorkerProgram implements KillableProgram {
         private Shard(ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
             habits = new WorkerBehavior(workload, plan, env.random().fork("worker"));
+            isSynchronous = env.random().fork("synchronous commits").nextInt(2) == 0;
             look = env.timers().create("join, leave or crash", this::look);
             round = env.timers().create("acknowledge", this::work);
+            resume = env.timers().create("resume fetching",
+                    () -> requireNonNull(consumer).setMaxRecords(plan.settings().maxRecords()));
         }
 
         @Override
@@ -134,11 +142,16 @@ public final class WorkerProgram implements KillableProgram {
                 consumer = null;
             }
             round.stop();
+            resume.stop();
             jobs.clear();
             recording.end();
         }
 
         private void work() {
+            if (isSynchronous && !workload.ending()) {
+                requireNonNull(consumer).setMaxRecords(0);
+                resume.startIn(PAUSE_NANOS);
+            }
             jobs.removeIf(job -> {
                 if (!workload.ending() && habits.random().nextInt(100) < UNFINISHED_PERCENT) {
                     return false;
