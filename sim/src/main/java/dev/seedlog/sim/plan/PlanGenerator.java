@@ -104,8 +104,8 @@ public final class PlanGenerator {
             node.put("controller.quorum.fetch.max.bytes", "1");
         }
         if (root.fork("small replica fetches").nextInt(SMALL_REPLICA_FETCH_RUNS) == 0) {
-            // Partitions compete for space in the responses whenever a follower catches up.
-            node.put("replica.fetch.response.max.bytes", "1000");
+            // With one batch per response, partitions compete whenever a follower catches up.
+            node.put("replica.fetch.response.max.bytes", "1");
         }
         generateRareSettings(root.fork("rare settings"), node);
         if (mix.mean(FaultKind.BIT_ROT) > 0 || mix.mean(FaultKind.MISDIRECTED_WRITE) > 0) {
