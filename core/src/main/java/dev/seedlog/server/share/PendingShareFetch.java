@@ -10,7 +10,9 @@ import java.util.stream.LongStream;
  * Collects the records for one ShareFetch. A regular Fetch reads from all shards concurrently and discards whatever
  * exceeds the response limits. For a ShareFetch, that would lock records that the member never receives. This class
  * therefore queries one shard at a time, passing on the remaining response capacity. It queries only shards that may
- * have records, and rotates the starting shard from one request to the next.
+ * have records. To prevent starvation, each fetch starts after the shard that supplied the first records of the
+ * previous response. While a shard holds records back for min_bytes, later shards only count their bytes, so that they
+ * cannot fill the response out of turn.
  *
  * <p>The fetch completes when it has records and no remaining shard has more records, when all partitions have an
  * error, or after max_wait_ms.
@@ -51,7 +53,7 @@ final class PendingShareFetch {
         this.response = response;
         this.limits = limits;
         waitingBytes = new long[shard.owners().count()];
-        nextShard = request.epoch() % waitingBytes.length;
+        nextShard = session.firstShard();
         wait = shard.env().timers().create("share fetch", this::expire);
         toAsk = session.begin(this);
     }
@@ -86,6 +88,7 @@ final class PendingShareFetch {
         for (int shard = 0; shard < waitingBytes.length; shard++) {
             if (waitingBytes[shard] > 0) {
                 waitingBytes[shard] = 0;
+                nextShard = session.firstShard();
                 toAsk.set(shard);
             }
         }
@@ -101,6 +104,9 @@ final class PendingShareFetch {
     void onAcquired(int shard, ShareMessage.Acquired result) {
         isAsking = false;
         response.add(result);
+        if (limits.isEmpty() && !result.batches().isEmpty()) {
+            session.rotatePast(shard);
+        }
         for (AcquiredBatches batches : result.batches()) {
             limits = limits.minus(batches);
             delivered.set(shard);
@@ -130,11 +136,12 @@ final class PendingShareFetch {
 
     private void ask(int shard) {
         boolean isFirst = !asked.get(shard);
+        boolean onlyCounts = LongStream.of(waitingBytes).sum() > waitingBytes[shard];
         isAsking = true;
         asked.set(shard);
         toAsk.clear(shard);
         nextShard = shard + 1;
         sessions.acquire(shard, this,
-                callId -> new ShareMessage.Acquire(callId, session.id(), member, limits, isFirst));
+                callId -> new ShareMessage.Acquire(callId, session.id(), member, limits, isFirst, onlyCounts));
     }
 }

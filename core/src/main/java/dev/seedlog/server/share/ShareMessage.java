@@ -36,9 +36,10 @@ sealed interface ShareMessage extends ShardMessage {
      * Acquires records. The reply is {@link Acquired}.
      *
      * @param retriesFailed whether the partitions that had an error are read again, which happens once for a request
+     * @param onlyCounts whether the shard only reports its available bytes, even if they reach min_bytes
      */
-    record Acquire(long callId, long sessionId, ShareMember member, AcquireLimits limits, boolean retriesFailed)
-            implements ToPartitions {
+    record Acquire(long callId, long sessionId, ShareMember member, AcquireLimits limits, boolean retriesFailed,
+            boolean onlyCounts) implements ToPartitions {
     }
 
     /** Reports that the acknowledgements were persisted, except for the partitions listed in {@code errors}. */
@@ -48,7 +49,7 @@ sealed interface ShareMessage extends ShardMessage {
     /**
      * The records that a shard has acquired.
      *
-     * @param waitingBytes the size of the records that were not acquired, because they total less than min_bytes
+     * @param waitingBytes the size of the records that were not acquired, because the fetch waits for min_bytes
      * @param hasMore whether another {@link Acquire} may succeed immediately; otherwise the shard sends {@link Ready}
      * @param isIdle whether the next request can skip the shard, unless it sends {@link Ready}
      */

@@ -54,6 +54,8 @@ final class ShareSession implements MemoryAccount.Owner {
     /** The shards that the next fetch has to ask. */
     private final BitSet due = new BitSet();
     private int nextEpoch = 1;
+    /** The shard that the next fetch queries first; may be one past the last shard. */
+    private int firstShard;
     private @Nullable PendingShareFetch fetch;
 
     /** Identifies a session. A broker has at most one session per group and {@link ShareMember#qualifiedId}. */
@@ -148,6 +150,15 @@ final class ShareSession implements MemoryAccount.Owner {
         updates.forEach(mailbox::send);
         account.charge(OVERHEAD_BYTES + StateBudget.sizeBytes(key.groupId) + (long) PARTITION_BYTES * size()
                 - account.bytes());
+    }
+
+    int firstShard() {
+        return firstShard;
+    }
+
+    /** Moves the shard that supplied a response's first records to the end of the order. */
+    void rotatePast(int owner) {
+        firstShard = owner + 1;
     }
 
     /** Makes a fetch the one that waits for records, and returns the shards that it has to ask. */

@@ -117,7 +117,10 @@ final class ShareSessionPart {
     ShareMessage.Acquired acquire(ShareMessage.Acquire request, BooleanSupplier mayCopy) {
         member = request.member();
         isAnnounced = true;
-        if (request.retriesFailed()) {
+        if (request.retriesFailed() && !failed.isEmpty()) {
+            // These partitions keep their turn, because a large batch fits only at the start of a response.
+            failed.addAll(ready);
+            ready.clear();
             ready.addAll(failed);
             failed.clear();
         }
@@ -125,7 +128,7 @@ final class ShareSessionPart {
         Map<TopicPartitionId, Rejection> errors = new TreeMap<>();
         AcquireLimits limits = request.limits();
         long availableBytes = limits.minBytes() > 1 ? availableBytes(limits.minBytes(), errors) : Long.MAX_VALUE;
-        boolean isEnough = availableBytes >= limits.minBytes();
+        boolean isEnough = !request.onlyCounts() && availableBytes >= limits.minBytes();
         for (int left = ready.size(); isEnough && left > 0 && limits.hasSpace(); left--) {
             Subscription next = ready.iterator().next();
             ready.remove(next);

@@ -286,7 +286,13 @@ enum CheckBug {
             Bug.in("txn.Transactions", "isTimedOut/2", PlantedTimerBugs.TransactionTimeoutTripled.class)),
     /** A lock expires after three times its duration. */
     LOCK_EXPIRED_LATE("missed-deadline", VerdictOfSeed.NONE,
-            Bug.in("share.DeliveryRules", "lockDeadlineNanos/1", PlantedTimerBugs.LockTripled.class));
+            Bug.in("share.DeliveryRules", "lockDeadlineNanos/1", PlantedTimerBugs.LockTripled.class)),
+    /** Every share fetch starts at the same shard. */
+    SHARDS_NOT_ROTATED("partition-starved", VerdictOfSeed.NONE,
+            Bug.in("server.share.ShareSession", "rotatePast/1", PlantedBugs.Nothing.class)),
+    /** A partition keeps its place in a fetch session after returning records. */
+    PARTITIONS_NOT_ROTATED("partition-starved", VerdictOfSeed.ALL,
+            Bug.in("replica.fetch.SessionPartition", "place/1", PlantedBugs.Nothing.class));
 
     private final String check;
     private final String faults;
