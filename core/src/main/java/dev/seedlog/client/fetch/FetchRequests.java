@@ -13,6 +13,7 @@ import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import dev.seedlog.wire.message.ListOffsetsRequest.ListOffsetsTopic;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,24 +36,35 @@ public final class FetchRequests {
     }
 
     FetchRequest fetch(FetchSessionHandler session, List<FetchState> fetched, short version) {
-        Map<String, List<FetchPartition>> byTopic = new TreeMap<>();
-        for (FetchState state : session.changed(fetched, view)) {
-            ClusterView.Leader leader = requireNonNull(view.leader(state.partition()));
-            byTopic.computeIfAbsent(state.partition().topic(), unseen -> new ArrayList<>())
-                    .add(FetchPartition.builder().partition(state.partition().partition())
-                            .currentLeaderEpoch(leader.epoch()).fetchOffset(state.position())
-                            .lastFetchedEpoch(version < FIRST_WITH_FETCHED_EPOCH
-                                    ? FetchedEpochs.NONE : state.epochs().last())
-                            .partitionMaxBytes(settings.partitionMaxBytes()).build());
+        List<FetchState> named = session.changed(fetched, view);
+        if (!session.incremental()) {
+            // The broker reads in request order, so the last partitions would otherwise starve (KIP-74).
+            named.sort(Comparator.comparingLong(FetchState::lastServed));
         }
         List<FetchTopic> topics = new ArrayList<>();
-        byTopic.forEach((topic, partitions) -> topics.add(FetchTopic.builder().topic(topic)
-                .topicId(view.topicId(topic)).partitions(partitions).build()));
+        List<FetchPartition> partitions = new ArrayList<>();
+        for (int i = 0; i < named.size(); i++) {
+            String topic = named.get(i).partition().topic();
+            partitions.add(position(named.get(i), version));
+            if (i + 1 == named.size() || !topic.equals(named.get(i + 1).partition().topic())) {
+                topics.add(
+                        FetchTopic.builder().topic(topic).topicId(view.topicId(topic)).partitions(partitions).build());
+                partitions = new ArrayList<>();
+            }
+        }
         return FetchRequest.builder().replicaId(CONSUMER).maxWaitMs(settings.maxWaitMs())
                 .minBytes(settings.minBytes()).maxBytes(settings.maxBytes()).sessionId(session.id())
                 .sessionEpoch(session.epoch()).isolationLevel(isolation(settings.readCommitted()))
                 .rackId(settings.rack()).topics(topics)
                 .forgottenTopicsData(forgotten(session, fetched)).build();
+    }
+
+    private FetchPartition position(FetchState state, short version) {
+        ClusterView.Leader leader = requireNonNull(view.leader(state.partition()));
+        return FetchPartition.builder().partition(state.partition().partition())
+                .currentLeaderEpoch(leader.epoch()).fetchOffset(state.position())
+                .lastFetchedEpoch(version < FIRST_WITH_FETCHED_EPOCH ? FetchedEpochs.NONE : state.epochs().last())
+                .partitionMaxBytes(settings.partitionMaxBytes()).build();
     }
 
     public static byte isolation(boolean readCommitted) {

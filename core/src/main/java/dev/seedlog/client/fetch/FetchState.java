@@ -17,6 +17,8 @@ final class FetchState {
     private final boolean fromEarliest;
     private final FetchedEpochs epochs = new FetchedEpochs();
     private long position;
+    /** Orders the partitions by when they last returned records; 0 if this partition has returned none. */
+    private long lastServed;
     private boolean paused;
     private boolean finished;
     private int preferred = LEADER;
@@ -40,6 +42,14 @@ final class FetchState {
 
     long position() {
         return position;
+    }
+
+    long lastServed() {
+        return lastServed;
+    }
+
+    void setLastServed(long sequence) {
+        lastServed = sequence;
     }
 
     boolean positioned() {

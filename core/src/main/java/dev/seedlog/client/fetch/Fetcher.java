@@ -50,6 +50,7 @@ public final class Fetcher {
     private final Timer retry;
     private final Map<TopicPartition, FetchState> states = new TreeMap<>();
     private final List<LeaderFetch> leaders = new ArrayList<>();
+    private long servedCount;
 
     /** A fetcher that shares {@code cluster} with others of the same client. */
     public Fetcher(ShardEnv env, ClusterClient cluster, FetcherSettings settings, RecordReader reader,
@@ -295,6 +296,9 @@ public final class Fetcher {
                 long next = decoder.noting(state.epochs()).skipping(new AbortedRecords(data.abortedTransactions()))
                         .decode(partition, asked, data.records());
                 state.advanceTo(next);
+                if (next > asked) {
+                    state.setLastServed(++servedCount);
+                }
                 // Old versions of Fetch are not fenced. A commit must not have an older epoch than its records.
                 cluster.view().updateLeaderEpoch(partition, state.epochs().last());
                 listener.onFetched(partition, channel, asked, next, data.highWatermark());

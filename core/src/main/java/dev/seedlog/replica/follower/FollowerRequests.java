@@ -1,6 +1,7 @@
 package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.replica.served.LowDiskSpaceSignal;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchRequest.FetchPartition;
@@ -26,18 +27,15 @@ final class FollowerRequests {
     /** Builds a fetch. The partitions in it are marked as known to the session. */
     FetchRequest fetch(long brokerEpoch, int sessionId, int sessionEpoch, List<FollowedPartition> wanted,
             List<PartitionKey> forgotten, int maxWaitMs) {
-        Map<Uuid, List<FetchPartition>> byTopic = new LinkedHashMap<>();
-        for (FollowedPartition partition : wanted) {
-            byTopic.computeIfAbsent(partition.topicId(), id -> new ArrayList<>()).add(position(partition));
-            partition.setInSession();
-        }
+        // Without a session, the leader reads in request order. Grouping by topic would undo the fetcher's rotation.
+        List<FetchTopic> topics = TopicPartitionId.byTopic(wanted,
+                partition -> new TopicPartitionId(partition.topicId(), partition.log().partition().partition()),
+                this::position, (id, partitions) -> FetchTopic.builder().topicId(id).partitions(partitions).build());
+        wanted.forEach(FollowedPartition::setInSession);
         Map<Uuid, List<Integer>> forgottenByTopic = new LinkedHashMap<>();
         for (PartitionKey partition : forgotten) {
             forgottenByTopic.computeIfAbsent(partition.topicId(), id -> new ArrayList<>()).add(partition.partition());
         }
-        List<FetchTopic> topics = new ArrayList<>(byTopic.size());
-        byTopic.forEach(
-                (id, partitions) -> topics.add(FetchTopic.builder().topicId(id).partitions(partitions).build()));
         List<ForgottenTopic> forgottenTopics = new ArrayList<>(forgottenByTopic.size());
         forgottenByTopic.forEach((id, partitions) -> forgottenTopics
                 .add(ForgottenTopic.builder().topicId(id).partitions(partitions).build()));

@@ -58,6 +58,8 @@ class FetcherTest {
     private final SimWorld world = new SimWorld(1);
     private final Codecs codecs = new Codecs(CodecInstances.pureJava());
     private final List<String> heard = new ArrayList<>();
+    /** The first partition of each fetch. */
+    private final List<Integer> firstPartitions = new ArrayList<>();
     private int askedOfLeader;
     private long sentToFollowerNanos;
     private Fetcher fetcher;
@@ -93,7 +95,18 @@ class FetcherTest {
         assertEquals(7, view.leaderEpoch(PARTITION));
     }
 
-    private void startReader(Map<Api, Short> maxVersions) {
+    @Test
+    void withoutASessionAPartitionWithRecordsMovesToTheEndOfTheRequest() {
+        BatchBuilder batch = new BatchBuilder(codecs).begin(5, Compression.NONE);
+        batch.append(1_000, null, BufferSlice.of(new byte[1]));
+        world.node("broker").start(1,
+                (env, control) -> new FakeBroker(env, () -> empty().records(Payload.of(batch.build())).build()));
+        startReader(Map.of(), new TopicPartition(PARTITION.topic(), 1));
+        assertTrue(world.runUntil(() -> firstPartitions.size() == 2, Nanos.ofSeconds(10)));
+        assertEquals(List.of(0, 1), firstPartitions);
+    }
+
+    private void startReader(Map<Api, Short> maxVersions, TopicPartition... others) {
         FetcherSettings settings = new FetcherSettings(WAIT_MS, 1, 1 << 20, 1 << 20, false, 50_000_000).in("near");
         world.node("reader").start(1, TestClients.program("reader", maxVersions, (shard, cluster) -> {
             view = cluster.view();
@@ -101,6 +114,7 @@ class FetcherTest {
             fetcher = new Fetcher(shard, cluster, settings,
                     new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), new Heard());
             fetcher.assignAt(PARTITION, 5);
+            List.of(others).forEach(other -> fetcher.assignAt(other, 5));
         }));
     }
 
@@ -127,7 +141,7 @@ class FetcherTest {
     }
 
     /** A broker that responds to each fetch after its longest wait. */
-    private static final class FakeBroker implements ShardProgram {
+    private final class FakeBroker implements ShardProgram {
         private final ShardEnv env;
         private final Supplier<FetchResponse.PartitionData> fetched;
         private ConnectionManager host;
@@ -149,8 +163,10 @@ class FetcherTest {
             apis.serve(Api.METADATA, MetadataRequest::read)
                     .needsNoPermission()
                     .handledBy((context, request) -> context.respond(metadata()));
-            apis.serve(Api.FETCH, FetchRequest::read).needsNoPermission().handledBy((context, request) -> env.timers()
-                    .create("wait", () -> respond(context)).startIn(WAIT_MS * 1_000_000L));
+            apis.serve(Api.FETCH, FetchRequest::read).needsNoPermission().handledBy((context, request) -> {
+                firstPartitions.add(request.topics().get(0).partitions().get(0).partition());
+                env.timers().create("wait", () -> respond(context)).startIn(WAIT_MS * 1_000_000L);
+            });
             host = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
                     new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
             host.listen("PLAINTEXT", new HostPort("0.0.0.0", 9092), false);
@@ -164,10 +180,13 @@ class FetcherTest {
         private static MetadataResponse metadata() {
             return MetadataResponse.builder().brokers(List.of(broker(LEADER, "broker"), broker(FOLLOWER, "follower")))
                     .topics(List.of(MetadataResponse.MetadataResponseTopic.builder().name(PARTITION.topic())
-                            .topicId(TOPIC).partitions(List.of(MetadataResponse.MetadataResponsePartition.builder()
-                                    .leaderId(LEADER).build()))
+                            .topicId(TOPIC).partitions(List.of(partition(0), partition(1)))
                             .build()))
                     .build();
+        }
+
+        private static MetadataResponse.MetadataResponsePartition partition(int index) {
+            return MetadataResponse.MetadataResponsePartition.builder().partitionIndex(index).leaderId(LEADER).build();
         }
 
         private static MetadataResponse.MetadataResponseBroker broker(int id, String host) {

@@ -84,6 +84,23 @@ class FetchFairnessTest {
         assertEquals(List.of(1, 2), cluster.isrOf("backlog", PARTITIONS - 1));
     }
 
+    /** An idle partition stays at the front of the request, and must not pull the rest of its topic along. */
+    @Test
+    void aFollowerWithoutASessionRotatesAcrossTopics() {
+        cluster.node(1).config("max.incremental.fetch.session.cache.slots", "0").restart();
+        List<String> topics = List.of("first", "second");
+        topics.forEach(
+                topic -> cluster.createTopic(TopicSpec.named(topic).partitions(2).replicas(1, 2).minInsyncReplicas(1)));
+        cluster.node(2).stop();
+        WireClient producer = cluster.node(1).connect();
+        for (int batch = 0; batch < 30; batch++) {
+            topics.forEach(topic -> assertEquals(0, DataPath.produce(producer, topic, 1, SMALL).errorCode()));
+        }
+        startDistantFollower();
+        // The oracle reports starvation when the cluster closes.
+        topics.forEach(topic -> cluster.awaitIsr(topic, 1, List.of(1, 2)));
+    }
+
     @Test
     void aFollowerWithoutASessionRotatesItsPartitions() {
         cluster.node(1).config("max.incremental.fetch.session.cache.slots", "0").restart();
