@@ -136,6 +136,7 @@ public final class Acquisition {
 
     /** Ends the acquisition, and returns the acquired offsets in order. */
     public List<StateBatch> finish() {
+        records.setCohort(acquired, count);
         records.compact();
         return acquired;
     }

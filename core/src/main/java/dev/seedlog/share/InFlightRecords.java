@@ -5,6 +5,8 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -76,10 +78,30 @@ public final class InFlightRecords {
             InFlightRange range = ranges.exactly(batch.firstOffset(), batch.lastOffset()).get(0);
             range.state = batch.state();
             range.deliveryCount = batch.deliveryCount();
-            range.cohortSize = range.size();
         }
+        estimateCohorts();
         compact();
         lastChange = startOffset() > startOffset ? 1 : 0;
+    }
+
+    /** Cohorts are not persisted, so available records with equal delivery counts are assumed to form one cohort. */
+    private void estimateCohorts() {
+        Map<Integer, Long> sizes = new TreeMap<>();
+        for (InFlightRange range : ranges.all()) {
+            if (range.state == RecordState.AVAILABLE) {
+                sizes.merge(range.deliveryCount, range.size(), Long::sum);
+            }
+        }
+        ranges.all().forEach(range -> range.cohortSize = sizes.getOrDefault(range.deliveryCount, 0L));
+    }
+
+    /** Notes that these batches, with {@code count} records in total, are delivered together. */
+    void setCohort(List<StateBatch> batches, long count) {
+        for (StateBatch batch : batches) {
+            for (InFlightRange range : ranges.exactly(batch.firstOffset(), batch.lastOffset())) {
+                range.cohortSize = count;
+            }
+        }
     }
 
     /** All records below this offset are done. */
@@ -134,7 +156,6 @@ public final class InFlightRecords {
                     "attempted to lock a record that is not available");
             range.state = RecordState.ACQUIRED;
             range.deliveryCount++;
-            range.cohortSize = lastOffset - firstOffset + 1;
             range.memberId = memberId;
             range.deadlineNanos = deadlineNanos;
             range.holder = holder;

@@ -178,6 +178,29 @@ class DeliveryTest {
     }
 
     @Test
+    void nonAdjacentRecordsAreRedeliveredTogether() {
+        assertEquals("0#4 2#4 4#4 6#4", releaseEvenOffsetsThreeTimes().fetch());
+    }
+
+    @Test
+    void nonAdjacentRecordsAreRedeliveredTogetherAfterAReload() {
+        releaseEvenOffsetsThreeTimes().crash();
+        assertEquals("0#4 2#4 4#4 6#4", q.worker("b").fetch());
+    }
+
+    private Worker releaseEvenOffsetsThreeTimes() {
+        q = WorkQueue.simple().produce(16);
+        Worker a = q.worker("a");
+        for (int delivery = 1; delivery <= 3; delivery++) {
+            a.fetch();
+            for (int offset = 0; offset < 16; offset += delivery == 1 ? 1 : 2) {
+                assertEquals(NONE, offset % 2 == 0 ? a.release(offset, offset) : a.accept(offset, offset));
+            }
+        }
+        return a;
+    }
+
+    @Test
     void readCommittedSkipsAbortedRecordsAndWaitsForOpenTransactions() {
         q = WorkQueue.simple().configure("share.isolation.level", "read_committed").produce(2);
         Consumer<Boolean> aborted = q.produceInTransaction("first", 3);
