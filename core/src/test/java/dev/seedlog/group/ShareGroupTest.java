@@ -10,6 +10,7 @@ import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.share.StateChange;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.RecordingReply;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ShareGroupDescribeResponse;
@@ -36,6 +37,24 @@ class ShareGroupTest {
     @BeforeEach
     void createTopic() {
         scenario.metadata.topic("jobs", 2);
+        scenario.metadata.topic(InternalTopics.SHARE_GROUP_STATE, 1);
+    }
+
+    @Test
+    void aNewCoordinatorVerifiesTheStateUntilItSucceeds() {
+        joinInitialized("a");
+        scenario.failOver();
+        heartbeat("a");
+        StateChange failed = change;
+        assertEquals(StateChange.Kind.REPAIR, failed.kind());
+        end(Set.of(failed.startOffsets().lastKey()));
+
+        heartbeat("a");
+        StateChange repeated = change;
+        assertNotSame(failed, repeated);
+        end(Set.of());
+        heartbeat("a");
+        assertSame(repeated, change);
     }
 
     @Test

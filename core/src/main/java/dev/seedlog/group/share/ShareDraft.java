@@ -15,6 +15,7 @@ import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import java.util.List;
@@ -142,6 +143,29 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
         return initialize(startOffsets);
     }
 
+    /**
+     * Starts a repair if {@code __share_group_state} may have been deleted since the group's state was initialized. A
+     * new group coordinator cannot tell, so it checks each group once, at the group's first heartbeat.
+     *
+     * @return null if no repair is needed, or if another change is running
+     */
+    @Nullable StateChange repairIfUnverified() {
+        if (group.isVerifiedIn(stateTopicId()) || isChanging()) {
+            return null;
+        }
+        Assignment<Uuid> initialized = group.states().initialized();
+        SortedMap<TopicPartitionId, Long> partitions = new TreeMap<>();
+        for (int i = 0; i < initialized.size(); i++) {
+            partitions.put(new TopicPartitionId(initialized.topic(i), initialized.partition(i)), -1L);
+        }
+        return partitions.isEmpty() ? null : begin(StateChange.Kind.REPAIR, partitions);
+    }
+
+    private @Nullable Uuid stateTopicId() {
+        TopicImage topic = tracker.topics().topic(InternalTopics.SHARE_GROUP_STATE);
+        return topic == null ? null : topic.id();
+    }
+
     /** Starts initializing or resetting the share state of existing partitions. */
     StateChange initialize(SortedMap<TopicPartitionId, Long> startOffsets) {
         setStates(group.states().beginInitialization(toAssignment(startOffsets.keySet()), tracker.topics()));
@@ -170,16 +194,23 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
     private StateChange begin(StateChange.Kind kind, SortedMap<TopicPartitionId, Long> partitions) {
         DecisionPoint at = decision().at();
         long id = (long) at.leaderEpoch() << Integer.SIZE ^ at.request();
-        group.setRunning(
-                new ShareGroup.RunningChange(id, at.nowNanos() + Nanos.ofMillis(config.stateChangeTimeoutMs())));
+        group.setRunning(new ShareGroup.RunningChange(id, at.nowNanos() + Nanos.ofMillis(config.stateChangeTimeoutMs()),
+                stateTopicId()));
         return new StateChange(group.id(), id, kind, group.epoch(), partitions);
     }
 
     /** Records the result of the running change. A topic is deleted only if all of its partitions are. */
     void end(StateChange change, Set<TopicPartitionId> failed) {
+        Uuid stateTopicId = requireNonNull(group.running()).stateTopicId();
         group.setRunning(null);
         Set<TopicPartitionId> partitions = change.startOffsets().keySet();
-        if (change.kind() == StateChange.Kind.INITIALIZE) {
+        if (change.kind() == StateChange.Kind.REPAIR) {
+            group.setVerifiedIn(failed.isEmpty() ? stateTopicId : null);
+        } else if (change.kind() == StateChange.Kind.INITIALIZE) {
+            if (group.states().initialized().isEmpty()) {
+                // The cluster's first initialization creates the topic.
+                group.setVerifiedIn(stateTopicId != null ? stateTopicId : stateTopicId());
+            }
             setStates(group.states().endInitialization(toAssignment(partitions).minus(toAssignment(failed))));
         } else {
             Set<Uuid> deleted = new TreeSet<>();

@@ -26,6 +26,8 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
     // The fields below are in no record.
     private @Nullable TopicSummary summary;
     private @Nullable RunningChange running;
+    /** The id of the {@code __share_group_state} topic that is known to have all initialized partitions. */
+    private @Nullable Uuid verifiedStateTopicId;
 
     /**
      * Cached information about the subscribed topics. Valid as long as {@code topics}, {@code states} and
@@ -39,8 +41,12 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
             Assignment<Uuid> assignable, Assignment<Uuid> missing) {
     }
 
-    /** The in-flight {@link StateChange}, and the deadline after which the group stops waiting for its result. */
-    record RunningChange(long id, long deadlineNanos) {
+    /**
+     * The in-flight {@link StateChange}, and the deadline after which the group stops waiting for its result.
+     *
+     * @param stateTopicId the id of {@code __share_group_state} when the change began; null if the topic did not exist
+     */
+    record RunningChange(long id, long deadlineNanos, @Nullable Uuid stateTopicId) {
     }
 
     ShareGroup(String id) {
@@ -54,6 +60,7 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
         states = other.states;
         summary = other.summary;
         running = other.running;
+        verifiedStateTopicId = other.verifiedStateTopicId;
     }
 
     /**
@@ -84,6 +91,14 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
 
     void setRunning(@Nullable RunningChange value) {
         running = value;
+    }
+
+    boolean isVerifiedIn(@Nullable Uuid stateTopicId) {
+        return stateTopicId != null && stateTopicId.equals(verifiedStateTopicId);
+    }
+
+    void setVerifiedIn(@Nullable Uuid stateTopicId) {
+        verifiedStateTopicId = stateTopicId;
     }
 
     /** Whether {@link #summary} is known, and so takes constant time. */

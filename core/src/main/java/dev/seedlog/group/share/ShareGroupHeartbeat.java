@@ -55,6 +55,9 @@ final class ShareGroupHeartbeat {
         draft.refreshTarget();
         ModernMember<Uuid, ShareMetadata> member = draft.reconcile(memberId, request.memberEpoch());
         StateChange change = draft.initializeMissing();
+        if (change == null) {
+            change = draft.repairIfUnverified();
+        }
         draft.renewSession(member);
         draft.finish();
         int intervalMs = config.heartbeatIntervalMs(request.groupId());

@@ -16,6 +16,9 @@ public record StateChange(String groupId, long id, Kind kind, int stateEpoch,
 
     /** The operation to perform on the share partition state. */
     public enum Kind {
-        INITIALIZE, DELETE
+        INITIALIZE,
+        DELETE,
+        /** Recreates the state that the share coordinators have lost, and leaves all other state unchanged. */
+        REPAIR
     }
 }

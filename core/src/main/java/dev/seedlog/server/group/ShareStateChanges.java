@@ -12,7 +12,6 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.share.ShareState;
-import dev.seedlog.share.StateApi;
 import dev.seedlog.share.StateApis;
 import dev.seedlog.share.StateItem;
 import java.util.Collection;
@@ -56,12 +55,43 @@ final class ShareStateChanges {
     void run(StateChange change, @Nullable String user, Reply<SortedMap<TopicPartitionId, StateItem>> reply) {
         SortedMap<TopicPartitionId, ShareState> sent = new TreeMap<>();
         change.startOffsets().forEach((id, offset) -> sent.put(id, ShareState.initial(change.stateEpoch(), offset)));
-        StateApi<?, ?> api = change.kind() == StateChange.Kind.INITIALIZE ? StateApis.INITIALIZE : StateApis.DELETE;
-        states.callAll(api, change.groupId(), sent, user, results -> {
+        Consumer<SortedMap<TopicPartitionId, StateItem>> end = results -> {
             Set<TopicPartitionId> failed = new TreeSet<>();
             results.values().stream().filter(each -> each.rejection() != null).forEach(each -> failed.add(each.id()));
             coordinators.submit(change.groupId(), groups -> groups.of(ShareGroups.class).end(change, failed),
                     Reply.<Void>of(nothing -> reply.respond(results), reply::reject));
+        };
+        switch (change.kind()) {
+            case INITIALIZE -> states.callAll(StateApis.INITIALIZE, change.groupId(), sent, user, end);
+            case DELETE -> states.callAll(StateApis.DELETE, change.groupId(), sent, user, end);
+            case REPAIR -> states.callAll(StateApis.SUMMARY, change.groupId(), sent, null,
+                    summaries -> recreateMissing(change.groupId(), summaries, user, end));
+        }
+    }
+
+    /**
+     * Initializes the partitions whose summary shows no state. A deposed share coordinator may return a stale summary,
+     * so the request has the lowest state epoch, which any existing state fences.
+     */
+    private void recreateMissing(String groupId, SortedMap<TopicPartitionId, StateItem> results, @Nullable String user,
+            Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
+        SortedMap<TopicPartitionId, ShareState> missing = new TreeMap<>();
+        results.forEach((id, summary) -> {
+            ShareState state = summary.state();
+            if (summary.rejection() == null && state.stateEpoch() == 0 && state.leaderEpoch() == 0
+                    && state.startOffset() == ShareState.UNSET) {
+                missing.put(id, ShareState.initial(0, ShareState.UNSET));
+            }
+        });
+        states.callAll(StateApis.INITIALIZE, groupId, missing, user, created -> {
+            long count = created.values().stream().filter(each -> each.rejection() == null).count();
+            if (count > 0) {
+                LOG.warn("Group {}: the state of {} share partitions was missing from __share_group_state, which may "
+                        + "have been deleted. They restart at share.auto.offset.reset; to choose another position, use "
+                        + "`seedlog group seek`", groupId, count);
+            }
+            results.putAll(created);
+            then.accept(results);
         });
     }
 
@@ -69,7 +99,8 @@ final class ShareStateChanges {
     void runUnattended(StateChange change, String user) {
         run(change, user, Reply.of(results -> firstError(results.values()).ifPresent(error -> warnings.add(
                 clock.nanoTime(),
-                "Failed to initialize share partitions, so they cannot be assigned yet: " + error.error(),
+                (change.kind() == StateChange.Kind.REPAIR ? "Failed to verify or recreate share partition state: "
+                        : "Failed to initialize share partitions, so they cannot be assigned yet: ") + error.error(),
                 " (group " + change.groupId() + (error.message() == null ? ")" : "; " + error.message() + ")"))),
                 rejection -> LOG.debug(
                         "Group {}: failed to record share partition initialization: {}", change.groupId(), rejection)));

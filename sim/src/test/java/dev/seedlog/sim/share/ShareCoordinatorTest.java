@@ -190,6 +190,36 @@ class ShareCoordinatorTest {
         assertEquals("2-3", a.fetch());
     }
 
+    @Test
+    void aRunningGroupRecoversWhenTheStateTopicWasDeleted() {
+        q = WorkQueue.simple().configure("share.auto.offset.reset", "earliest").produce(4);
+        q.join("a", 1);
+        Worker a = q.worker("a").with(request -> request.maxWaitMs(20_000));
+        for (int deletion = 0; deletion < 2; deletion++) {
+            assertEquals("0-3", a.fetch());
+            assertEquals(NONE, q.cluster.call(TopicCalls.delete(WorkQueue.STATE_TOPIC)).error());
+            q.pass(1_000);
+            // This write creates the topic again before the group's next heartbeat.
+            assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, a.accept(0, 1));
+            q.heartbeat("a", 0);
+            q.pass(1_000);
+        }
+        assertEquals("0-3", a.fetch());
+    }
+
+    @Test
+    void aRestartedGroupCoordinatorRecreatesOnlyMissingState() {
+        q = WorkQueue.simple().configure("share.auto.offset.reset", "earliest").produce(4).startAt(2);
+        q.leader().restart();
+        q.join("a", 1);
+        assertEquals(List.of("2 lag 2"), q.pass(3_000).offsets());
+
+        assertEquals(NONE, q.cluster.call(TopicCalls.delete(WorkQueue.STATE_TOPIC)).error());
+        q.leader().restart();
+        q.join("a", 1);
+        assertEquals("0-3", q.pass(3_000).worker("a").fetch());
+    }
+
     private ErrorCode errorOf(StateApi<?, ?> api, ShareState sent) {
         return ErrorCode.forCode(Rejection.codeOf(q.call(api, sent).rejection()));
     }
