@@ -5,6 +5,7 @@ import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.LogRanking;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaLogEnd;
@@ -15,7 +16,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -120,27 +120,24 @@ public final class BrokerSideRecovery {
         }
         PartitionImage partition = replica.metadata();
         ReplicaLogEnd own = LogEndReports.endOf(replica.requireLog(), partition.leaderEpoch());
-        Optional<Map.Entry<Integer, ReplicaLogEnd>> best = ends.entrySet().stream()
-                .filter(other -> isBetter(other.getValue(), partition.isIncomplete(other.getKey()), own))
-                .reduce((first, second) -> second.getValue().isAfter(first.getValue()) ? second : first);
-        if (best.isEmpty()) {
+        // The local log comes first and so wins ties, because it is the only log that Kafka's controller can elect. An
+        // empty log cannot fill a gap, so it does not count as intact.
+        List<LogRanking.Candidate> candidates = new ArrayList<>(List.of(new LogRanking.Candidate(brokerId, own, false)));
+        ends.forEach((peer, end) -> candidates
+                .add(new LogRanking.Candidate(peer, end, !partition.isIncomplete(peer) && end.lastEpoch() >= 0)));
+        LogRanking.Candidate best = LogRanking.best(candidates);
+        if (best == null) {
+            return;
+        }
+        if (best.broker() == brokerId) {
             env.probes().hit("replica.recovery.own-log-is-best");
             reports.repeatLogEnd(replica.id(), replicas.moves().directoryOf(replica), own);
         } else {
             env.probes().hit("replica.recovery.other-log-is-best");
             warnings.add(env.clock().nanoTime(), "Partition " + replica.name() + ": offline, because broker " + brokerId
-                    + " has lost records that broker " + best.get().getKey() + " may have",
+                    + " has lost records that broker " + best.broker() + " may have",
                     ". Kafka's controller does not elect that broker by itself; see specs/guides/migrate.md,"
                             + " \"A partition has no leader\"");
         }
-    }
-
-    /**
-     * Compares another log with the local log. An intact, non-empty log wins a tie, because the local log may have a
-     * gap.
-     */
-    private static boolean isBetter(ReplicaLogEnd other, boolean isIncomplete, ReplicaLogEnd own) {
-        return other.isAfter(own) || own.contradictsCommitted(other)
-                || !own.isAfter(other) && !isIncomplete && other.lastEpoch() >= 0;
     }
 }

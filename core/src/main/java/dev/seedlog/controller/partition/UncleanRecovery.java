@@ -1,12 +1,15 @@
 package dev.seedlog.controller.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.controller.session.BrokerSession.ReportedLogEnd;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.LogRanking;
+import dev.seedlog.metadata.LogRanking.Candidate;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a leader when no replica is known to have every acknowledged record (KIP-966). The replicas report their log
- * ends, and the most recent log wins. In a tie, a replica that has lost no data is preferred, because the other log may
- * have a gap. A log that conflicts with another replica's committed records is excluded.
+ * ends, and {@link LogRanking} picks the best log.
  *
  * <p>The controller waits for reports from all registered brokers that host a replica, or only from the active brokers
  * if unclean leader election is enabled. It stops waiting after a timeout, unless the best replica so far is known to
@@ -35,13 +37,6 @@ final class UncleanRecovery {
     private final BrokerSessions sessions;
     private final long nowNanos;
 
-    private record Candidate(int broker, ReplicaLogEnd logEnd, long sinceNanos, boolean isIncomplete) {
-
-        boolean beats(Candidate other) {
-            return logEnd.isAfter(other.logEnd) || !other.logEnd.isAfter(logEnd) && other.isIncomplete && !isIncomplete;
-        }
-    }
-
     UncleanRecovery(ClusterImage cluster, BrokerSessions sessions, long nowNanos) {
         this.cluster = cluster;
         this.sessions = sessions;
@@ -55,23 +50,24 @@ final class UncleanRecovery {
         if (best == null) {
             return PartitionImage.NO_LEADER;
         }
+        long sinceNanos = requireNonNull(report(id, partition, best.broker())).sinceNanos();
         List<Integer> awaited = cluster.brokers().values().stream()
                 .filter(broker -> partition.replicas().containsInt(broker.id())
                         ? counts.test(broker.id()) && report(id, partition, broker.id()) == null
                         : partition.awaitsComparison() && broker.isAbsentSinceRecovery())
                 .map(BrokerImage::id).toList();
         if (partition.awaitsComparison() && !awaited.isEmpty()) {
-            sessions.logAbsent(awaited, best.sinceNanos, nowNanos);
+            sessions.logAbsent(awaited, sinceNanos, nowNanos);
             return PartitionImage.NO_LEADER;
         }
-        boolean isDecided = awaited.isEmpty() || nowNanos - best.sinceNanos >= TIMEOUT_NANOS && !best.isIncomplete;
-        return isDecided ? best.broker : PartitionImage.NO_LEADER;
+        boolean isDecided = awaited.isEmpty() || nowNanos - sinceNanos >= TIMEOUT_NANOS && best.isIntact();
+        return isDecided ? best.broker() : PartitionImage.NO_LEADER;
     }
 
     /** The active broker with the most recent log so far, or {@link PartitionImage#NO_LEADER} if none has reported. */
     int bestActive(TopicPartitionId id, PartitionImage partition) {
         Candidate best = best(id, partition, cluster::isActive);
-        return best == null ? PartitionImage.NO_LEADER : best.broker;
+        return best == null ? PartitionImage.NO_LEADER : best.broker();
     }
 
     private @Nullable Candidate best(TopicPartitionId id, PartitionImage partition, IntPredicate counts) {
@@ -79,13 +75,10 @@ final class UncleanRecovery {
         for (int broker : partition.replicas()) {
             ReportedLogEnd report = counts.test(broker) ? report(id, partition, broker) : null;
             if (report != null) {
-                candidates.add(new Candidate(broker, report.logEnd(), report.sinceNanos(),
-                        partition.isIncomplete(broker)));
+                candidates.add(new Candidate(broker, report.logEnd(), !partition.isIncomplete(broker)));
             }
         }
-        return candidates.stream()
-                .filter(each -> candidates.stream().noneMatch(other -> each.logEnd.contradictsCommitted(other.logEnd)))
-                .reduce((best, next) -> next.beats(best) ? next : best).orElse(null);
+        return LogRanking.best(candidates);
     }
 
     private @Nullable ReportedLogEnd report(TopicPartitionId id, PartitionImage partition, int broker) {
