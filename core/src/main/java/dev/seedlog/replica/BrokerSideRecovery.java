@@ -122,7 +122,8 @@ public final class BrokerSideRecovery {
         ReplicaLogEnd own = LogEndReports.endOf(replica.requireLog(), partition.leaderEpoch());
         // The local log comes first and so wins ties, because it is the only log that Kafka's controller can elect. An
         // empty log cannot fill a gap, so it does not count as intact.
-        List<LogRanking.Candidate> candidates = new ArrayList<>(List.of(new LogRanking.Candidate(brokerId, own, false)));
+        List<LogRanking.Candidate> candidates =
+                new ArrayList<>(List.of(new LogRanking.Candidate(brokerId, own, false)));
         ends.forEach((peer, end) -> candidates
                 .add(new LogRanking.Candidate(peer, end, !partition.isIncomplete(peer) && end.lastEpoch() >= 0)));
         LogRanking.Candidate best = LogRanking.best(candidates);

@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderEligibility {
 
-    /** Something that is known about a replica. The class in parentheses detects it; other facts are in the metadata. */
+    /**
+     * Something that is known about a replica. The class in parentheses detects it; other facts are in the metadata.
+     */
     enum Fact {
         /** The log's directory has failed, or a failed directory may contain the log ({@link LogDirectories}). */
         DIRECTORY_OFFLINE,
@@ -59,8 +61,8 @@ final class LeaderEligibility {
         /** The metadata marks the replica as having lost records. */
         LOSS_RECORDED,
         /**
-         * The replica is in the ELR, and another replica leads. A Kafka controller leaves a replica that has lost records
-         * in the ELR, so the replica keeps its mark until it has caught up.
+         * The replica is in the ELR, and another replica leads. A Kafka controller leaves a replica that has lost
+         * records in the ELR, so the replica keeps its mark until it has caught up.
          */
         FOLLOWING_IN_ELR,
         /** The metadata names this replica as the leader. */

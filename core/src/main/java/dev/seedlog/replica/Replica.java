@@ -51,7 +51,6 @@ public final class Replica {
     private PartitionImage metadata;
     /** The state that was decided last. */
     private ReplicaState state = ReplicaState.OPENING;
-    /** For a state without a log, the file or directory that an operator has to act on; otherwise empty. */
     private String problemPath = "";
     /** Set while the log is being repaired. */
     private @Nullable RepairProgress repair;
@@ -228,7 +227,8 @@ public final class Replica {
         return state;
     }
 
-    String problemPath() {
+    /** For a replica without a log, the file or directory that an operator has to act on; otherwise empty. */
+    public String problemPath() {
         return problemPath;
     }
 

@@ -14,7 +14,9 @@ import java.util.Set;
 record ReplicaFacts(int brokerId, LogDirectories directories, IncompleteReplicas incomplete,
         BrokerRegistrations brokers) {
 
-    /** Returns a mutable set without OBJECT_STORE_CHECKED, because that check may only start for an eligible replica. */
+    /**
+     * Returns a mutable set without OBJECT_STORE_CHECKED, because that check may only start for an eligible replica.
+     */
     Set<Fact> of(Replica replica) {
         PartitionLog log = replica.requireLog();
         PartitionImage partition = replica.metadata();
@@ -24,7 +26,8 @@ record ReplicaFacts(int brokerId, LogDirectories directories, IncompleteReplicas
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
         add(facts, Fact.LOSS_UNRECORDED, incomplete.hasUnrecordedLoss(replica));
         add(facts, Fact.LOSS_RECORDED, partition.isIncomplete(brokerId));
-        add(facts, Fact.FOLLOWING_IN_ELR, partition.elr().containsInt(brokerId) && partition.isLedByOtherThan(brokerId));
+        add(facts, Fact.FOLLOWING_IN_ELR,
+                partition.elr().containsInt(brokerId) && partition.isLedByOtherThan(brokerId));
         add(facts, Fact.ELECTED, partition.leader() == brokerId);
         add(facts, Fact.IN_ISR, partition.isr().containsInt(brokerId));
         add(facts, Fact.NEEDS_COMPARISON, partition.needsUncleanRecovery());

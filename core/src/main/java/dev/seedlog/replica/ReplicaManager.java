@@ -157,6 +157,11 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         return all;
     }
 
+    /** What a replica is doing now, and why it is not the leader. */
+    public ReplicaState stateOf(Replica replica) {
+        return roles.currentState(replica);
+    }
+
     /** The logs of all replicas that may be compacted now. */
     public List<PartitionLog> compactableLogs() {
         List<PartitionLog> logs = new ArrayList<>(byLog.keySet());

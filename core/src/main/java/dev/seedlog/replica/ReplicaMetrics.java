@@ -51,7 +51,9 @@ public final class ReplicaMetrics {
         MetricTable partitions = eachPartition ? report.table(PARTITIONS) : null;
         MetricTable logs = eachPartition ? report.table(LOGS) : null;
         Totals totals = new Totals(replicas.clock().epochMillis() - lateAfterMs);
+        int[] states = new int[ReplicaState.values().length];
         for (Replica replica : replicas.all()) {
+            states[replicas.stateOf(replica).ordinal()]++;
             IsrStatus isr = replica.leader() == null ? null : replica.leader().isrStatus();
             totals.add(replica, isr);
             if (eachPartition) {
@@ -63,6 +65,9 @@ public final class ReplicaMetrics {
             }
         }
         totals.report(report);
+        for (ReplicaState state : ReplicaState.values()) {
+            report.gauge(Totals.name("ReplicaCount").with("state", state.label()), states[state.ordinal()]);
+        }
     }
 
     /** Adds a partition's gauges. As in Kafka, followers report zeros. */

@@ -228,7 +228,8 @@ public final class ReplicaRepairs implements CorruptionListener {
                     }
 
                     private boolean mayTruncate() {
-                        return truncates && rangesVersion == repair.rangesVersion() && isRefetchable(replica.requireLog())
+                        return truncates && rangesVersion == repair.rangesVersion()
+                                && isRefetchable(replica.requireLog())
                                 && following.epochOf(replica.requireLog()) == partition.leaderEpoch();
                     }
                 }));

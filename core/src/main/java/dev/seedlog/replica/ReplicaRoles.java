@@ -101,7 +101,17 @@ final class ReplicaRoles {
             replica.requireLog().probes().report(LOG, new ReplicaEvent.AheadOfMetadata(replica.name(),
                     replica.requireLog().leaderEpochs().latestEpoch(), replica.metadata().leaderEpoch()));
         }
+        if (next != replica.state() && !(next.isRoutine() && replica.state().isRoutine())) {
+            LOG.info("Partition {}: replica state {} -> {}", replica, replica.state().label(), next.label());
+        }
         replica.setState(next, path);
+    }
+
+    /** A follower's state is evaluated again, because its free disk space changes without a change of its role. */
+    ReplicaState currentState(Replica replica) {
+        return replica.state() == ReplicaState.OUT_OF_SYNC || replica.state() == ReplicaState.LOW_DISK_SPACE
+                || replica.state() == ReplicaState.REPAIRING ? LeaderEligibility.stateOf(facts.of(replica))
+                        : replica.state();
     }
 
     private void stopServing(Replica replica) {

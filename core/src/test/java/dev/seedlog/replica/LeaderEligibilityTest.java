@@ -51,6 +51,13 @@ class LeaderEligibilityTest {
     }
 
     @Test
+    void everyStateIsDocumented() throws IOException {
+        String page = Files.readString(Path.of("../specs/reference/replica-states.md"));
+        Stream.of(ReplicaState.values())
+                .forEach(state -> assertTrue(page.contains("`" + state.label() + "`"), state::label));
+    }
+
+    @Test
     void aReplicaLeadsOnlyIfItIsElectedAndHasNotLostRecords() {
         Set<Fact> losses = EnumSet.range(Fact.DIRECTORY_OFFLINE, Fact.LOSS_RECORDED);
         combinations().filter(facts -> LeaderEligibility.stateOf(facts).role() == ReplicaState.Role.LEADER)

@@ -2,14 +2,10 @@ package dev.seedlog.client.admin;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
-import dev.seedlog.wire.extension.AuthenticationFailuresField;
-import dev.seedlog.wire.extension.AuthenticationRejections;
+import dev.seedlog.wire.extension.BrokerStatus;
+import dev.seedlog.wire.extension.BrokerStatusWantedField;
 import dev.seedlog.wire.extension.Extension;
-import dev.seedlog.wire.extension.LowOnSpaceField;
-import dev.seedlog.wire.extension.QuarantineField;
 import dev.seedlog.wire.extension.SoftwareField;
-import dev.seedlog.wire.extension.StoreStatus;
-import dev.seedlog.wire.extension.StoreStatusField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -17,7 +13,6 @@ import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,18 +33,6 @@ public final class ClusterCalls {
      * @param isFenced whether the broker has shut down, or missed its heartbeats
      */
     public record Broker(int id, HostPort address, @Nullable String rack, boolean isFenced) {
-    }
-
-    /**
-     * Seedlog-specific broker status that Apache Kafka does not report.
-     *
-     * @param quarantinedBytes the size of the broker's quarantined data; empty for Apache Kafka
-     * @param authenticationFailures the addresses of other nodes to which the broker cannot authenticate, each with the
-     *     reason
-     */
-    public record BrokerDetails(OptionalLong quarantinedBytes, Map<String, String> authenticationFailures,
-            StoreStatus store,
-            List<String> directoriesLowOnSpace) {
     }
 
     /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
@@ -84,18 +67,16 @@ public final class ClusterCalls {
     }
 
     /** The details of a broker. They need the permission to describe the cluster. */
-    public static AdminCall<BrokerDetails> details(AdminCall.Target broker) {
+    public static AdminCall<BrokerStatus> details(AdminCall.Target broker) {
         return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
                 .topics(List.of())
                 .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
-                        ? Extension.fields(new QuarantineField(0), new AuthenticationFailuresField(""),
-                                new StoreStatusField(""),
-                                new LowOnSpaceField())
+                        ? Extension.fields(new BrokerStatusWantedField())
                         : List.of())
                 .build(), (body, version) -> {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
                     return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
-                            : AdminCall.Response.of(detailsIn(response));
+                            : AdminCall.Response.of(BrokerStatus.in(response));
                 });
     }
 
@@ -108,13 +89,5 @@ public final class ClusterCalls {
                             : AdminCall.Response.of(response.results().stream().flatMap(each -> each.topics().stream())
                                     .map(DescribeLogDirsResponse.DescribeLogDirsTopic::name).distinct().toList());
                 });
-    }
-
-    private static BrokerDetails detailsIn(DescribeLogDirsResponse response) {
-        QuarantineField quarantine = QuarantineField.in(response);
-        return new BrokerDetails(quarantine == null ? OptionalLong.empty() : OptionalLong.of(quarantine.sizeBytes()),
-                AuthenticationRejections.in(response), StoreStatus.in(response),
-                response.results().stream().filter(LowOnSpaceField::isIn)
-                        .map(DescribeLogDirsResponse.DescribeLogDirsResult::logDir).toList());
     }
 }

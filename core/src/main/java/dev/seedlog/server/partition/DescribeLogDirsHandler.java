@@ -6,16 +6,15 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaManager;
+import dev.seedlog.replica.ReplicaState;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
-import dev.seedlog.wire.extension.AuthenticationFailuresField;
-import dev.seedlog.wire.extension.AuthenticationRejections;
+import dev.seedlog.wire.extension.BrokerStatus;
+import dev.seedlog.wire.extension.BrokerStatusField;
+import dev.seedlog.wire.extension.BrokerStatusWantedField;
 import dev.seedlog.wire.extension.Extension;
-import dev.seedlog.wire.extension.LowOnSpaceField;
-import dev.seedlog.wire.extension.QuarantineField;
 import dev.seedlog.wire.extension.StoreStatus;
-import dev.seedlog.wire.extension.StoreStatusField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.ArrayList;
@@ -30,10 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 adds the file system's total and free space (KIP-827),
  * and version 5 reports whether a directory is cordoned (KIP-1066).
  *
- * <p>Through Seedlog-specific tagged fields, a request can also ask how much data the broker has quarantined instead of
- * deleting ({@link QuarantineField}), where the broker failed to authenticate to other nodes
- * ({@link AuthenticationFailuresField}), what the object store's status is ({@link StoreStatus}), and whether a
- * directory is low on disk space ({@link LowOnSpaceField}).
+ * <p>Through a Seedlog-specific tagged field, a request can also ask for the {@link BrokerStatus}.
  */
 public final class DescribeLogDirsHandler {
 
@@ -61,18 +57,31 @@ public final class DescribeLogDirsHandler {
         for (LogStore directory : replicas.directories().all()) {
             results.add(describe(directory, request));
         }
-        context.respond(response(request, results, quarantinedBytes, authenticationFailures, store));
+        context.respond(response(request, results, this::status));
     }
 
-    /** The response, with the extensions that the request asks for. */
+    private BrokerStatus status() {
+        List<String> lowOnSpace = replicas.directories().all().stream()
+                .filter(directory -> directory.health().isOnline() && directory.space().isShort())
+                .map(LogStore::absolutePath).toList();
+        List<BrokerStatusField.ReplicaEntry> states = new ArrayList<>();
+        for (Replica replica : replicas.all()) {
+            ReplicaState state = replicas.stateOf(replica);
+            if (state != ReplicaState.LEADER && state != ReplicaState.FOLLOWER) {
+                states.add(new BrokerStatusField.ReplicaEntry(replica.topic(), replica.partition(), state.label(),
+                        replica.log() == null ? replica.problemPath()
+                                : replicas.directories().of(replica.log()).absolutePath()));
+            }
+        }
+        return new BrokerStatus(quarantinedBytes.getAsLong(), authenticationFailures.get(), store.get(), lowOnSpace,
+                states);
+    }
+
+    /** The response, with the status if the request asks for it. */
     static DescribeLogDirsResponse response(DescribeLogDirsRequest request,
-            List<DescribeLogDirsResponse.DescribeLogDirsResult> results, LongSupplier quarantinedBytes,
-            Supplier<Map<String, String>> authenticationFailures, Supplier<StoreStatus> store) {
-        return DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(Extension.fields(
-                QuarantineField.isIn(request) ? new QuarantineField(quarantinedBytes.getAsLong()) : null,
-                AuthenticationFailuresField.isIn(request)
-                        ? AuthenticationRejections.toField(authenticationFailures.get()) : null,
-                StoreStatusField.isIn(request) ? store.get().toField() : null)).build();
+            List<DescribeLogDirsResponse.DescribeLogDirsResult> results, Supplier<BrokerStatus> status) {
+        return DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(
+                Extension.fields(BrokerStatusWantedField.isIn(request) ? status.get().toField() : null)).build();
     }
 
     private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,
@@ -83,9 +92,6 @@ public final class DescribeLogDirsHandler {
             return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();
         }
         result.isCordoned(replicas.directories().isCordoned(directory));
-        if (directory.space().isShort() && LowOnSpaceField.isIn(request)) {
-            result.unknownTaggedFields(Extension.fields(new LowOnSpaceField()));
-        }
         Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
         for (Replica replica : replicas.all()) {
             if (replica.log() != null && isAskedFor(request, replica)) {

@@ -4,9 +4,7 @@ import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.extension.AuthenticationRejections;
-import dev.seedlog.wire.extension.QuarantineField;
-import dev.seedlog.wire.extension.StoreStatus;
+import dev.seedlog.wire.extension.BrokerStatus;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
@@ -17,8 +15,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 
 /** Sends DescribeLogDirs to every shard and merges the results by log directory. */
 final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, DescribeLogDirsResponse> {
@@ -37,13 +33,8 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
                 byPath.merge(result.logDir(), result, DescribeLogDirsSplitter::both);
             }
         }
-        Map<String, String> authenticationFailures = new TreeMap<>();
-        responses.forEach(response -> authenticationFailures.putAll(AuthenticationRejections.in(response)));
         return DescribeLogDirsHandler.response(request, new ArrayList<>(byPath.values()),
-                () -> responses.stream().map(QuarantineField::in).filter(Objects::nonNull)
-                        .mapToLong(QuarantineField::sizeBytes).sum(),
-                () -> authenticationFailures,
-                () -> responses.stream().map(StoreStatus::in).reduce(StoreStatus.NONE, StoreStatus::plus));
+                () -> responses.stream().map(BrokerStatus::in).reduce(BrokerStatus::plus).orElseThrow());
     }
 
     private static DescribeLogDirsResult both(DescribeLogDirsResult one, DescribeLogDirsResult other) {

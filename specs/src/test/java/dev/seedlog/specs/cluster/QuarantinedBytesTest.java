@@ -15,8 +15,9 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.BrokerStatus;
+import dev.seedlog.wire.extension.BrokerStatusWantedField;
 import dev.seedlog.wire.extension.Extension;
-import dev.seedlog.wire.extension.QuarantineField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.time.Duration;
@@ -99,9 +100,10 @@ class QuarantinedBytesTest {
         assertEquals(batches * batchBytes, cluster.node(broker).metric(QUARANTINED));
         assertEquals(refetchedBatches * batchBytes, cluster.node(broker).metric(REFETCHED));
         DescribeLogDirsResponse response = cluster.node(broker).call(Api.DESCRIBE_LOG_DIRS, 4,
-                DescribeLogDirsRequest.builder().unknownTaggedFields(Extension.fields(new QuarantineField(0))).build(),
+                DescribeLogDirsRequest.builder().unknownTaggedFields(Extension.fields(new BrokerStatusWantedField()))
+                        .build(),
                 DescribeLogDirsResponse::read);
-        assertEquals(batches * batchBytes, QuarantineField.in(response).sizeBytes());
+        assertEquals(batches * batchBytes, BrokerStatus.in(response).quarantinedBytes());
     }
 
     private void restartWithLimit(int broker, long batches) {

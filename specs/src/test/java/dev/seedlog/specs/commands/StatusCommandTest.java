@@ -5,15 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.client.Screen;
+import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.specs.broker.DataPath;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code seedlog status}, and the other commands while brokers are down, against a real cluster. */
 class StatusCommandTest {
@@ -56,6 +64,41 @@ class StatusCommandTest {
             assertTrue(rows.size() == 9 && rows.stream().allMatch(row -> row.length() <= 60), watch::out);
             assertHas(rows.get(0), "HEALTH unhealthy");
             assertHas(rows.get(8), "\\.\\.\\. \\d+ more lines; .*");
+        }
+    }
+
+    @Test
+    void eachBrokenReplicaHasAReasonAndANextAction(@TempDir Path removed) throws IOException {
+        try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(3).shards(2)
+                .config("seedlog.scrub.pause.ms", "100").start()) {
+            Map<String, int[]> topics = Map.of("corrupt", new int[] {2}, "deleted", new int[] {2, 4},
+                    "unmounted", new int[] {3, 2});
+            topics.forEach((topic, replicas) -> {
+                cluster.createTopic(TopicSpec.named(topic).replicas(replicas).minInsyncReplicas(1));
+                try (WireClient client = cluster.connect(cluster.leaderOf(topic, 0).address())) {
+                    IntStream.range(0, 3).forEach(batch -> DataPath.produce(client, topic, 0, DataPath.batch(3)));
+                }
+            });
+            Stream.of(4, 2, 3).forEach(id -> cluster.node(id).stop());
+            Path segment = cluster.node(2).directory().resolve("corrupt-0/00000000000000000000.log");
+            byte[] bytes = Files.readAllBytes(segment);
+            bytes[RecordBatch.HEADER_SIZE_BYTES] ^= 1;
+            Files.write(segment, bytes);
+            Files.move(cluster.node(2).directory().resolve("deleted-0"), removed.resolve("deleted"));
+            Files.move(cluster.node(3).directory(), removed.resolve("unmounted"));
+            Files.createDirectory(cluster.node(3).directory());
+            Stream.of(2, 3).forEach(id -> cluster.node(id).start().awaitServing());
+
+            for (String state : List.of("corrupt-leader", "records-lost")) {
+                cluster.awaitUntil(state, () -> cluster.node(2)
+                        .metric("kafka.server:type=ReplicaManager,name=ReplicaCount,state=" + state) == 1);
+            }
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("3:directory-missing"));
+            assertHas(CommandRun.of(cluster, "status").out(), "corrupt 0 corrupt .* 2:corrupt-leader",
+                    "deleted 0 offline .* 2:records-lost 4:broker-down",
+                    "unmounted 0 offline .* 3:directory-missing 2:out-of-sync",
+                    "Broker 3, directory-missing .unmounted-0.: .*Mount the disk.*/.seedlog.*",
+                    "Broker 4, broker-down .deleted-0.: Start the broker.*");
         }
     }
 

@@ -58,7 +58,8 @@ class HouseRulesTest {
         for (String module : List.of("core", "core/wire")) {
             try (Stream<Path> files = Files.walk(Project.ROOT.resolve(module + "/src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    List<String> names = name.matcher(Files.readString(file)).results().map(each -> each.group(1)).toList();
+                    List<String> names =
+                            name.matcher(Files.readString(file)).results().map(each -> each.group(1)).toList();
                     names.stream().skip(1).filter(imported -> !LayerRule.mayImport(names.get(0), imported))
                             .forEach(imported -> violations.add(file.getFileName() + " imports " + imported));
                 }

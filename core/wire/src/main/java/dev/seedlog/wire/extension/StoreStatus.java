@@ -1,12 +1,10 @@
 package dev.seedlog.wire.extension;
 
-import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The object store's status as seen by one broker. Transmitted in a {@link StoreStatusField}.
+ * The object store's status as seen by one broker. Part of the {@link BrokerStatus}.
  *
  * @param url the object store URL; empty if the broker has no object store
  * @param problem why the broker cannot write to the object store; empty if it can
@@ -21,27 +19,10 @@ public record StoreStatus(String url, String problem, String adoptionCode, int f
     public static final StoreStatus NONE = new StoreStatus("", "", "", 0, List.of());
 
     private static final int MAX_PARTITIONS = 3;
-    private static final int FIXED_LINES = 4;
 
     /** Keeps only the first problems of partitions. */
     public StoreStatus {
         partitionProblems = partitionProblems.stream().limit(MAX_PARTITIONS).toList();
-    }
-
-    /** The status in a response; {@link #NONE} if it has no well-formed one. */
-    public static StoreStatus in(DescribeLogDirsResponse response) {
-        StoreStatusField field = StoreStatusField.in(response);
-        List<String> lines = field == null ? List.of() : List.of(field.lines().split("\n", -1));
-        return lines.size() < FIXED_LINES || !lines.get(3).matches("\\d{1,9}") ? NONE
-                : new StoreStatus(lines.get(0), lines.get(1), lines.get(2), Integer.parseInt(lines.get(3)),
-                        lines.subList(FIXED_LINES, lines.size()));
-    }
-
-    /** The field with this status. */
-    public StoreStatusField toField() {
-        return new StoreStatusField(Stream.concat(
-                Stream.of(url, problem, adoptionCode, String.valueOf(failingPartitions)), partitionProblems.stream())
-                .map(line -> line.replace('\n', ' ')).collect(Collectors.joining("\n")));
     }
 
     /** The status of two shards together. */

@@ -1,5 +1,7 @@
 package dev.seedlog.cli.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.cli.client.Cell;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
@@ -10,7 +12,6 @@ import dev.seedlog.cli.tier.StoreViews;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.client.admin.ClusterCalls;
-import dev.seedlog.client.admin.ClusterCalls.BrokerDetails;
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.client.admin.SimpleCall;
@@ -18,6 +19,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.BalancerAction;
 import dev.seedlog.wire.extension.BalancerState;
 import dev.seedlog.wire.extension.BalancerStatusField;
+import dev.seedlog.wire.extension.BrokerStatus;
 import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
@@ -86,7 +88,7 @@ public final class ClusterStatus {
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> probes.put(broker.id(), session
                 .start("reach broker " + broker.id(),
                         ClusterCalls.announcedLevels(new AdminCall.BrokerAt(broker.address())), maxWait)));
-        Map<Integer, Pending<BrokerDetails>> details = new TreeMap<>();
+        Map<Integer, Pending<BrokerStatus>> details = new TreeMap<>();
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> details.put(broker.id(), session
                 .start("describe the log directories of broker " + broker.id(),
                         ClusterCalls.details(new AdminCall.BrokerAt(broker.address())), maxWait)));
@@ -94,18 +96,22 @@ public final class ClusterStatus {
         List<MetadataResponsePartition> partitions =
                 metadata.topics().stream().flatMap(topic -> topic.partitions().stream()).toList();
 
-        probes.forEach((id, probe) -> noteSoftware(id, probe, sizeOf(details.get(id)) != null));
+        probes.forEach(this::noteSoftware);
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
         report.table("AUTHENTICATION FAILURES", authenticationFailures(details));
         addShortages(details);
         addStore(details);
-        List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
+        Map<Integer, BrokerStatus> live = new TreeMap<>();
+        details.forEach((id, call) -> live.put(id, call.error() == ErrorCode.NONE ? call.get() : BrokerStatus.UNKNOWN));
+        live.keySet().removeIf(id -> requireNonNull(probes.get(id)).error() != ErrorCode.NONE);
+        ReplicaDiagnosis replicas = new ReplicaDiagnosis(live);
+        List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata, replicas);
         // The requests to the controller are last: without an active one, they block their connection.
         Pending<QuorumCalls.Quorum> quorum = describeQuorum();
         Object leader = addQuorum(quorum);
         boolean hasController = quorum.error() == ErrorCode.NONE;
         addUnhealthy(hasController ? UnhealthyPartition.withoutMoves(session, unhealthy, maxWait) : unhealthy,
-                listsAll);
+                replicas, listsAll);
         report.field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
                 .field("PROBLEMS", new Cell(isHealthy() ? "none" : String.join("; ", problems), problems))
                 .field("CLUSTER", metadata.clusterId()).field("ACTIVE CONTROLLER", leader)
@@ -137,11 +143,10 @@ public final class ClusterStatus {
         }
     }
 
-    /** A broker's own response counts more than its registration, which an earlier release shares with Kafka. */
-    private void noteSoftware(int broker, Pending<Map<Integer, Integer>> levels, boolean hasDetails) {
+    private void noteSoftware(int broker, Pending<Map<Integer, Integer>> levels) {
         if (levels.error() == ErrorCode.NONE) {
             levels.get().forEach((id, level) -> software.putIfAbsent(id, level > 0 ? SEEDLOG : KAFKA));
-            software.put(broker, !levels.get().isEmpty() ? SEEDLOG : hasDetails ? "earlier " + SEEDLOG : KAFKA);
+            software.put(broker, levels.get().isEmpty() ? KAFKA : SEEDLOG);
         }
     }
 
@@ -154,7 +159,7 @@ public final class ClusterStatus {
     }
 
     private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<Map<Integer, Integer>>> probes,
-            Map<Integer, Pending<BrokerDetails>> details, List<MetadataResponsePartition> partitions) {
+            Map<Integer, Pending<BrokerStatus>> details, List<MetadataResponsePartition> partitions) {
         Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "QUARANTINED", "SOFTWARE");
         for (ClusterCalls.Broker broker : brokers) {
             Pending<?> probe = probes.get(broker.id());
@@ -171,12 +176,12 @@ public final class ClusterStatus {
     }
 
     /** Null if the broker is down, is not Seedlog, or the user may not describe the cluster. */
-    private static @Nullable Cell sizeOf(@Nullable Pending<BrokerDetails> call) {
-        return call == null || call.error() != ErrorCode.NONE || call.get().quarantinedBytes().isEmpty() ? null
-                : Cell.ofBytes(call.get().quarantinedBytes().getAsLong());
+    private static @Nullable Cell sizeOf(@Nullable Pending<BrokerStatus> call) {
+        return call == null || call.error() != ErrorCode.NONE || call.get().quarantinedBytes() < 0 ? null
+                : Cell.ofBytes(call.get().quarantinedBytes());
     }
 
-    private Table authenticationFailures(Map<Integer, Pending<BrokerDetails>> details) {
+    private Table authenticationFailures(Map<Integer, Pending<BrokerStatus>> details) {
         Table table = new Table("BROKER", "AT", "REASON");
         details.forEach((id, call) -> {
             Map<String, String> reasons =
@@ -189,7 +194,7 @@ public final class ClusterStatus {
         return table;
     }
 
-    private void addShortages(Map<Integer, Pending<BrokerDetails>> details) {
+    private void addShortages(Map<Integer, Pending<BrokerStatus>> details) {
         details.forEach((id, call) -> {
             if (call.error() == ErrorCode.NONE) {
                 call.get().directoriesLowOnSpace()
@@ -198,7 +203,7 @@ public final class ClusterStatus {
         });
     }
 
-    private void addStore(Map<Integer, Pending<BrokerDetails>> details) {
+    private void addStore(Map<Integer, Pending<BrokerStatus>> details) {
         StoreViews views = new StoreViews();
         details.forEach(
                 (id, call) -> views.add(id, call.error() == ErrorCode.NONE ? call.get().store() : StoreStatus.NONE));
@@ -262,20 +267,22 @@ public final class ClusterStatus {
         return session.start("describe the quorum", QuorumCalls.describe(), maxWait);
     }
 
-    private void addUnhealthy(List<UnhealthyPartition> unhealthy, boolean listsAll) {
+    private void addUnhealthy(List<UnhealthyPartition> unhealthy, ReplicaDiagnosis replicas, boolean listsAll) {
         unhealthy.stream()
                 .collect(Collectors.groupingBy(UnhealthyPartition::problem, TreeMap::new, Collectors.counting()))
                 .forEach((problem, count) -> problems.add(count + (count == 1 ? " partition is " : " partitions are ")
                         + problem));
         int rows = listsAll ? unhealthy.size() : Math.min(unhealthy.size(), MAX_PARTITION_ROWS);
-        Table table = new Table("TOPIC", "PARTITION", "PROBLEM", "LEADER", "REPLICAS", "ISR");
+        Table table = new Table("TOPIC", "PARTITION", "PROBLEM", "LEADER", "REPLICAS", "ISR", "REPLICA STATES");
         for (UnhealthyPartition each : unhealthy.subList(0, rows)) {
             MetadataResponsePartition state = each.state();
             table.add(each.topic(), state.partitionIndex(), each.problem(),
                     state.leaderId() < 0 ? null : state.leaderId(), state.replicaNodes(),
-                    state.isrNodes());
+                    state.isrNodes(), replicas.statesOf(each));
         }
         report.table("UNHEALTHY PARTITIONS" + (rows == unhealthy.size() ? ""
                 : " (" + rows + " of " + unhealthy.size() + "; --all lists all)"), table);
+        List<String> actions = replicas.nextActions(unhealthy);
+        report.sentences("NEXT ACTIONS", listsAll ? actions : actions.stream().limit(MAX_PARTITION_ROWS).toList());
     }
 }

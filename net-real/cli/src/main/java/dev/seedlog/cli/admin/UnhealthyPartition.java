@@ -8,6 +8,7 @@ import dev.seedlog.cli.client.Pending;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.replica.ReplicaState;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
@@ -19,16 +20,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/** A partition without a leader, or with replicas that are out of sync. */
+/** A partition without a serving leader, or with replicas that are corrupt or out of sync. */
 record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem problem) {
 
     private static final String MIN_ISR = "min.insync.replicas";
 
     /** The partition's problem. Constants are ordered from most to least severe. */
     enum Problem {
-        /** It has no leader. */
+        /** It has no leader, or its elected leader cannot serve it. */
         OFFLINE("offline"),
+        /** Its leader cannot serve some records. */
+        CORRUPT("corrupt"),
         /** It rejects records with acks=all. */
         UNDER_MIN_ISR("under-min-isr"),
         /** A replica is out of sync. */
@@ -47,9 +51,12 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
     }
 
     /** The unhealthy partitions of a response: the worst first, and among equals those of internal topics last. */
-    static List<UnhealthyPartition> findAll(ClientSession session, MetadataResponse metadata) {
+    static List<UnhealthyPartition> findAll(ClientSession session, MetadataResponse metadata,
+            ReplicaDiagnosis replicas) {
         List<MetadataResponseTopic> topics = metadata.topics().stream()
-                .filter(topic -> topic.partitions().stream().anyMatch(UnhealthyPartition::isUnhealthy)).toList();
+                .filter(topic -> topic.partitions().stream()
+                        .anyMatch(state -> classify(topic, state, 1, replicas) != null))
+                .toList();
         List<Pending<SortedMap<String, String>>> configs = topics.stream().map(topic -> session.start(
                 "describe a topic", ConfigCalls.describeTopic(requireNonNull(topic.name()), List.of(MIN_ISR))))
                 .toList();
@@ -59,9 +66,9 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
             int minIsr = configs.get(i).error() != ErrorCode.NONE ? 1
                     : Integer.parseInt(configs.get(i).get().getOrDefault(MIN_ISR, "1"));
             for (MetadataResponsePartition state : topics.get(i).partitions()) {
-                if (isUnhealthy(state)) {
-                    found.add(new UnhealthyPartition(requireNonNull(topics.get(i).name()), state,
-                            classify(state, minIsr)));
+                Problem problem = classify(topics.get(i), state, minIsr, replicas);
+                if (problem != null) {
+                    found.add(new UnhealthyPartition(requireNonNull(topics.get(i).name()), state, problem));
                 }
             }
         }
@@ -99,13 +106,16 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
                 || lagging.contains(new TopicPartition(each.topic(), each.state().partitionIndex()))).toList();
     }
 
-    private static boolean isUnhealthy(MetadataResponsePartition state) {
-        return state.leaderId() < 0 || state.isrNodes().size() < state.replicaNodes().size();
-    }
-
-    private static Problem classify(MetadataResponsePartition state, int minIsr) {
-        if (state.leaderId() < 0) {
+    /** Returns null for a healthy partition. */
+    private static @Nullable Problem classify(MetadataResponseTopic topic, MetadataResponsePartition state, int minIsr,
+            ReplicaDiagnosis replicas) {
+        ReplicaState leader = replicas.reportedState(requireNonNull(topic.name()), state, state.leaderId());
+        if (leader == ReplicaState.CORRUPT_LEADER) {
+            return Problem.CORRUPT;
+        } else if (state.leaderId() < 0 || leader != null && !leader.isRoutine()) {
             return Problem.OFFLINE;
+        } else if (state.isrNodes().size() >= state.replicaNodes().size()) {
+            return null;
         }
         return state.isrNodes().size() < minIsr ? Problem.UNDER_MIN_ISR : Problem.UNDER_REPLICATED;
     }

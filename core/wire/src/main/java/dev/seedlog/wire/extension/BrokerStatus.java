@@ -1,0 +1,57 @@
+package dev.seedlog.wire.extension;
+
+import dev.seedlog.wire.extension.BrokerStatusField;
+import dev.seedlog.wire.message.DescribeLogDirsResponse;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a broker, or one of its shards, reports to {@code seedlog status}. Transmitted in a {@link BrokerStatusField}.
+ *
+ * @param quarantinedBytes the size of the quarantined data; -1 if unknown
+ * @param authenticationFailures why the broker failed to authenticate to other nodes, by address
+ * @param directoriesLowOnSpace the paths of the log directories that have less free space than their reserve
+ * @param replicas the states of the replicas that are neither intact leaders nor in-sync followers
+ */
+public record BrokerStatus(long quarantinedBytes, Map<String, String> authenticationFailures, StoreStatus store,
+        List<String> directoriesLowOnSpace, List<BrokerStatusField.ReplicaEntry> replicas) {
+
+    /** The status of a broker that reports none, such as an Apache Kafka broker. */
+    public static final BrokerStatus UNKNOWN =
+            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of());
+
+    /** The status in a response; {@link #UNKNOWN} if the field is absent. */
+    public static BrokerStatus in(DescribeLogDirsResponse response) {
+        BrokerStatusField field = BrokerStatusField.in(response);
+        if (field == null) {
+            return UNKNOWN;
+        }
+        Map<String, String> failures = new TreeMap<>();
+        field.authenticationFailures().forEach(each -> failures.put(each.address(), each.reason()));
+        return new BrokerStatus(field.quarantinedBytes(), failures, new StoreStatus(field.storeUrl(),
+                field.storeProblem(), field.adoptionCode(), field.failingPartitions(), field.partitionProblems()),
+                field.directoriesLowOnSpace(), field.replicas());
+    }
+
+    /** The field with this status. */
+    public BrokerStatusField toField() {
+        return new BrokerStatusField(quarantinedBytes, store.url(), store.problem(), store.adoptionCode(),
+                store.failingPartitions(), store.partitionProblems(), directoriesLowOnSpace,
+                authenticationFailures.entrySet().stream()
+                        .map(each -> new BrokerStatusField.AuthenticationFailureEntry(each.getKey(), each.getValue()))
+                        .toList(),
+                replicas);
+    }
+
+    /** Combines the statuses of two shards. */
+    public BrokerStatus plus(BrokerStatus other) {
+        Map<String, String> failures = new TreeMap<>(authenticationFailures);
+        failures.putAll(other.authenticationFailures);
+        return new BrokerStatus(quarantinedBytes + other.quarantinedBytes, failures, store.plus(other.store),
+                Stream.concat(directoriesLowOnSpace.stream(), other.directoriesLowOnSpace.stream()).distinct().toList(),
+                Stream.concat(replicas.stream(), other.replicas.stream()).toList());
+    }
+}
