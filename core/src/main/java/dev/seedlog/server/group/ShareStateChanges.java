@@ -71,7 +71,8 @@ final class ShareStateChanges {
 
     /**
      * Initializes the partitions whose summary shows no state. A deposed share coordinator may return a stale summary,
-     * so the request has the lowest state epoch, which any existing state fences.
+     * so the request has the lowest state epoch, which any existing state fences. The partitions restart at the log
+     * start offset, because {@code share.auto.offset.reset=latest} would skip the records that were not processed yet.
      */
     private void recreateMissing(String groupId, SortedMap<TopicPartitionId, StateItem> results, @Nullable String user,
             Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
@@ -80,15 +81,15 @@ final class ShareStateChanges {
             ShareState state = summary.state();
             if (summary.rejection() == null && state.stateEpoch() == 0 && state.leaderEpoch() == 0
                     && state.startOffset() == ShareState.UNSET) {
-                missing.put(id, ShareState.initial(0, ShareState.UNSET));
+                missing.put(id, ShareState.initial(0, 0));
             }
         });
         states.callAll(StateApis.INITIALIZE, groupId, missing, user, created -> {
             long count = created.values().stream().filter(each -> each.rejection() == null).count();
             if (count > 0) {
                 LOG.warn("Group {}: the state of {} share partitions was missing from __share_group_state, which may "
-                        + "have been deleted. They restart at share.auto.offset.reset; to choose another position, use "
-                        + "`seedlog group seek`", groupId, count);
+                        + "have been deleted. They restart at the log start offset, so records may be delivered again; to "
+                        + "choose another position, use `seedlog group seek`", groupId, count);
             }
             results.putAll(created);
             then.accept(results);

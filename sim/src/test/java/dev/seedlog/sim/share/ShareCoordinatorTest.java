@@ -209,7 +209,7 @@ class ShareCoordinatorTest {
 
     @Test
     void aRestartedGroupCoordinatorRecreatesOnlyMissingState() {
-        q = WorkQueue.simple().configure("share.auto.offset.reset", "earliest").produce(4).startAt(2);
+        q = WorkQueue.simple().configure("share.auto.offset.reset", "latest").produce(4).startAt(2);
         q.leader().restart();
         q.join("a", 1);
         assertEquals(List.of("2 lag 2"), q.pass(3_000).offsets());
