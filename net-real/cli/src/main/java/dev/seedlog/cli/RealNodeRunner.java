@@ -13,7 +13,9 @@ import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.record.CodecInstances;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /** Runs a node on real sockets and files. */
 final class RealNodeRunner implements NodeRunner {
 
+    private static final int EXIT_MESSAGE_TIMEOUT_SECONDS = 5;
     private static final Logger LOG = LoggerFactory.getLogger(RealNodeRunner.class);
     private static final long BYTES_PER_MIB = 1024 * 1024;
     /** Flushing thousands of logs to a slow disk takes minutes. Service managers have shorter limits of their own. */
@@ -148,8 +151,13 @@ final class RealNodeRunner implements NodeRunner {
 
         @Override
         public void fatal(int exitStatus, String why) {
-            err.println("seedlog start: " + why);
             status = exitStatus;
+            // The process must exit even if standard error is blocked, or its supervisor would not restart it.
+            CompletableFuture.runAsync(() -> err.println("seedlog start: " + why), task -> {
+                Thread printer = new Thread(task, "exit-message");
+                printer.setDaemon(true);
+                printer.start();
+            }).completeOnTimeout(null, EXIT_MESSAGE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
             ended.countDown();
         }
 

@@ -161,7 +161,10 @@ public final class AuditOutput implements AutoCloseable {
             StringBuilder excess = new StringBuilder();
             for (AuditQueue.Entry entry : batch) {
                 String line = lineOf(entry.time(), entry.event());
-                boolean isAdmitted = allowances.admit(entry.event(), line.length(), System.nanoTime(),
+                // Standard error has no overflow file, and a user must not be able to hide a change behind other
+                // changes.
+                boolean isAdmitted = file == null && entry.event().kind() == AuditEvent.Kind.CHANGE
+                        || allowances.admit(entry.event(), line.length(), System.nanoTime(),
                         notice -> admitted.append(lineOf(entry.time(), notice)));
                 (isAdmitted ? admitted : excess).append(line);
             }
