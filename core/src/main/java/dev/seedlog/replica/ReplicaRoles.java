@@ -63,9 +63,14 @@ final class ReplicaRoles {
         ReplicaState next = LeaderEligibility.stateOf(known);
         if (next == ReplicaState.CHECKING_OBJECT_STORE) {
             end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-            // The check can report progress immediately, which must not start a second transition.
+            // The check can report progress immediately, which must not start a second transition. It can also
+            // take the log directory offline.
             enter(replica, ReplicaState.OPENING, "");
-            if (listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
+            boolean isChecked = listeners.stream().allMatch(listener -> listener.prepareToLead(replica));
+            if (replica.state() == ReplicaState.DIRECTORY_OFFLINE) {
+                return;
+            }
+            if (isChecked) {
                 known.add(Fact.OBJECT_STORE_CHECKED);
                 next = LeaderEligibility.stateOf(known);
             }

@@ -104,6 +104,12 @@ public final class ClusterStatus {
         Map<Integer, BrokerStatus> live = new TreeMap<>();
         details.forEach((id, call) -> live.put(id, call.error() == ErrorCode.NONE ? call.get() : BrokerStatus.UNKNOWN));
         live.keySet().removeIf(id -> requireNonNull(probes.get(id)).error() != ErrorCode.NONE);
+        List<Integer> silent = live.keySet().stream()
+                .filter(id -> SEEDLOG.equals(software.get(id)) && sizeOf(details.get(id)) == null).toList();
+        if (!silent.isEmpty()) {
+            report.sentences("NOTES", List.of("Disks, replica states and the object store were not checked on brokers "
+                    + silent + ". The request timed out, or the user may not describe the cluster."));
+        }
         ReplicaDiagnosis replicas = new ReplicaDiagnosis(live);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata, replicas);
         // The requests to the controller are last: without an active one, they block their connection.

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /** The explanation and next action that {@code seedlog status} prints for each {@link ReplicaState}. */
 final class ReplicaAdvice {
 
+    private static final String KAFKA_CONTROLLER =
+            " If the controller runs Apache Kafka, see \"A partition has no leader\" in specs/guides/migrate.md.";
+
     private ReplicaAdvice() {
     }
 
@@ -27,20 +30,20 @@ final class ReplicaAdvice {
                     + " fix it, and restart the broker.";
             case DIRECTORY_MISSING -> "The replica's log directory is missing, and may hold the only copy of some"
                     + " records. Mount the disk and restart the broker. Only if the disk is lost for good, run 'touch "
-                    + path + "' to accept the loss, and restart the broker.";
+                    + path + "' and restart the broker. This accepts the loss of ALL missing directories of the broker,"
+                    + " so mount its other disks first. The most recent remaining log then becomes the leader.";
             case LOG_QUARANTINED -> "The log was quarantined while the broker had outdated metadata. If no in-sync"
                     + " replica will return, stop the broker, rename " + path + " to " + partition
                     + " in the same directory, and restart the broker.";
             case LOG_MISSING -> "The log's files have disappeared. The broker creates a new log once the controller has"
                     + " recorded the loss. If this state persists, check that there is an active controller.";
             case RECORDS_LOST -> "The log has lost records, for example through deleted files or a restored backup. "
-                    + (isOffline ? "It can lead only if no other replica has a better log, so start the brokers of all"
+                    + (isOffline ? "It can lead only if no other replica has a more recent log, so start the brokers of all"
                             + " other replicas. If a broker is lost for good, "
-                            + see("Stop waiting for a missing broker")
+                            + see("Stop waiting for a missing broker") + KAFKA_CONTROLLER
                             : "The replica will fetch the records from the leader; no action is needed.");
             case COMPARING_LOGS -> "The controller will elect the best log once the other brokers have reported their"
-                    + " logs. Start all brokers that are down. If the controller runs Apache Kafka, see \"A partition"
-                    + " has no leader\" in specs/guides/migrate.md.";
+                    + " logs. Start all brokers that are down." + KAFKA_CONTROLLER;
             case LOW_DISK_SPACE -> "The replica has stopped fetching, because its log directory" + where + " is low on"
                     + " disk space. Free some space or enlarge the disk; the replica then catches up.";
             case REPAIRING -> "The log has corrupt, missing or outdated records, which the replica fetches from the"
@@ -54,10 +57,11 @@ final class ReplicaAdvice {
                     + " backup. Stop all nodes and run 'seedlog recover'; " + see("Recover a lost quorum");
             case CHECKING_OBJECT_STORE -> "The new leader is comparing its log with the object store. If this state"
                     + " persists, check that the broker can reach the object store.";
-            case CORRUPT_LEADER -> "The leader's log in " + path
-                    + " has corrupt records, and no intact replica has taken"
-                    + " over. Start the brokers of all other replicas. If no replica is intact, restore the segment from"
-                    + " a backup or run 'seedlog discard-corrupt'; " + see("If no replica is intact");
+            case CORRUPT_LEADER -> "The leader's log in " + path + " has corrupt records, which consumers cannot read."
+                    + " The broker has logged the file and the offsets. If another replica is in sync, restart this"
+                    + " broker so that the other replica takes over. If a replica's broker is down, start it. If no"
+                    + " replica is intact, you must stop this broker, and either restore the segment or discard the"
+                    + " corrupt records; " + see("If no replica is intact");
         };
     }
 

@@ -63,7 +63,9 @@ final class ReplicaDiagnosis {
         return (partition.isrNodes().containsInt(broker) ? ReplicaState.FOLLOWER : ReplicaState.OUT_OF_SYNC).label();
     }
 
-    /** The states of a partition's replicas, such as {@code 1:leader 2:broker-down}. In JSON, an object by broker id. */
+    /**
+     * The states of a partition's replicas, such as {@code 1:leader 2:broker-down}. In JSON, an object by broker id.
+     */
     Cell statesOf(UnhealthyPartition partition) {
         JsonObject states = new JsonObject();
         StringJoiner text = new StringJoiner(" ");
