@@ -25,7 +25,6 @@
     <module>net-sim</module>
     <module>net-real</module>
     <module>net-real/s3</module>
-    <module>net-real/cli/picocli</module>
     <module>net-real/cli</module>
     <module>sim</module>
     <module>sim/cli</module>
@@ -214,9 +213,9 @@
         <version>${snappy.version}</version>
       </dependency>
       <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-picocli</artifactId>
-        <version>${project.version}</version>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>us.bpsm</groupId>

@@ -19,8 +19,8 @@
       <artifactId>seedlog-net-real</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.seedlog</groupId>
-      <artifactId>seedlog-picocli</artifactId>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
   </dependencies>
 

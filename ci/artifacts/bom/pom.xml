@@ -50,11 +50,6 @@
       </dependency>
       <dependency>
         <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-picocli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
