@@ -10,6 +10,9 @@ import java.util.List;
 /**
  * Deletes the files of removed segments after {@code file.delete.delay.ms}, because in-flight fetches may still be
  * reading them. The files have already been renamed, so recovery deletes any that remain after a crash.
+ *
+ * <p>A pending segment still uses heap, and a topic's owner can choose an unlimited delay. The delay is therefore cut
+ * short while the segment budget is exhausted.
  */
 final class DelayedDeletes {
 
@@ -28,14 +31,17 @@ final class DelayedDeletes {
     void add(Segment segment, List<String> paths, long delayMs) {
         long delayNanos = Math.max(0, Math.min(delayMs, Long.MAX_VALUE / 4_000_000)) * 1_000_000;
         pending.add(new PendingDeletion(log.context.clock().nanoTime() + delayNanos, segment, paths));
-        if (!timer.armed()) {
+        if (log.context.isSegmentBudgetExhausted()) {
+            timer.startIn(0);
+        } else if (!timer.armed()) {
             timer.startIn(delayNanos);
         }
     }
 
     private void deleteDue() {
         long now = log.context.clock().nanoTime();
-        while (!pending.isEmpty() && pending.peekFirst().deadlineNanos <= now) {
+        while (!pending.isEmpty() 
+                && (pending.peekFirst().deadlineNanos <= now || log.context.isSegmentBudgetExhausted())) {
             delete(pending.removeFirst());
         }
         if (!pending.isEmpty()) {

@@ -21,6 +21,12 @@ import org.agrona.MutableDirectBuffer;
  */
 final class LogAppender {
 
+    /**
+     * A longer queue of coordinator batches is written immediately. No memory budget covers these batches, and they can
+     * be much larger than their requests, because every committed offset repeats the group id.
+     */
+    private static final int MAX_COORDINATOR_QUEUE_BYTES = 64 * 1024;
+
     private final LogState log;
     private final FlushTracker flushes;
     private final TurnWrites turnWrites;
@@ -52,7 +58,8 @@ final class LogAppender {
             next += batch.lastOffsetDelta() + 1L;
         }
         checkWhole(offset + lengthBytes, batches);
-        if (lengthBytes > log.config.segmentBytes()) {
+        // A transaction marker must fit into any log, or the transaction would never end.
+        if (lengthBytes > log.config.segmentBytes() && origin != AppendOrigin.COORDINATOR) {
             releaseViews();
             return AppendResult.rejected(AppendStatus.RECORD_LIST_TOO_LARGE);
         }
@@ -80,6 +87,9 @@ final class LogAppender {
         }
         long base = queuedEndOffset;
         enqueue(new BufferSlice(buffer, offset, lengthBytes), next, leaderEpoch);
+        if (origin == AppendOrigin.COORDINATOR && queue.sizeBytes() > MAX_COORDINATOR_QUEUE_BYTES) {
+            write();
+        }
         return new AppendResult(AppendStatus.APPENDED, base, next - 1, timestampMs);
     }
 

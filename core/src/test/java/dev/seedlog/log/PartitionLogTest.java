@@ -231,6 +231,15 @@ class PartitionLogTest {
     }
 
     @Test
+    void aLargeCoordinatorBatchIsWrittenImmediatelyWhateverTheSegmentSize() {
+        PartitionLog log = withBatches(1, 1);
+        log.updateConfig(world.config.withSegmentBytes(1));
+        UnsafeBuffer batch = Batches.at(1).records(1, 100_000);
+        log.appendAsLeader(batch, 0, batch.capacity(), 3, AppendOrigin.COORDINATOR);
+        assertEquals(2, log.logEndOffset());
+    }
+
+    @Test
     void retentionBySizeMovesTheStartAndDeletesFilesLater() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000).withRetention(-1, 3_000)
                 .withFileDeleteDelayMs(10_000);

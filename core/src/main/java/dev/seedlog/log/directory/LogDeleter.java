@@ -8,6 +8,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
@@ -27,6 +28,8 @@ public final class LogDeleter {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDeleter.class);
     private static final long NANOS_PER_MS = 1_000_000;
+    /** Each waiting log uses heap, so beyond this many, a topic cannot extend the default delay. */
+    private static final int MAX_LONG_DELAYS = 1_000;
 
     private final LogContext context;
     private final BooleanSupplier open;
@@ -35,6 +38,7 @@ public final class LogDeleter {
     private final ArrayDeque<Runnable> removals = new ArrayDeque<>();
     private final Timer nextRemoval;
     private long pendingBytes;
+    private int pendingLogs;
 
     /**
      * @param open whether the log directory is still open; deletion stops when this becomes false
@@ -59,10 +63,13 @@ public final class LogDeleter {
                 uniqueId());
         rename(log.directory(), renamed, "deleting ");
         pendingBytes += sizeBytes;
+        pendingLogs++;
+        long maxDelayMs = pendingLogs > MAX_LONG_DELAYS ? LogConfig.DEFAULT.fileDeleteDelayMs() : Long.MAX_VALUE / NANOS_PER_MS;
         context.timers().create("log directory delete", () -> {
             pendingBytes -= sizeBytes;
+            pendingLogs--;
             deleteRenamed(renamed, withTopic);
-        }).startIn(Math.min(log.config().fileDeleteDelayMs(), Long.MAX_VALUE / NANOS_PER_MS) * NANOS_PER_MS);
+        }).startIn(Math.min(log.config().fileDeleteDelayMs(), maxDelayMs) * NANOS_PER_MS);
     }
 
     /** The total size of the deleted logs that are still waiting for the deletion delay to pass. */

@@ -164,4 +164,9 @@ public final class LogContext {
     public DirectorySpace space() {
         return space;
     }
+
+    /** Whether this shard has as many segments in the log directory as its heap allows. */
+    public boolean isSegmentBudgetExhausted() {
+        return segments().isExhausted();
+    }
 }

@@ -34,9 +34,13 @@ final class SegmentBudget {
         segments += change;
     }
 
+    boolean isExhausted() {
+        return segments >= maxSegments;
+    }
+
     /** Whether an active segment of this size may roll now. */
     boolean admitsRoll(int sizeBytes, int segmentsOfLog) {
-        if (segments < maxSegments || sizeBytes >= LARGE_SEGMENT_BYTES || segmentsOfLog <= MIN_SEGMENTS_OF_LOG) {
+        if (!isExhausted() || sizeBytes >= LARGE_SEGMENT_BYTES || segmentsOfLog <= MIN_SEGMENTS_OF_LOG) {
             return true;
         }
         warnings.add(clock.nanoTime(), "Not rolling small segments, because a shard has " + maxSegments + " segments in"

@@ -17,8 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the number of producer ids that a shard's logs track (KIP-936). At the limit, a partition that uses more than
- * an equal fraction of the budget rejects new producer ids until old ids expire. A client therefore cannot lock out
- * producers of other partitions. The limit never applies to known producers, replication or recovery.
+ * an equal fraction of the budget rejects new producer ids until old ids expire, while other partitions still admit
+ * producers. Every new partition would add another fraction, so the fractions shrink as the total exceeds the limit.
+ * At 150% of the limit, a partition admits only its first few producers. The limit never applies to known producers,
+ * replication or recovery.
  */
 public final class ProducerBudget {
     /** The heap that a producer takes in a partition, with its last five batches. */
@@ -26,6 +28,8 @@ public final class ProducerBudget {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
+    /** The replica limit bounds the memory of these producers. */
+    private static final int FIRST_PRODUCERS = 8;
 
     private final long maxProducers;
     private final Clock clock;
@@ -51,7 +55,7 @@ public final class ProducerBudget {
     /** The rejection of a producer that a log does not know; null if it is admitted. */
     @Nullable AppendOutcome rejectionOfNewProducer(PartitionLog log) {
         countIfStale();
-        if (producers < maxProducers || log.producers().sizeWithQueued() * (long) logCount < maxProducers) {
+        if (admits(log.producers().sizeWithQueued(), producers, logCount, maxProducers)) {
             producers++;
             return null;
         }
@@ -61,6 +65,12 @@ public final class ProducerBudget {
                 + BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES;
         warnings.add(clock.nanoTime(), message, remedy);
         return AppendOutcome.rejected(ErrorCode.THROTTLING_QUOTA_EXCEEDED, message + remedy);
+    }
+
+    /** Whether a log with {@code ofLog} producers may add another producer, if all logs together have {@code total}. */
+    static boolean admits(long ofLog, long total, int logCount, long max) {
+        long divided = ofLog < FIRST_PRODUCERS ? max : max - 2 * (total - max);
+        return total < max || ofLog * logCount < divided;
     }
 
     private void countIfStale() {

@@ -49,6 +49,18 @@ class SegmentBudgetTest {
     }
 
     @Test
+    void atTheLimitDeletedSegmentsDoNotWaitForTheirDelay() {
+        appendWithRolls(5);
+        world.turns(10);
+        LogInternals.context(log).segments().addSegments(20_000);
+        log.updateConfig(world.config.withRetention(-1, 0).withFileDeleteDelayMs(Long.MAX_VALUE));
+        log.highWatermark(log.logEndOffset());
+        assertTrue(log.applyRetention() > 0);
+        world.turns(10);
+        assertFalse(world.env.disk().list(log.directory()).stream().anyMatch(file -> file.name().endsWith(".deleted")));
+    }
+
+    @Test
     void atTheLimitOnlyLargeSegmentsAndShortLogsRoll() {
         SegmentBudget budget = new SegmentBudget(16L << 20, world.env.clock());
         budget.addSegments(8_191);

@@ -51,6 +51,7 @@ public final class Agent {
     }
 
     /** Whether the JVM has the agent and {@code -XX:hashCode=2}, which gives all objects one identity hash. */
+    @SuppressWarnings("IdentityBinaryExpression") // The operands are two different objects.
     public static boolean hasOptions() {
         return isLoaded && new Object().hashCode() == new Object().hashCode();
     }
