@@ -5,7 +5,7 @@
 # runs beside it, and must catch up after each step.
 #
 #   ci/migrate.sh kafka VERSION [SEED]     such as 3.9.1
-#   ci/migrate.sh seedlog COMMIT [SEED]    an earlier commit of this repository
+#   ci/migrate.sh seedlog TAG [SEED]       a Seedlog release, or a commit that uses the same file formats
 #
 # The logs and the history stay in target/move.
 set -euo pipefail

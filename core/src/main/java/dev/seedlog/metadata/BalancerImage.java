@@ -23,8 +23,8 @@ import org.pcollections.TreePMap;
  * computes its own plan.
  *
  * <p>The entries are stored as dynamic configuration of the nonexistent broker -2, which clients cannot alter. Kafka
- * and earlier Seedlog releases preserve these records without acting on them. To change the state, build a new image
- * and append the records that {@link #recordsTo} returns.
+ * preserves these records without acting on them. To change the state, build a new image and append the records that
+ * {@link #recordsTo} returns.
  */
 public record BalancerImage(TreePMap<String, String> entries) {
     static final ConfigResource RESOURCE = ConfigResource.broker(-2);

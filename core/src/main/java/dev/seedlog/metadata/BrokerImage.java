@@ -57,9 +57,10 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return VersionRange.of(0, 0);
     }
 
-    /** Whether the process is known to be Seedlog. Earlier releases announce no feature, but send a tagged field. */
+    /** Whether the broker runs Seedlog rather than Kafka. */
     public boolean isSeedlog() {
-        return supported(SupportedFeatures.SEEDLOG).max() > 0 || DirectoryEpochsField.isIn(registration);
+        return registration.features().stream()
+                .anyMatch(each -> SupportedFeatures.identifiesSeedlog(each.name(), each.maxSupportedVersion()));
     }
 
     /** The rack. */

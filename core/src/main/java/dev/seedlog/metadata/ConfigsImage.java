@@ -37,12 +37,6 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
         return value != null && value.strip().equalsIgnoreCase("true");
     }
 
-    /** Whether any topic is tiered. */
-    public boolean hasTieredTopic() {
-        return byResource.entrySet().stream()
-                .anyMatch(each -> each.getKey().type() == ConfigResource.TOPIC && isTiered(each.getValue()));
-    }
-
     /** These configurations with another value; null deletes it. */
     public ConfigsImage with(ConfigResource resource, String key, @Nullable String value) {
         TreePMap<String, String> configs = of(resource);

@@ -33,6 +33,12 @@ public record ControllerImage(RegisterControllerRecord registration) {
         return VersionRange.of(0, 0);
     }
 
+    /** Whether the controller runs Seedlog rather than Kafka. */
+    public boolean isSeedlog() {
+        return registration.features().stream()
+                .anyMatch(each -> SupportedFeatures.identifiesSeedlog(each.name(), each.maxSupportedVersion()));
+    }
+
     /** The listeners. */
     public List<ControllerEndpoint> endpoints() {
         return registration.endPoints();

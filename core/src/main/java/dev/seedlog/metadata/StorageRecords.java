@@ -6,8 +6,7 @@ import java.util.List;
 
 /**
  * Encodes the {@link StorageImage} as dynamic configuration of the nonexistent broker -1, which clients cannot alter.
- * Kafka and earlier Seedlog releases load these records without acting on them, whereas an unknown record type would
- * stop those nodes.
+ * Kafka loads these records without acting on them, whereas an unknown record type would stop a Kafka node.
  *
  * <p>The entries that record topic deletions and the disabling of tiered storage are written only to snapshots. When
  * the log is replayed, they are derived from Kafka's standard records.

@@ -45,6 +45,14 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
         return dialect == Dialect.SEEDLOG ? CURRENT : new SupportedFeatures(CURRENT.ranges.minus(SEEDLOG));
     }
 
+    /**
+     * Whether a feature in a peer's registration identifies the peer as Seedlog. Every Seedlog node announces support
+     * for {@code seedlog.version}, and Kafka never does. Tagged fields are not evidence, because they are optional.
+     */
+    public static boolean identifiesSeedlog(String feature, short maxSupportedLevel) {
+        return feature.equals(SEEDLOG) && maxSupportedLevel > 0;
+    }
+
     /** Whether a node with these features has Seedlog's extensions. */
     public boolean hasExtensions() {
         return ranges.containsKey(SEEDLOG);

@@ -62,13 +62,9 @@ final class MigrationToKafka implements MigrationCheck {
 
     @Override
     public void checkCluster(MetadataImage image) {
-        List<String> tiered = StartupChecks.tieredTopics(image);
         if (image.features().level(SupportedFeatures.SEEDLOG) > 0) {
             findings.add(Kind.OBSTACLE, "The cluster has finalized " + SupportedFeatures.SEEDLOG + ", so Kafka cannot"
                     + " run in it. Copy the records to a new Kafka cluster, for example with MirrorMaker 2");
-        } else if (!tiered.isEmpty()) {
-            findings.add(Kind.OBSTACLE, "Kafka cannot read the remote records of " + StartupChecks.names(tiered) + "."
-                    + " Copy each topic to a topic without tiering, and delete the original");
         }
         MetadataVersion version = image.features().metadataVersion();
         if (version != null) {
@@ -92,10 +88,7 @@ final class MigrationToKafka implements MigrationCheck {
     private void checkDirectory(Disk disk, String logDirectory, String name) {
         String path = logDirectory + "/" + name;
         TopicPartition partition = LogFileNames.partitionOf(name);
-        if (LogFileNames.isEarlierStrayDirectory(name)) {
-            findings.add(Kind.OBSTACLE, "Kafka would load the quarantined log " + path + ", and may fail or truncate"
-                    + " it. Move it out of " + logDirectory + ", or start this release of Seedlog once");
-        } else if (partition != null && !partition.isMetadata()) {
+        if (partition != null && !partition.isMetadata()) {
             for (DirectoryEntry file : disk.list(path)) {
                 if (CorruptionMarker.of(file.name()) != null) {
                     underRepair.add(name);

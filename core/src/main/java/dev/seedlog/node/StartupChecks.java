@@ -74,8 +74,8 @@ final class StartupChecks {
     }
 
     /**
-     * Checks a metadata image. An earlier Seedlog release also supported tiered topics at Seedlog feature level 0, so
-     * such topics are reported only if there is evidence that Kafka tiered them.
+     * Checks a metadata image. Tiered topics at Seedlog feature level 0 are reported only if there is evidence that
+     * Kafka tiered them, because a corrupt metadata log may be missing the record that raised the level.
      */
     void search(MetadataImage image, boolean hasTraceOfKafka) {
         found.addAll(image.features().obstacles(SupportedFeatures.CURRENT));
@@ -102,7 +102,7 @@ final class StartupChecks {
                         : OldMessages.REMEDY)));
     }
 
-    static List<String> tieredTopics(MetadataImage image) {
+    private static List<String> tieredTopics(MetadataImage image) {
         return image.topics().idByName().keySet().stream().filter(image.configs()::isTiered).toList();
     }
 

@@ -9,7 +9,6 @@ import dev.seedlog.metadata.LogRanking;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaLogEnd;
-import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.replica.PeerLogs.Leaderless;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,7 +66,7 @@ public final class BrokerSideRecovery {
     /** Schedules a check for leaderless partitions, if any registered controller may be running Apache Kafka. */
     public void schedule() {
         if (!timer.armed() && metadata.image().cluster().controllers().values().stream()
-                .anyMatch(controller -> !controller.supported(SupportedFeatures.SEEDLOG).contains((short) 1))) {
+                .anyMatch(controller -> !controller.isSeedlog())) {
             timer.startIn(INTERVAL_NANOS);
         }
     }

@@ -126,13 +126,9 @@ final class SegmentSearch {
         }));
     }
 
-    /**
-     * Adds a segment described by its index. Earlier releases wrote the log start offset into the index even if that
-     * offset was not the result of a deletion.
-     */
+    /** Adds a segment described by its index. The start offset in an index is always the result of a deletion. */
     private void add(RemoteSegments ofIndex) {
-        boolean isDeletion = stored == null || ofIndex.startOffset() != stored.quarantinedBelow();
-        chain.add(ofIndex, isDeletion ? ofIndex.startOffset() : 0, segment -> true);
+        chain.add(ofIndex);
     }
 
     private void skip() {

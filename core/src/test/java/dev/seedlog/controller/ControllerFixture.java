@@ -122,6 +122,14 @@ public final class ControllerFixture {
                         .port(9092).build()));
     }
 
+    /** Like {@link #registration}, but for a broker that runs Seedlog. */
+    public BrokerRegistrationRequest.Builder seedlogRegistration(int id, long incarnation) {
+        var features = new ArrayList<>(registration(id, incarnation).build().features());
+        features.add(BrokerRegistrationRequest.Feature.builder().name(SupportedFeatures.SEEDLOG)
+                .maxSupportedVersion((short) 1).build());
+        return registration(id, incarnation).features(features);
+    }
+
     public static Uuid directory(int broker) {
         return new Uuid(500, broker);
     }

@@ -50,7 +50,7 @@ public final class ClusterCalls {
                 });
     }
 
-    /** The highest {@code seedlog.version} of each registered node. Kafka and earlier releases know none. */
+    /** The highest {@code seedlog.version} of each registered node. Kafka does not report these levels. */
     public static AdminCall<Map<Integer, Integer>> announcedLevels(AdminCall.Target broker) {
         return new SimpleCall<>(Api.DESCRIBE_CLUSTER, broker, version -> DescribeClusterRequest.builder()
                 .unknownTaggedFields(Extension.fields(new SoftwareField(List.of()))).build(), (body, version) -> {

@@ -22,14 +22,14 @@ public final class SeedlogFeature {
     }
 
     /**
-     * Rejects the first tiered topic at level 0. A cluster that tiered before the feature existed may add more.
+     * Rejects a tiered topic at level 0.
      *
      * @throws RejectedException with the command that raises the level
      */
     public static void requireForTiering(MetadataImage image, ConfigResource resource,
             TreePMap<String, String> values) {
         if (resource.type() == ConfigResource.TOPIC && image.features().level(SupportedFeatures.SEEDLOG) == 0
-                && ConfigsImage.isTiered(values) && !image.configs().hasTieredTopic()) {
+                && ConfigsImage.isTiered(values)) {
             throw new RejectedException(ErrorCode.INVALID_CONFIG, "A tiered topic prevents a rollback to Kafka, so"
                     + " it needs " + SupportedFeatures.SEEDLOG + "=1; raise it with 'seedlog migrate finish'");
         }

@@ -21,6 +21,7 @@ import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.metadata.VersionRange;
 import dev.seedlog.wire.Api;
@@ -141,7 +142,8 @@ public final class BrokerRegistrationHandler {
         if (existing == null || claimedEpoch < 0) {
             return false;
         }
-        boolean isSeedlog = intact != null || DirectoryEpochsField.isIn(request);
+        boolean isSeedlog = request.features().stream()
+                .anyMatch(each -> SupportedFeatures.identifiesSeedlog(each.name(), each.maxSupportedVersion()));
         if (existing.epoch() != claimedEpoch && isSeedlog) {
             throw new RejectedException(ErrorCode.STALE_BROKER_EPOCH, "Broker " + request.brokerId()
                     + " has re-registered with epoch " + existing.epoch() + ", so epoch " + claimedEpoch

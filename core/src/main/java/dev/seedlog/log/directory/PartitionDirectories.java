@@ -31,7 +31,7 @@ final class PartitionDirectories {
         this.path = path;
     }
 
-    /** Lists the log directory at {@code path}, renaming any quarantined directories that Kafka would try to load. */
+    /** Lists the log directory at {@code path}. */
     static PartitionDirectories list(Disk disk, String path) {
         PartitionDirectories found = new PartitionDirectories(path);
         List<String> copies = new ArrayList<>();
@@ -40,21 +40,11 @@ final class PartitionDirectories {
             if (entry.directory() && name.endsWith(LogFileNames.FUTURE_DIRECTORY)) {
                 copies.add(name);
             } else if (entry.directory()) {
-                found.add(LogFileNames.isEarlierStrayDirectory(name) ? found.hideFromKafka(disk, name) : name);
+                found.add(name);
             }
         }
         copies.forEach(found::addCopy);
         return found;
-    }
-
-    private String hideFromKafka(Disk disk, String name) {
-        String hidden = LogFileNames.hiddenFromKafka(name);
-        if (disk.exists(path + "/" + hidden)) {
-            return name;
-        }
-        disk.rename(path + "/" + name, path + "/" + hidden);
-        LOGGER.info("Renamed the quarantined log {}/{} to {}, which Kafka ignores", path, name, hidden);
-        return hidden;
     }
 
     private void add(String name) {

@@ -69,7 +69,6 @@ public final class LogFileNames {
     public static final String STRAY = "-stray";
 
     private static final String IGNORED_BY_KAFKA = TopicPartition.METADATA_TOPIC + "-0.";
-    private static final Pattern EARLIER_STRAY = Pattern.compile(".+-\\d+\\.[a-z-]+-[0-9a-f]{32}-stray");
     private static final String REFETCHED = LOG + ".refetched-";
     private static final Pattern STRAY_SEGMENT = Pattern.compile("(\\d{20})\\.log\\.[a-z-]+-([0-9a-f]{16}-stray)");
     private static final int OFFSET_DIGITS = 20;
@@ -157,11 +156,6 @@ public final class LogFileNames {
         String shortened = strayDirectory.substring(0, Math.max(0, topicEnd - excess))
                 + strayDirectory.substring(topicEnd);
         return IGNORED_BY_KAFKA + shortened.replace('.', '+');
-    }
-
-    /** Whether this is an earlier release's name for a quarantined directory, which Kafka would try to load. */
-    public static boolean isEarlierStrayDirectory(String name) {
-        return name.endsWith(STRAY) && !name.startsWith(IGNORED_BY_KAFKA) && EARLIER_STRAY.matcher(name).matches();
     }
 
     /** The original name of a deleted or quarantined directory. A truncated long topic name stays truncated. */

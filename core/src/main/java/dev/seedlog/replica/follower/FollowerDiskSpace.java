@@ -10,8 +10,8 @@ import dev.seedlog.wire.message.FetchResponse;
 
 /**
  * Checks for free disk space before a follower applies a fetch response. The leader normally stops sending records to a
- * follower that is low on disk space. However, a response may already be in flight, and leaders running Apache Kafka or
- * an earlier Seedlog release ignore the low disk space flag in the follower's Fetch requests.
+ * follower that is low on disk space. However, a response may already be in flight, and leaders running Apache Kafka
+ * ignore the low disk space flag in the follower's Fetch requests.
  */
 final class FollowerDiskSpace {
 

@@ -149,9 +149,11 @@ class BrokerRegistrationHandlerTest {
         afterRestart(1, true, ControllerFixture.directory(1));
         long epoch = cluster.image().cluster().broker(1).epoch();
         assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.rejection(BrokerRegistrationHandler.CALL,
-                cluster.registration(1, 70).unknownTaggedFields(Extension.fields(new IntactSinceField(before)))
+                cluster.seedlogRegistration(1, 70).unknownTaggedFields(Extension.fields(new IntactSinceField(before)))
                         .build())
                 .error());
+        assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.rejection(BrokerRegistrationHandler.CALL,
+                cluster.seedlogRegistration(1, 70).previousBrokerEpoch(before).build()).error());
         cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(1, 70).previousBrokerEpoch(epoch).build());
 
         assertEquals(IntList.of(0, 1), cluster.partition("orders", 0).isr());

@@ -94,7 +94,7 @@ class BrokerConfigSchemaTest {
                 .plus("sasl.login.refresh.buffer.seconds", "120"), NOTHING);
     }
 
-    /** An earlier version has accepted them. Other settings of that broker can still be changed. */
+    /** A Kafka controller has accepted them. Other settings of that broker can still be changed. */
     @Test
     void listenersThatAreInTheMetadataStayAccepted() {
         TreePMap<String, String> before = NOTHING.plus("listeners", "PLAINTEXT://:9092,MORE://:9094");

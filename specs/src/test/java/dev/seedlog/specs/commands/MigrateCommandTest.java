@@ -74,11 +74,10 @@ class MigrateCommandTest {
         Files.createFile(data.resolve("orders-1/.seedlog_incomplete"));
         Files.createFile(data.resolve("__cluster_metadata-0/.seedlog_repair"));
         Files.createDirectory(data.resolve("lost+found"));
-        Files.createDirectory(data.resolve("t-0.no-replica-" + "0".repeat(32) + "-stray"));
         Files.createDirectory(data.resolve(LogFileNames.strayDirectory(new TopicPartition("x.".repeat(124), 0),
                 "moved", Uuid.ZERO)));
-        assertHas(check("--back").fails(ExitStatus.VIOLATION, "4 obstacles").out(), "missing records: orders-1.",
-                "is being fetched again", "lost+found", "Kafka would load the quarantined log");
+        assertHas(check("--back").fails(ExitStatus.VIOLATION, "3 obstacles").out(), "missing records: orders-1.",
+                "is being fetched again", "lost+found");
     }
 
     @Test

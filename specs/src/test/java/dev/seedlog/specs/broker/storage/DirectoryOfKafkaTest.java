@@ -99,16 +99,6 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
         assertEquals(3, again.features().zkMigrationState());
     }
 
-    @Test
-    void aLogThatAnEarlierReleaseQuarantinedGetsANameThatKafkaIgnores() {
-        String ending = "0".repeat(32) + "-stray";
-        node.disk().provide("/data/a.b-3.no-replica-" + ending);
-        node.disk().provide("/data/kafkas-0." + ending);
-        startAgain();
-        assertEquals(List.of("__cluster_metadata-0.a+b-3+no-replica-" + ending, "kafkas-0." + ending),
-                node.disk().names("/data", true).stream().filter(name -> name.endsWith(ending)).toList());
-    }
-
     private void assertRejected(String... texts) {
         Map<String, String> before = filesIn("/data");
         assertFalse(tryStartAgain());
