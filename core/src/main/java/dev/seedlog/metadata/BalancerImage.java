@@ -25,6 +25,8 @@ import org.pcollections.TreePMap;
  * <p>The entries are stored as dynamic configuration of the nonexistent broker -2, which clients cannot alter. Kafka
  * preserves these records without acting on them. To change the state, build a new image and append the records that
  * {@link #recordsTo} returns.
+ *
+ * @param entries the stored entries, with values in the {@link PrivateEntryFormat}
  */
 public record BalancerImage(TreePMap<String, String> entries) {
     static final ConfigResource RESOURCE = ConfigResource.broker(-2);
@@ -81,6 +83,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
     Map<String, String> goals() {
         Map<String, String> goals = new TreeMap<>(entries);
         goals.keySet().removeIf(key -> key.startsWith(MOVE) || key.startsWith(THROTTLE));
+        goals.replaceAll((key, value) -> PrivateEntryFormat.bodyOf(value));
         return goals;
     }
 
@@ -94,7 +97,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
 
     /** The brokers that have got their share in the last balance. Any other one starts an automatic balance. */
     public List<Integer> balancedBrokers() {
-        return entries.containsKey(BALANCED_BROKERS) ? ids(requireNonNull(entries.get(BALANCED_BROKERS))) : List.of();
+        return entries.containsKey(BALANCED_BROKERS) ? ids(bodyOf(BALANCED_BROKERS)) : List.of();
     }
 
     public BalancerImage withBalancedBrokers(List<Integer> brokers) {
@@ -120,7 +123,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
 
     /** Whether the operator accepts that partitions lose a rack with this broker. */
     public boolean isForced(int brokerId) {
-        return FORCED.equals(entries.get(DECOMMISSION + brokerId));
+        return isDecommissioning(brokerId) && FORCED.equals(bodyOf(DECOMMISSION + brokerId));
     }
 
     public Set<Integer> decommissioning() {
@@ -167,14 +170,15 @@ public record BalancerImage(TreePMap<String, String> entries) {
     public Map<TopicPartitionId, ReplicaChange> moves() {
         return under(MOVE, BalancerImage::partition, value -> {
             String[] parts = value.split(" ", -1);
-            return new ReplicaChange(ReassignmentReason.valueOf(parts[0]), ids(parts[1]), ids(parts[2]));
+            return new ReplicaChange(ReassignmentReason.fromId(Integer.parseInt(parts[0])), ids(parts[1]),
+                    ids(parts[2]));
         });
     }
 
     /** @param move null if the balancer no longer owns a reassignment of the partition */
     public BalancerImage withMove(TopicPartitionId id, @Nullable ReplicaChange move) {
         return with(MOVE + text(id),
-                move == null ? null : move.reason().name() + " " + text(move.from()) + " " + text(move.to()));
+                move == null ? null : move.reason().id() + " " + text(move.from()) + " " + text(move.to()));
     }
 
     /** The rates that the balancer has set, and the replicas that it has added to the lists of topics. */
@@ -192,7 +196,12 @@ public record BalancerImage(TreePMap<String, String> entries) {
     }
 
     private BalancerImage with(String key, @Nullable String value) {
-        return new BalancerImage(value == null ? entries.minus(key) : entries.plus(key, value));
+        return new BalancerImage(
+                value == null ? entries.minus(key) : entries.plus(key, PrivateEntryFormat.encode(value)));
+    }
+
+    private String bodyOf(String key) {
+        return PrivateEntryFormat.bodyOf(requireNonNull(entries.get(key)));
     }
 
     private <K extends Comparable<K>, V> Map<K, V> under(String prefix, Function<String, K> key,
@@ -200,7 +209,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
         Map<K, V> found = new TreeMap<>();
         for (String name = entries.ceilingKey(prefix); name != null && name.startsWith(prefix); name =
                 entries.higherKey(name)) {
-            found.put(key.apply(name.substring(prefix.length())), value.apply(requireNonNull(entries.get(name))));
+            found.put(key.apply(name.substring(prefix.length())), value.apply(bodyOf(name)));
         }
         return found;
     }

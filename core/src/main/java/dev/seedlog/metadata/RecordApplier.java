@@ -133,6 +133,9 @@ public final class RecordApplier {
             return image.with(StorageRecords.apply(image.storage(), record));
         }
         ConfigResource resource = new ConfigResource(record.resourceType(), record.resourceName());
+        if (resource.equals(BalancerImage.RESOURCE)) {
+            PrivateEntryFormat.requireSupported(record);
+        }
         MetadataImage after = image.with(image.configs().with(resource, record.name(), record.value()));
         TopicImage topic = image.topics().topic(resource.name());
         return topic != null && image.configs().isTiered(topic.name()) && !after.configs().isTiered(topic.name())

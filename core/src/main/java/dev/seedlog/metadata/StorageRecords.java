@@ -43,17 +43,19 @@ public final class StorageRecords {
 
     private static MetadataRecord setting(String key, Object value) {
         return MetadataRecord.of(ConfigRecord.builder().resourceType(RESOURCE.type()).resourceName(RESOURCE.name())
-                .name(key).value(value.toString()).build());
+                .name(key).value(PrivateEntryFormat.encode(value.toString())).build());
     }
 
     /**
      * Applies a record. An unknown key is that of a later release, and is skipped.
      *
      * @throws IllegalArgumentException if the record is malformed
+     * @throws UnsupportedFeatureException if the value has an unknown {@linkplain PrivateEntryFormat version}
      */
     static StorageImage apply(StorageImage storage, ConfigRecord record) {
         String key = record.name();
-        String value = String.valueOf(record.value());
+        PrivateEntryFormat.requireSupported(record);
+        String value = record.value() == null ? "" : PrivateEntryFormat.bodyOf(record.value());
         if (key.startsWith(DELETED)) {
             Uuid topicId = Uuid.parse(key.substring(DELETED.length()));
             return storage.with(storage.deletedTopics().with(Long.parseLong(value), topicId));

@@ -1,6 +1,6 @@
 package dev.seedlog.metadata;
 
-/** Thrown when the cluster has finalized feature levels that this node does not support. The node must stop. */
+/** Thrown when the cluster uses a feature level or entry format that is not supported. The node must stop. */
 public final class UnsupportedFeatureException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metadata.MetadataReplayException;
+import dev.seedlog.metadata.UnsupportedFeatureException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class MigrationFindings {
         } catch (ConfigException e) {
             e.problems().forEach(problem -> add(kind, problem));
         } catch (IllegalStateException | NetworkException | CorruptFileException | DiskException
-                | MetadataReplayException e) {
+                | MetadataReplayException | UnsupportedFeatureException e) {
             add(kind, String.valueOf(e.getMessage()));
         }
         return false;

@@ -10,6 +10,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataReplayException;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.UnsupportedFeatureException;
 import dev.seedlog.quorum.StoredMetadata;
 import dev.seedlog.record.OldMessages;
 import dev.seedlog.record.RecordReader;
@@ -69,6 +70,9 @@ final class StartupChecks {
         } catch (MetadataReplayException e) {
             found.add("The metadata in " + node.metadataLogDir() + " is newer than " + MetadataVersion.LATEST + " ("
                     + e.getMessage() + "). The migration requires a later release of Seedlog");
+            return MetadataImage.EMPTY;
+        } catch (UnsupportedFeatureException e) {
+            found.add(String.valueOf(e.getMessage()));
             return MetadataImage.EMPTY;
         }
     }

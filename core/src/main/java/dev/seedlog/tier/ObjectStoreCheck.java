@@ -9,9 +9,12 @@ import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.metadata.FencingToken;
 import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.tier.bucket.BadObjectException;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.ClusterClaim;
 import dev.seedlog.tier.bucket.Listing;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,7 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ObjectStoreCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectStoreCheck.class);
-    private static final int MAX_ID_BYTES = 256;
     private static final String ADOPT = "seedlog tier adopt";
 
     /** How far this shard can trust the object store. */
@@ -63,8 +65,8 @@ final class ObjectStoreCheck {
     private final List<Consumer<Boolean>> served = new ArrayList<>();
 
     private String clusterId = "";
-    /** The owning cluster's id as last read. A foreign id is believed only after it was read twice in a row. */
-    private String lastOwner = "";
+    /** The cluster claim as last read. A claim is rejected only after the same bytes were read twice in a row. */
+    private byte @Nullable [] lastClaim;
     private Access access = Access.DOUBTFUL;
     private boolean isRunning;
 
@@ -199,7 +201,8 @@ final class ObjectStoreCheck {
         }
         // Read the owner before claiming: an object store that ignores write conditions would let this cluster
         // overwrite another cluster's claim.
-        context.store.get(BucketLayout.CLUSTER, 0, MAX_ID_BYTES, steps.then(owner -> onOwner(owner, match), error -> {
+        int maxBytes = ClusterClaim.MAX_BYTES;
+        context.store.get(BucketLayout.CLUSTER, 0, maxBytes, steps.then(claim -> onClaim(claim, match), error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
                 requireMatch(match, () -> probe(this::claim));
             } else {
@@ -208,19 +211,29 @@ final class ObjectStoreCheck {
         }));
     }
 
-    private void onOwner(ObjectContent content, StoreIdentity.Match match) {
-        String owner = new String(content.bytes(), UTF_8).strip();
-        boolean isRepeated = owner.equals(lastOwner);
-        lastOwner = owner;
-        if (owner.equals(clusterId)) {
+    private void onClaim(ObjectContent content, StoreIdentity.Match match) {
+        boolean isRepeated = Arrays.equals(content.bytes(), lastClaim);
+        lastClaim = content.bytes();
+        String claimProblem = problemWithClaim(content.bytes());
+        if (claimProblem == null) {
             requireMatch(match, () -> probe(this::onProbed));
         } else if (isRepeated) {
-            reject(Access.DOUBTFUL, "", "the location belongs to cluster " + owner.replaceAll("[^ -~]", "?")
-                    + ", but this is cluster " + clusterId + "; give seedlog.remote.storage.url a prefix of its own,"
-                    + " and use seedlog tier restore for the topics of the other cluster");
+            reject(Access.DOUBTFUL, "", claimProblem);
         } else {
             // The response may have been corrupted in transit.
             steps.retry(this::listFencingTokens);
+        }
+    }
+
+    private @Nullable String problemWithClaim(byte[] bytes) {
+        try {
+            String owner = ClusterClaim.decode(bytes).clusterId();
+            return owner.equals(clusterId) ? null : "the location belongs to cluster " + owner.replaceAll("[^ -~]", "?")
+                    + ", but this is cluster " + clusterId + "; give seedlog.remote.storage.url a prefix of its own,"
+                    + " and use seedlog tier restore for the topics of the other cluster";
+        } catch (BadObjectException e) {
+            return "failed to read the object '" + BucketLayout.CLUSTER + "': " + e.getMessage()
+                    + "; see specs/guides/tiered-storage.md, \"Fix an object store mismatch\"";
         }
     }
 
@@ -277,7 +290,7 @@ final class ObjectStoreCheck {
     }
 
     private void claim() {
-        context.store.put(BucketLayout.CLUSTER, BufferSlice.of((clusterId + "\n").getBytes(UTF_8)),
+        context.store.put(BucketLayout.CLUSTER, BufferSlice.of(new ClusterClaim(clusterId).encode()),
                 PutCondition.IF_ABSENT, steps.then(version -> onProbed(), error -> {
                     if (error.kind() == StoreError.Kind.CONDITION_FAILED) {
                         // Another shard or node claimed the location first.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Defines the object keys that tiered storage uses, relative to the cluster's object store URL.
  *
  * <pre>
- * cluster                                     the id of the only cluster allowed to write here
+ * cluster                                     the {@link ClusterClaim}: the only cluster allowed to write here
  * stamps/EPOCH-TOKEN                          a fencing token that reveals outdated copies; see {@link StoreIdentity}
  * probes/NODE-SHARD                           a scratch object for testing conditional writes
  * deleted/TOPIC-ID                            marks a deleted topic that may still have objects

@@ -21,12 +21,12 @@ import java.util.zip.CRC32C;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * The binary format shared by manifests and segment indexes. An object consists of a four-letter magic number for its
- * type, a CRC32C of the remaining bytes, a 16-bit format version, and the fields, which are encoded as in Kafka's
- * flexible message versions.
+ * The binary format shared by manifests, segment indexes and the cluster claim. An object consists of a four-letter
+ * magic number for its type, a CRC32C of the remaining bytes, a 16-bit format version, and the fields, which are
+ * encoded as in Kafka's flexible message versions.
  */
 enum ObjectFormat {
-    MANIFEST("SLMF", "manifest"), INDEX("SLIX", "index");
+    MANIFEST("SLMF", "manifest"), INDEX("SLIX", "index"), CLUSTER("SLCL", "cluster claim");
 
     private static final short VERSION = 1;
     private static final int CHECKSUM_AT = 4;

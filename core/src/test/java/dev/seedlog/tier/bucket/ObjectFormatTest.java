@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.GoldenFile;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.metadata.FencingToken;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Manifests and indexes survive their encoding, and no changed byte of them is believed. */
 class ObjectFormatTest {
+    private static final ClusterClaim CLAIM = new ClusterClaim("cluster-id");
     private static final SegmentName NAME = new SegmentName(10, 20, 3, 4, -2);
     private static final SegmentIndex INDEX = new SegmentIndex(NAME, 12, 1_000,
             List.of(new Chunk(0, 70, 15, 500, 9), new Chunk(70, 30, 20, 400, 8)),
@@ -35,16 +40,42 @@ class ObjectFormatTest {
         assertEquals(restored, PartitionManifest.decode(restored.encode()));
     }
 
-    /** Buckets outlive releases. A change of these bytes needs a new version of the format. */
     @Test
-    void theFormatStays() {
-        assertEquals(List.of(-498206715, 189039486),
-                List.of(ObjectFormat.checksumIn(INDEX.encode()), ObjectFormat.checksumIn(MANIFEST.encode())));
-        assertEquals("00000000000000000010-20-3-4-fffffffffffffffe", NAME.toString());
+    void theIndexMatchesItsGoldenFile() {
+        assertEquals(INDEX, SegmentIndex.decode(GoldenFile.assertMatches("object-index-v1.bin", INDEX.encode())));
+    }
+
+    @Test
+    void theManifestMatchesItsGoldenFile() {
+        assertEquals(MANIFEST,
+                PartitionManifest.decode(GoldenFile.assertMatches("object-manifest-v1.bin", MANIFEST.encode())));
+    }
+
+    @Test
+    void theRestoredManifestMatchesItsGoldenFile() {
+        PartitionManifest restored = MANIFEST.restoredAs(MANIFEST.topic(), "s3://lost/topics/a/5");
+        assertEquals(restored,
+                PartitionManifest.decode(GoldenFile.assertMatches("object-restored-v1.bin", restored.encode())));
+    }
+
+    @Test
+    void theClusterClaimMatchesItsGoldenFile() {
+        assertEquals(CLAIM, ClusterClaim.decode(GoldenFile.assertMatches("object-cluster-v1.bin", CLAIM.encode())));
+    }
+
+    @Test
+    void theKeysMatchTheirGoldenFile() {
+        String prefix = BucketLayout.partitionPrefix(new TopicPartition("orders", 5), new Uuid(1, 2));
+        String keys = String.join("\n", BucketLayout.CLUSTER, BucketLayout.FENCING_TOKENS + new FencingToken(7, 8),
+                BucketLayout.PROBES, BucketLayout.DELETED + BucketLayout.topicPart("orders", new Uuid(1, 2)),
+                prefix + BucketLayout.MANIFEST, prefix + BucketLayout.RESTORED, prefix + NAME + BucketLayout.LOG_SUFFIX,
+                prefix + NAME + BucketLayout.INDEX_SUFFIX, prefix + NAME + BucketLayout.VERIFIED_SUFFIX, "");
+        GoldenFile.assertMatches("object-keys-v1.txt", keys.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
     void eachFlippedBitAndEachCutIsCorruption() {
+        assertCorruptionIsFound(CLAIM.encode(), ClusterClaim::decode);
         assertCorruptionIsFound(INDEX.encode(), SegmentIndex::decode);
         assertCorruptionIsFound(MANIFEST.encode(), PartitionManifest::decode);
     }

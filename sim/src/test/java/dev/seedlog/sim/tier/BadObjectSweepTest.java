@@ -84,7 +84,7 @@ class BadObjectSweepTest {
             t.runFor(7_000);
             SegmentName segment = SegmentName.ofKey(url);
             if (url.endsWith("/" + BucketLayout.CLUSTER) && t.health("StoreCheckFailing") > 0) {
-                // The location seems to belong to another cluster. Nothing is written until an operator corrects that.
+                // The cluster claim is corrupt. Nothing is written until an operator corrects that.
                 t.expectReadsFrom(0);
                 t.store.write(url, original);
             } else if (url.contains("/" + BucketLayout.FENCING_TOKENS) && t.health("StoreCheckFailing") > 0) {

@@ -16,6 +16,7 @@ import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.record.Crc32c;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.tier.bucket.ClusterClaim;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.wire.ErrorCode;
 import java.nio.ByteBuffer;
@@ -47,14 +48,24 @@ class BadStoreTest {
 
     @Test
     void theLocationOfAnotherClusterIsNotWritten() {
+        expectNoWrites(new ClusterClaim("other").encode(), "belongs to cluster other");
+    }
+
+    @Test
+    void aLocationWithAnUnreadableClaimIsNotWritten() {
+        expectNoWrites("unversioned\n".getBytes(StandardCharsets.UTF_8), "not a valid cluster claim");
+    }
+
+    private static void expectNoWrites(byte[] claim, String problem) {
         try (var t = TieredTopic.cluster(1)) {
             t.cluster.node(1).stop();
             t.store.urls("").forEach(t.store::delete);
-            t.store.write(LOCATION + "/cluster", "other\n".getBytes(StandardCharsets.UTF_8));
+            t.store.write(LOCATION + "/cluster", claim);
             t.cluster.node(1).start().awaitServing();
             t.create().produce(25).runFor(3_000);
             assertEquals(List.of(LOCATION + "/cluster"), t.store.urls(""));
             assertEquals(1, t.health("StoreCheckFailing"));
+            t.awaitProblem(problem);
             t.store.delete(LOCATION + "/cluster");
         }
     }

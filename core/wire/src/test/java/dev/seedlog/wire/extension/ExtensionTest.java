@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Earlier releases and stored metadata have these fields, so their tags and layouts must never change. */
+/** Tests the encoding rules of Seedlog's tagged fields. {@link ExtensionGoldenFileTest} pins each field. */
 class ExtensionTest {
 
     private static final Uuid ID = new Uuid(1, 2);
@@ -27,7 +27,7 @@ class ExtensionTest {
             new DirectoryHistoryField(List.of(new DirectoryHistoryField.Entry(ID, List.of(ID))));
 
     @Test
-    void theLayoutsAreThoseOfEarlierReleases() {
+    void theLastValueHasNoLengthPrefix() {
         assertEncoded(10_000, "000000000000002a", new GapsField(42));
         assertEncoded(10_000, "", new OtherShardField());
         assertEncoded(10_000, "2f61", new FollowerLowOnSpaceField("/a"));

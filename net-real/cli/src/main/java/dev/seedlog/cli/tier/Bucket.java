@@ -10,10 +10,11 @@ import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.ObjectStore;
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.tier.bucket.BadObjectException;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.ClusterClaim;
 import dev.seedlog.tier.bucket.Listing;
 import dev.seedlog.tier.bucket.PartitionObjects;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Provides blocking access to one cluster's tiered storage data in an object store. */
 final class Bucket {
 
-    private static final int MAX_LINE_BYTES = 256;
+    private static final int MAX_MARKER_BYTES = 256;
 
     final StoreSession session;
     private final ObjectStoreConfig config;
@@ -39,9 +40,17 @@ final class Bucket {
         return config.url();
     }
 
-    /** The id of the cluster that writes here; null if none has claimed the location. */
+    /**
+     * The id of the cluster that writes here; null if none has claimed the location. For an unreadable claim, returns a
+     * description instead, so that the topics can still be listed and restored.
+     */
     @Nullable String owner() {
-        return readLine(BucketLayout.CLUSTER);
+        byte[] claim = read(BucketLayout.CLUSTER, ClusterClaim.MAX_BYTES);
+        try {
+            return claim == null ? null : ClusterClaim.decode(claim).clusterId();
+        } catch (BadObjectException e) {
+            return "unknown (" + e.getMessage() + ")";
+        }
     }
 
     /**
@@ -103,11 +112,13 @@ final class Bucket {
                 url -> session.open(config.at(url)));
     }
 
-    /** The text of a short object; null if it is missing. */
-    @Nullable String readLine(String key) {
-        Result<ObjectContent> content = session.call(done -> store.get(key, 0, MAX_LINE_BYTES, done));
-        return content.failedWith(StoreError.Kind.NOT_FOUND) ? null
-                : new String(content.get().bytes(), StandardCharsets.UTF_8).strip();
+    boolean hasMarker(String key) {
+        return read(key, MAX_MARKER_BYTES) != null;
+    }
+
+    private byte @Nullable [] read(String key, int maxBytes) {
+        Result<ObjectContent> content = session.call(done -> store.get(key, 0, maxBytes, done));
+        return content.failedWith(StoreError.Kind.NOT_FOUND) ? null : content.get().bytes();
     }
 
     SortedSet<String> folders(String prefix) {

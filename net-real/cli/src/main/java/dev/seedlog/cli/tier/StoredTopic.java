@@ -38,7 +38,7 @@ record StoredTopic(Bucket bucket, String name, Uuid id) {
     }
 
     boolean isDeleted() {
-        return bucket.readLine(marker()) != null;
+        return bucket.hasMarker(marker());
     }
 
     /** The partitions from 0 to the last one that has objects, or that a manifest counts. */

@@ -39,6 +39,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node starts on files as Kafka leaves them, or rejects them without a change. */
@@ -89,6 +90,14 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
     void aRecordOfANewerKafkaIsRejected() {
         appendMetadata(new byte[] {1, 99, 0, 0});
         assertRejected("is newer than", "requires a later release");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 7", "-1, v2:7", "-2, requested", "-2, v10:requested"})
+    void aPrivateEntryWithAMissingOrUnknownVersionIsRejected(String broker, String value) {
+        appendMetadata(ConfigRecord.builder().resourceType(ConfigResource.BROKER).resourceName(broker).name("key")
+                .value(value).build());
+        assertRejected("entry key of broker " + broker + " does not have format version 1");
     }
 
     @Test
