@@ -6,6 +6,7 @@ import dev.seedlog.log.file.CheckpointText;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFile;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.SegmentSummary;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The contents of {@code .seedlog_segments}, which lists a log's segments and checksums so that recovery can detect
- * missing or corrupt files. The file uses Kafka's checkpoint format with an added checksum.
+ * The contents of {@code .seedlog_segment_inventory}, which lists a log's segments and checksums so that recovery can
+ * detect missing or corrupt files. The body of this {@link SidecarFile} has one key and value per line.
  *
  * @param startOffset a lower bound on the log start offset, used if the log start offset checkpoint is lost
  * @param gapsBelow see {@link LogView#gapsBelow}
@@ -46,7 +47,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
 
     /** Reads the file in a partition's directory; null if it is missing or corrupt. */
     public static @Nullable Inventory read(Disk disk, String directory) {
-        String path = directory + "/" + LogFileNames.SEGMENTS;
+        String path = directory + "/" + LogFileNames.INVENTORY;
         try {
             byte[] bytes = SmallFiles.read(disk, path);
             return bytes == null ? null : decode(path, bytes);
@@ -56,9 +57,10 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
         }
     }
 
-    private static Inventory decode(String path, byte[] bytes) {
-        List<String[]> entries = CheckpointText.decode(path, bytes, FIELDS);
-        if (!CheckpointText.hasChecksum(bytes)
+    static Inventory decode(String path, byte[] bytes) {
+        List<String[]> entries =
+                SidecarFile.INVENTORY.decodeText(path, bytes).lines().map(line -> line.split(" ", -1)).toList();
+        if (entries.stream().anyMatch(fields -> fields.length != FIELDS)
                 || !entries.stream().limit(HEAD.size()).map(fields -> fields[0]).toList().equals(HEAD)) {
             throw new CorruptFileException(path, "it is incomplete");
         }
@@ -92,7 +94,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
 
     /** Replaces the file in the directory of a log that is not loaded. */
     public void write(Disk disk, String directory, DiskDone done) {
-        FileReplacement.start(disk, directory, LogFileNames.SEGMENTS, encode(), done);
+        FileReplacement.start(disk, directory, LogFileNames.INVENTORY, encode(), done);
     }
 
     byte[] encode() {
@@ -100,7 +102,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
         Iterator<Long> head = List.of(startOffset, gapsBelow, epochsChecksum).iterator();
         HEAD.forEach(name -> lines.add(name + " " + head.next()));
         segments.forEach(segment -> lines.add(segment.baseOffset + " " + encode(segment.summary)));
-        return CheckpointText.encodeWithChecksum(lines, FIELDS);
+        return SidecarFile.INVENTORY.encodeText(String.join("\n", lines) + "\n");
     }
 
     private static String encode(@Nullable SegmentSummary summary) {

@@ -121,7 +121,7 @@ final class InventoryFile {
         }
         if (file == null) {
             file = new CheckpointFile(log.context.flushQueue(), log.directory,
-                    LogFileNames.SEGMENTS, this::encode);
+                    LogFileNames.INVENTORY, this::encode);
         }
         writes++;
         file.write(failure -> {

@@ -62,7 +62,7 @@ public final class LeaderEpochCache {
             if (found != null && !checksum.test(checksum(found))) {
                 // A mismatch need not be corruption: a crash between the updates of the two files also causes it.
                 LOGGER.info("{} does not match {}; rebuilding the leader epochs from the batches", path,
-                        LogFileNames.SEGMENTS);
+                        LogFileNames.INVENTORY);
                 context.probes().hit("log.epochs.corrupt");
                 return false;
             }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not record a topic id
  * @param contents the recovered log contents, with at least one segment
- * @param inventory the segment list read from {@code .seedlog_segments}; null if the file is corrupt or missing
+ * @param inventory the segment list read from disk; null if the file is corrupt or missing
  * @param epochsChecksum the checksum of the leader epoch checkpoint, if recovery trusted that file
  */
 public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Inventory inventory, long epochsChecksum,

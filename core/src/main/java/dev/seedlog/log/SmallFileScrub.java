@@ -39,7 +39,7 @@ final class SmallFileScrub {
             flushes.onEpochsCorrupt();
         }
         if (!flushes.inventory().verify()) {
-            corrupted.add(LogFileNames.SEGMENTS);
+            corrupted.add(LogFileNames.INVENTORY);
         }
         if (!corrupted.isEmpty()) {
             log.context.probes().report(LOGGER,

@@ -12,6 +12,8 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFormatCheck;
+import dev.seedlog.log.file.UnsupportedFormatException;
 import dev.seedlog.log.recovery.CorruptBatchDiscarder;
 import dev.seedlog.server.shard.ApiRouting;
 import java.util.List;
@@ -45,7 +47,7 @@ public record DiscardCorruptProgram(NodeConfig config, String partitionName, boo
     private void run(ShardEnv env, NodeControl control) {
         try {
             giveUp(env, control);
-        } catch (ConfigException e) {
+        } catch (ConfigException | UnsupportedFormatException e) {
             control.fatal(CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (CorruptFileException | DiskException e) {
             control.fatal(FAILURE, String.valueOf(e.getMessage()));
@@ -59,6 +61,7 @@ public record DiscardCorruptProgram(NodeConfig config, String partitionName, boo
                     + " orders-0");
         }
         String directory = directoryOf(env.disk(), partition);
+        SidecarFormatCheck.checkLogDirectory(env.disk(), directory);
         DiskLock lock = execute ? lock(env.disk(), directory) : null;
         CorruptBatchDiscarder giveUp = new CorruptBatchDiscarder(env, directory, partition);
         printPlan(giveUp, directory + "/" + partition);

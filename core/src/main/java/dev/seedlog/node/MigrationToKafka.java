@@ -11,6 +11,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.file.CorruptionMarker;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFormatCheck;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.SupportedFeatures;
@@ -52,6 +53,9 @@ final class MigrationToKafka implements MigrationCheck {
             findings.add(Kind.OBSTACLE, "The metadata log is being fetched again, and Kafka would vote without its"
                     + " records" + AWAIT_REPAIR);
         }
+        // A marker file with an obsolete name could hide a pending repair.
+        findings.attempt(Kind.OBSTACLE,
+                () -> info.directories().forEach(path -> SidecarFormatCheck.checkLogDirectory(disk, path)));
         if (node.has(ProcessRole.BROKER)) {
             node.logDirs().stream().filter(info.directories()::contains).forEach(path -> disk.list(path).stream()
                     .filter(DirectoryEntry::directory).forEach(entry -> checkDirectory(disk, path, entry.name())));

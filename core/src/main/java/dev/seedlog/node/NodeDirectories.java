@@ -20,6 +20,8 @@ import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFormatCheck;
+import dev.seedlog.log.file.UnsupportedFormatException;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.quorum.StoredMetadata;
 import dev.seedlog.raft.message.MetadataPartition;
@@ -91,12 +93,14 @@ final class NodeDirectories implements LogDirectory.Listener {
      * @return true if any directory has a cluster id. If false and no id is configured, the caller must next call
      *     {@link #found} or {@link #join}
      * @throws IllegalStateException if a directory belongs to another node or to a ZooKeeper-mode broker, two
-     *     directories belong to different clusters, or the metadata log is not in the configured directory
+     *     directories belong to different clusters, the metadata log is not in the configured directory, or a file
+     *     has an unsupported format
      * @throws CorruptFileException if {@code meta.properties} is corrupt
      * @throws DiskException if no cluster id was found and an unreadable directory might contain the id
      */
     boolean identify() {
         config.logDirs().forEach(this::requireNoOtherMetadata);
+        requireSupportedFormats();
         DiskException unreadable = null;
         for (String path : paths) {
             try {
@@ -122,6 +126,15 @@ final class NodeDirectories implements LogDirectory.Listener {
         clusterId = config.clusterId().orElse(clusterId);
         found.forEach((path, identity) -> owner(identity.directoryId()).resolve(path, identity));
         return isFormatted;
+    }
+
+    private void requireSupportedFormats() {
+        try {
+            paths.forEach(path -> SidecarFormatCheck.checkLogDirectory(env.disk(), path));
+        } catch (UnsupportedFormatException e) {
+            throw new IllegalStateException("node " + config.nodeId() + " cannot use its directories: " + e.getMessage()
+                    + ". No file was changed", e);
+        }
     }
 
     /**

@@ -11,6 +11,8 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFormatCheck;
+import dev.seedlog.log.file.UnsupportedFormatException;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataReplayException;
 import dev.seedlog.metadata.UnsupportedFeatureException;
@@ -56,7 +58,7 @@ public final class RecoverProgram implements NodeProgram {
         Codecs codecs = new Codecs(instances);
         try {
             recover(env, control, codecs);
-        } catch (ConfigException e) {
+        } catch (ConfigException | UnsupportedFormatException e) {
             control.fatal(CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (CorruptFileException | DiskException | MetadataReplayException | UnsupportedFeatureException e) {
             control.fatal(FAILURE, String.valueOf(e.getMessage()));
@@ -66,6 +68,7 @@ public final class RecoverProgram implements NodeProgram {
     }
 
     private void recover(ShardEnv env, NodeControl control, Codecs codecs) {
+        SidecarFormatCheck.checkLogDirectory(env.disk(), config.metadataLogDir());
         DiskLock lock = options.execute() ? lock(env.disk()) : null;
         QuorumRecovery recovery = new QuorumRecovery(env.disk(), new RecordReader(codecs), config, options.sources(),
                 options.chosen());

@@ -4,9 +4,11 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.file.CheckpointText;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFile;
 import dev.seedlog.log.file.SmallFiles;
-import java.nio.ByteOrder;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class CommittedOffsetFile {
 
     /** The name of the file in the directory of the metadata log. */
-    static final String FILE = ".seedlog_committed";
+    static final String FILE = LogFileNames.COMMITTED_OFFSET;
 
-    private static final int SIZE_BYTES = 2 * Long.BYTES;
-    /** The file stores the offset, followed by the offset multiplied by this odd number, to detect torn writes. */
-    private static final long CHECK_FACTOR = 0x9E3779B97F4A7C15L;
+    /** The offset is padded to a fixed width, so that each write replaces the entire file. */
+    private static final int OFFSET_DIGITS = 20;
 
     private final Disk disk;
     private final String path;
@@ -44,21 +45,24 @@ final class CommittedOffsetFile {
      * @param ending the suffix of a quarantined file, or an empty string for the live file
      */
     static long read(Disk disk, String directory, String ending) {
-        byte[] bytes = SmallFiles.read(disk, directory + "/" + FILE + ending);
-        if (bytes == null || bytes.length != SIZE_BYTES) {
+        String path = directory + "/" + FILE + ending;
+        byte[] bytes = SmallFiles.read(disk, path);
+        return bytes == null ? 0 : decode(path, bytes);
+    }
+
+    /** Returns the offset in the file contents, or 0 if the contents are corrupt. */
+    static long decode(String path, byte[] bytes) {
+        try {
+            return CheckpointText.number(path, SidecarFile.COMMITTED_OFFSET.decodeText(path, bytes).strip());
+        } catch (CorruptFileException e) {
             return 0;
         }
-        UnsafeBuffer content = new UnsafeBuffer(bytes);
-        long found = content.getLong(0, ByteOrder.BIG_ENDIAN);
-        return found > 0 && content.getLong(Long.BYTES, ByteOrder.BIG_ENDIAN) == found * CHECK_FACTOR ? found : 0;
     }
 
     /** Returns the file contents for the given offset. */
     static byte[] encode(long offset) {
-        UnsafeBuffer content = new UnsafeBuffer(new byte[SIZE_BYTES]);
-        content.putLong(0, offset, ByteOrder.BIG_ENDIAN);
-        content.putLong(Long.BYTES, offset * CHECK_FACTOR, ByteOrder.BIG_ENDIAN);
-        return content.byteArray();
+        String digits = Long.toString(offset);
+        return SidecarFile.COMMITTED_OFFSET.encodeText("0".repeat(OFFSET_DIGITS - digits.length()) + digits + "\n");
     }
 
     /** Writes the offset if it is higher than the stored offset. */

@@ -227,7 +227,8 @@ public final class MetadataBootstrap {
     private void format(InitialMetadata content) {
         if (content.isProvisional()) {
             env.probes().report(LOG, new QuorumEvent.FoundNoMetadata(directory.path()));
-            writeVoters(MetadataRepair.MARKER, 0, VoterSet.EMPTY, List.of());
+            writeVotersFile(MetadataRepair.MARKER,
+                    MetadataRepair.encodeMarker(builder, env.clock().epochMillis(), 0, VoterSet.EMPTY));
         } else if (content.voters().size() > 0) {
             writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION, content.voters(),
                     List.of());
@@ -239,10 +240,14 @@ public final class MetadataBootstrap {
     private void writeVoters(String fileName, int kraftVersion, VoterSet voterSet, List<MetadataRecord> kept) {
         byte[] voters = SnapshotEncoder.encode(builder, SnapshotId.BOOTSTRAP.epoch(), env.clock().epochMillis(),
                 env.clock().epochMillis(), kraftVersion, voterSet, kept);
+        writeVotersFile(fileName, voters);
+    }
+
+    private void writeVotersFile(String fileName, byte[] content) {
         String partition = MetadataLogOpener.path(directory);
         env.disk().createDirectories(partition);
         writing = 2;
-        FileReplacement.start(env.disk(), partition, fileName, voters, this::onVoters);
+        FileReplacement.start(env.disk(), partition, fileName, content, this::onVoters);
         env.disk().flushDirectory(directory.path(), this::onVoters);
     }
 

@@ -13,6 +13,8 @@ import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFile;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.ControlRecord;
 import dev.seedlog.raft.VoterSet;
@@ -34,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * once acknowledged (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). A node that
  * finds the marker at startup restarts the repair.
  *
- * <p>The marker uses the snapshot file format and stores the last known voters, so that the replica can find the
- * leader.
+ * <p>The marker is a {@link SidecarFile} whose body is a snapshot with the last known voters, so that the replica can
+ * find the leader. A corrupt marker still prevents voting.
  *
  * <p>A static voter that formats its directory automatically at startup also creates the repair marker, because its
  * empty disk may be the replacement for a lost disk. The exception is a single-node cluster.
@@ -43,7 +45,7 @@ import org.slf4j.LoggerFactory;
 final class MetadataRepair {
 
     /** The name of the marker in the directory of the metadata log. Kafka ignores it. */
-    static final String MARKER = ".seedlog_repair";
+    static final String MARKER = LogFileNames.METADATA_REPAIR;
     /** The reason label that is included in the names of quarantined files. */
     static final String REASON = "corrupt";
 
@@ -77,8 +79,10 @@ final class MetadataRepair {
     /** The voters and the kraft.version from before the repair; empty if the marker is missing or corrupt. */
     static List<ControlRecord> formerControls(Disk disk, RecordReader records, String directory) {
         try {
-            return isPending(disk, directory)
-                    ? new SnapshotReader(disk, records).readControls(directory + "/" + MARKER).controls() : List.of();
+            String marker = directory + "/" + MARKER;
+            byte[] bytes = isPending(disk, directory) ? SmallFiles.read(disk, marker) : null;
+            return bytes == null ? List.of() : new SnapshotReader(disk, records).controlsIn(marker,
+                    SidecarFile.METADATA_REPAIR.decode(marker, bytes));
         } catch (CorruptFileException e) {
             return List.of();
         }
@@ -104,9 +108,13 @@ final class MetadataRepair {
             done.run();
             return;
         }
-        long nowMs = env.clock().epochMillis();
-        FileReplacement.start(env.disk(), path, MARKER, SnapshotEncoder.encode(builder, 0, nowMs, nowMs,
-                controls.lastVersion(), controls.lastVoters(), List.of()), afterDisk.apply(done));
+        byte[] marker = encodeMarker(builder, env.clock().epochMillis(), controls.lastVersion(), controls.lastVoters());
+        FileReplacement.start(env.disk(), path, MARKER, marker, afterDisk.apply(done));
+    }
+
+    static byte[] encodeMarker(BatchBuilder builder, long nowMs, int kraftVersion, VoterSet voters) {
+        return SidecarFile.METADATA_REPAIR
+                .encode(SnapshotEncoder.encode(builder, 0, nowMs, nowMs, kraftVersion, voters, List.of()));
     }
 
     /** Quarantines the files of the closed log. Calls {@code done} when a new log can be created. */

@@ -88,6 +88,14 @@ final class SnapshotReader {
         return read(path, List.of(), batch -> {});
     }
 
+    /** Decodes a snapshot that has only control records, from bytes that are known to be complete. */
+    List<ControlRecord> controlsIn(String path, byte[] snapshot) {
+        List<ControlRecord> controls = new ArrayList<>();
+        visit(path, new UnsafeBuffer(snapshot), snapshot.length,
+                batch -> ControlRecords.collect(reader, batch, controls));
+        return controls;
+    }
+
     private Content read(String path, List<MetadataRecord> records, BatchVisitor decoder) {
         List<ControlRecord> controls = new ArrayList<>();
         long[] timestampMs = {NONE};

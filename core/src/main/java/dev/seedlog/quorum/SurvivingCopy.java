@@ -5,6 +5,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.SidecarFormatCheck;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ImageLoader;
 import dev.seedlog.metadata.MetadataImage;
@@ -46,6 +47,7 @@ final class SurvivingCopy {
     private int sizeBytes;
 
     private SurvivingCopy(Disk disk, RecordReader records, String source, String directory, String ending) {
+        SidecarFormatCheck.checkPartitionDirectory(disk, directory);
         this.source = source;
         this.ending = ending;
         this.owner = DirectoryIdentity.read(disk, directory.substring(0, Math.max(0, directory.lastIndexOf('/'))));

@@ -55,9 +55,9 @@ class BrokerRegistrationTest {
         saying(-1).beginRun(List.of(leftOut.directory, had.directory), registered, new Uuid(8, 8), false,
                 () -> done[0] = true);
         leftOut.turns(3);
-        assertFalse(leftOutDisk.exists(LogWorld.PATH + "/.seedlog_run"));
+        assertFalse(leftOutDisk.exists(LogWorld.PATH + "/.seedlog_durability"));
         had.turns(3);
         leftOut.turns(3);
-        assertTrue(done[0] && leftOutDisk.exists(LogWorld.PATH + "/.seedlog_run"));
+        assertTrue(done[0] && leftOutDisk.exists(LogWorld.PATH + "/.seedlog_durability"));
     }
 }

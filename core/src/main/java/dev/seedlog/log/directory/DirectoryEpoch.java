@@ -7,17 +7,17 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFile;
 import dev.seedlog.log.file.SmallFiles;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains {@code .seedlog_epoch}, a counter used to detect that a log directory was restored from a backup. The
- * counter keeps increasing while a broker uses the directory, and the controller records it, so a restored directory
- * has a lower value than the controller expects. Without the counter, a backup taken from a running broker would be
- * indistinguishable from the directory of a crashed broker.
+ * Maintains {@code .seedlog_directory_epoch}, a counter used to detect that a log directory was restored from a backup.
+ * The counter keeps increasing while a broker uses the directory, and the controller records it, so a restored
+ * directory has a lower value than the controller expects. Without the counter, a backup taken from a running broker
+ * would be indistinguishable from the directory of a crashed broker.
  */
 public final class DirectoryEpoch {
 
@@ -37,16 +37,20 @@ public final class DirectoryEpoch {
     /** Parses the epoch from the file contents. Returns 0 if the file is missing or corrupt. */
     public static long decode(String path, byte @Nullable [] bytes) {
         try {
-            List<String[]> entries = bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1);
-            return entries.isEmpty() ? 0 : CheckpointText.number(path, entries.get(0)[0]);
+            return bytes == null ? 0
+                    : CheckpointText.number(path, SidecarFile.DIRECTORY_EPOCH.decodeText(path, bytes).strip());
         } catch (CorruptFileException e) {
             LOGGER.warn("{}; treating the directory as restored from a backup", e.getMessage());
             return 0;
         }
     }
 
+    static byte[] encode(long epoch) {
+        return SidecarFile.DIRECTORY_EPOCH.encodeText(epoch + "\n");
+    }
+
     void load() {
-        String path = health.directory() + "/" + LogFileNames.EPOCH;
+        String path = health.directory() + "/" + LogFileNames.DIRECTORY_EPOCH;
         value = decode(path, SmallFiles.read(disk, path));
     }
 
@@ -60,9 +64,9 @@ public final class DirectoryEpoch {
         if (writing != null && !writing.isComplete()) {
             return;
         }
-        byte[] content = CheckpointText.encode(List.of(String.valueOf(value + 1)));
+        byte[] bytes = encode(value + 1);
         try {
-            writing = FileReplacement.start(disk, health.directory(), LogFileNames.EPOCH, content, failure -> {
+            writing = FileReplacement.start(disk, health.directory(), LogFileNames.DIRECTORY_EPOCH, bytes, failure -> {
                 if (failure != null) {
                     health.fail(WRITING, failure);
                 } else {

@@ -66,7 +66,7 @@ public final class DurabilityMarker {
     /** Reads the previous run's marker. {@code stoppedAtBrokerEpoch} comes from the clean shutdown marker. */
     void load(boolean stoppedCleanly, long stoppedAtBrokerEpoch) {
         byte[] bytes = SmallFiles.read(disk, path());
-        DurabilityRecord found = bytes == null ? DurabilityRecord.NONE : DurabilityRecord.decode(bytes);
+        DurabilityRecord found = bytes == null ? DurabilityRecord.NONE : DurabilityRecord.decode(path(), bytes);
         boolean sameBoot = !found.bootId().isEmpty() && found.bootId().equals(disk.bootId());
         boolean trusted = found.durable() || sameBoot;
         ours = bytes != null;
@@ -170,8 +170,8 @@ public final class DurabilityMarker {
         if (withdrawn) {
             done.onDone(null);
         } else {
-            writing = FileReplacement.start(disk, directory, LogFileNames.RUN, record.withHistory(history).encode(),
-                    done);
+            writing = FileReplacement.start(disk, directory, LogFileNames.DURABILITY,
+                    record.withHistory(history).encode(), done);
         }
     }
 
@@ -197,6 +197,6 @@ public final class DurabilityMarker {
     }
 
     private String path() {
-        return directory + "/" + LogFileNames.RUN;
+        return directory + "/" + LogFileNames.DURABILITY;
     }
 }

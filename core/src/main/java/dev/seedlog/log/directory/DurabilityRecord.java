@@ -1,13 +1,14 @@
 package dev.seedlog.log.directory;
 
 import dev.seedlog.base.Uuid;
-import java.nio.charset.StandardCharsets;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.SidecarFile;
 import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The contents of {@code .seedlog_run}. The file lets a restarted broker prove that a log directory has lost no data
- * since the broker last registered with the controller. It lists the registrations that this guarantee covers, and
+ * The contents of {@code .seedlog_durability}. The file lets a restarted broker prove that a log directory has lost no
+ * data since the broker last registered with the controller. It lists the registrations that this guarantee covers, and
  * states whether that guarantee survives a reboot. Kafka ignores the file.
  *
  * @param bootId the host's {@link dev.seedlog.env.Disk#bootId() boot id} for which the guarantee holds; may be empty
@@ -24,8 +25,6 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
 
     /** The maximum length of each id list. Only repeated failed registrations can fill the incarnation list. */
     private static final int MAX_INCARNATIONS = 100;
-    private static final String VERSION = "version";
-    private static final String CURRENT_VERSION = "1";
     private static final String BOOT_ID = "boot.id";
     private static final String DURABLE = "durable";
     private static final String STOPPED_AT = "stopped.at.broker.epoch";
@@ -72,9 +71,8 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
                 .append(DURABLE).append('=').append(durable).append('\n')
                 .append(HISTORY).append('=').append(encodeIds(history)).append('\n')
                 .append(INCARNATIONS).append('=').append(encodeIds(incarnations)).append('\n')
-                .append(STOPPED_AT).append('=').append(stoppedAtBrokerEpoch).append('\n')
-                .append(VERSION).append('=').append(CURRENT_VERSION).append('\n');
-        return text.toString().getBytes(StandardCharsets.ISO_8859_1);
+                .append(STOPPED_AT).append('=').append(stoppedAtBrokerEpoch).append('\n');
+        return SidecarFile.DURABILITY.encodeText(text.toString());
     }
 
     private static String encodeIds(List<Uuid> ids) {
@@ -85,18 +83,14 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
         return List.of(text.split(",")).stream().filter(id -> !id.isBlank()).map(id -> Uuid.parse(id.strip())).toList();
     }
 
-    /** Reads a file; {@link #NONE} if it is corrupt. */
-    static DurabilityRecord decode(byte[] bytes) {
-        SortedMap<String, String> values = MetaProperties.parse(new String(bytes, StandardCharsets.ISO_8859_1));
-        if (!CURRENT_VERSION.equals(values.get(VERSION)) || !values.containsKey(BOOT_ID)
-                || !values.containsKey(INCARNATIONS)) {
-            return NONE;
-        }
+    /** Decodes a {@link SidecarFile}. Returns {@link #NONE} if the file is empty or corrupt. */
+    static DurabilityRecord decode(String path, byte[] bytes) {
         try {
-            return new DurabilityRecord(values.get(BOOT_ID), "true".equals(values.get(DURABLE)),
-                    Long.parseLong(values.getOrDefault(STOPPED_AT, "")), decodeIds(values.get(INCARNATIONS)),
-                    decodeIds(values.getOrDefault(HISTORY, "")));
-        } catch (IllegalArgumentException e) {
+            SortedMap<String, String> values = MetaProperties.parse(SidecarFile.DURABILITY.decodeText(path, bytes));
+            return new DurabilityRecord(values.getOrDefault(BOOT_ID, ""), "true".equals(values.get(DURABLE)),
+                    Long.parseLong(values.getOrDefault(STOPPED_AT, "")),
+                    decodeIds(values.getOrDefault(INCARNATIONS, "")), decodeIds(values.getOrDefault(HISTORY, "")));
+        } catch (CorruptFileException | IllegalArgumentException e) {
             return NONE;
         }
     }

@@ -42,16 +42,21 @@ public final class LogFileNames {
     /** The clean shutdown marker, which exists only between a clean shutdown and the next startup. */
     public static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     /** Lists the broker registrations since which the directory has lost no data. Specific to Seedlog. */
-    public static final String RUN = ".seedlog_run";
+    public static final String DURABILITY = ".seedlog_durability";
     /** The epoch of a log directory. Only Seedlog has this file. */
-    public static final String EPOCH = ".seedlog_epoch";
+    public static final String DIRECTORY_EPOCH = ".seedlog_directory_epoch";
     /** The ballast file, which is deleted to free space when a node starts on a full disk. */
     public static final String BALLAST = ".seedlog_ballast";
-    public static final String CUT = ".seedlog_cut";
+    /** The offset below which the metadata log is committed and flushed. */
+    public static final String COMMITTED_OFFSET = ".seedlog_committed_offset";
+    /** Exists while the metadata log is being fetched again. */
+    public static final String METADATA_REPAIR = ".seedlog_metadata_repair";
+    /** Exists while a log is being truncated; see {@link TruncationMarker}. */
+    public static final String TRUNCATING = ".seedlog_truncating";
     /** Exists after a replica has deleted records that stay readable in an object store. */
     public static final String TIERED = ".seedlog_tiered";
     /** The segments that a partition's log must have. Only Seedlog has this file. */
-    public static final String SEGMENTS = ".seedlog_segments";
+    public static final String INVENTORY = ".seedlog_segment_inventory";
     /** Created by an operator to confirm that the broker's missing log directories are permanently gone. */
     public static final String REPLACED = ".seedlog_replaced";
     /** Locked by the process that uses the directory. */

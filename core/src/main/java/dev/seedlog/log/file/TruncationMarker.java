@@ -28,6 +28,6 @@ public final class TruncationMarker {
     }
 
     private static String path(String directory) {
-        return directory + "/" + LogFileNames.CUT;
+        return directory + "/" + LogFileNames.TRUNCATING;
     }
 }

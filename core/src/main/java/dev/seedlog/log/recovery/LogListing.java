@@ -6,6 +6,7 @@ import dev.seedlog.log.Inventory;
 import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.file.SidecarFormatCheck;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +44,9 @@ final class LogListing {
     /** Reads a directory that has no {@link LeftoverFiles}. */
     void read(List<DirectoryEntry> entries) {
         for (DirectoryEntry entry : entries) {
+            SidecarFormatCheck.checkName(log.directory, entry.name());
             long offset = LogFileNames.offsetOf(entry.name());
-            if (entry.name().equals(LogFileNames.CUT)) {
+            if (entry.name().equals(LogFileNames.TRUNCATING)) {
                 changes.onTruncationMarkerFound();
             }
             if (offset < 0 || entry.directory()) {
@@ -58,7 +60,7 @@ final class LogListing {
         }
         missing.foundTruncationMarker(changes.isTruncationMarked());
         baseOffsets.sort(null);
-        readInventory(entries.stream().anyMatch(entry -> entry.name().equals(LogFileNames.SEGMENTS)));
+        readInventory(entries.stream().anyMatch(entry -> entry.name().equals(LogFileNames.INVENTORY)));
         log.topicId = PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory);
         if (baseOffsets.isEmpty() || log.topicId.isZero()) {
             missing.found(Loss.Finding.EMPTIED);
@@ -84,7 +86,7 @@ final class LogListing {
     private void readInventory(boolean exists) {
         if (hints.lastRun().wasKafka()) {
             if (exists) {
-                log.context.disk().delete(log.directory + "/" + LogFileNames.SEGMENTS);
+                log.context.disk().delete(log.directory + "/" + LogFileNames.INVENTORY);
                 changes.onDirectoryChanged();
             }
         } else if (exists || hints.recoveryPoint() == 0) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.GoldenFile;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.SeededRandom;
@@ -14,7 +15,7 @@ import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import java.nio.charset.StandardCharsets;
+import dev.seedlog.log.file.SidecarFile;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class DurabilityMarkerTest extends RestartedDirectoryTest {
 
     private static final Uuid THIRD = new Uuid(1, 3);
-    private static final String RUN = LogWorld.PATH + "/.seedlog_run";
+    private static final String RUN = LogWorld.PATH + "/.seedlog_durability";
 
     @Test
     void aKillLosesNothingButAPowerCutMay() {
@@ -193,18 +194,25 @@ class DurabilityMarkerTest extends RestartedDirectoryTest {
 
     @Test
     void anUnreadableMarkerIsADataLoss() {
-        for (String text : new String[] {"", "version=2\nboot.id=\nincarnation.ids=\n", "version=1\n",
-            "version=1\nboot.id=boot 0\nincarnation.ids=?!\nstopped.at.broker.epoch=1\n",
-            "version=1\nboot.id=boot 0\nincarnation.ids=\nstopped.at.broker.epoch=x\n"}) {
-            byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-            assertEquals(DurabilityRecord.NONE, DurabilityRecord.decode(bytes), text);
+        assertEquals(DurabilityRecord.NONE, DurabilityRecord.decode(RUN, new byte[0]));
+        for (String body : List.of("", "boot.id=boot 0\nincarnation.ids=?!\nstopped.at.broker.epoch=1\n",
+                "boot.id=boot 0\nincarnation.ids=\nstopped.at.broker.epoch=x\n")) {
+            byte[] bytes = SidecarFile.DURABILITY.encodeText(body);
+            assertEquals(DurabilityRecord.NONE, DurabilityRecord.decode(RUN, bytes), body);
         }
+    }
+
+    @Test
+    void theMarkerMatchesItsGoldenFile() {
+        var record = new DurabilityRecord("a-1", true, 7, List.of(SECOND), List.of(FIRST, SECOND));
+        assertEquals(record,
+                DurabilityRecord.decode(RUN, GoldenFile.assertMatches("sidecar-durability-v1.txt", record.encode())));
     }
 
     @Test
     void theMarkerKeepsTheLatestProcessesUpToItsLimit() {
         DurabilityRecord record = new DurabilityRecord("a-1", true, 7, List.of(FIRST, SECOND));
-        assertEquals(record, DurabilityRecord.decode(record.encode()));
+        assertEquals(record, DurabilityRecord.decode(RUN, record.encode()));
         List<Uuid> many = new ArrayList<>();
         for (int i = 0; i < 150; i++) {
             many.add(new Uuid(9, i));

@@ -221,7 +221,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         disk.kill();
         disk.delete(LogFileNames.file(log, 1, LogFileNames.LOG));
         // A compaction would have unlisted the segment.
-        disk.delete(log + "/" + LogFileNames.SEGMENTS);
+        disk.delete(log + "/" + LogFileNames.INVENTORY);
         disk.delete(log + "/" + LogFileNames.LEADER_EPOCHS);
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         world.start();
@@ -301,7 +301,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         disk.delete(LogWorld.PATH + "/" + LogFileNames.CLEANER_OFFSETS);
         if (wasTruncating) {
-            disk.put(log + "/" + LogFileNames.CUT, new byte[0]);
+            disk.put(log + "/" + LogFileNames.TRUNCATING, new byte[0]);
         }
         world.start();
         return world.load();
@@ -349,7 +349,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.cutPower(new SeededRandom(1));
-        disk.put(log.directory() + "/" + LogFileNames.CUT, new byte[0]);
+        disk.put(log.directory() + "/" + LogFileNames.TRUNCATING, new byte[0]);
         disk.delete(LogFileNames.file(log.directory(), 0, LogFileNames.LOG));
         world.start();
         assertLacksFirstRecord(world.load());

@@ -73,7 +73,8 @@ final class CrashRun {
             LogFileNames.HIGH_WATERMARKS, LogFileNames.CLEANER_OFFSETS);
     private static final List<String> HELPERS = List.of(LogFileNames.INDEX, LogFileNames.TIME_INDEX,
             LogFileNames.TXN_INDEX, LogFileNames.SNAPSHOT, LogFileNames.LEADER_EPOCHS, LogFileNames.PARTITION_METADATA);
-    private static final List<String> MARKERS = List.of(LogFileNames.RUN, LogWorld.PARTITION + "/" + LogFileNames.CUT);
+    private static final List<String> MARKERS =
+            List.of(LogFileNames.DURABILITY, LogWorld.PARTITION + "/" + LogFileNames.TRUNCATING);
 
     private final RandomSource random;
     private final LogWorld world;

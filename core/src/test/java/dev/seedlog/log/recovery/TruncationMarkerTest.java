@@ -23,7 +23,7 @@ class TruncationMarkerTest {
     private static final int SECTOR_BYTES = 512;
     private static final int VALUE_BYTES = 442;
     private static final String LOG = "/data/orders-0/00000000000000000000.log";
-    private static final String MARKER = "/data/orders-0/.seedlog_cut";
+    private static final String MARKER = "/data/orders-0/.seedlog_truncating";
 
     private MemoryDisk disk = new MemoryDisk();
     private LogWorld world = LogWorld.on(disk).start();

@@ -56,7 +56,7 @@ public final class LogCorruption {
     private static final List<FileFault.Kind> IN_PLACE =
             List.of(FileFault.Kind.FLIP, FileFault.Kind.ZEROS, FileFault.Kind.BAD_SECTOR);
     private static final List<String> ALWAYS_DERIVED = List.of(LogFileNames.LEADER_EPOCHS, LogFileNames.INDEX,
-            LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX, LogFileNames.SEGMENTS);
+            LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX, LogFileNames.INVENTORY);
 
     private final FaultSite site;
     private final ServerNode server;

@@ -24,7 +24,6 @@ public final class MetadataFiles {
 
     static final TopicPartition PARTITION = new TopicPartition(MetadataPartition.TOPIC,
             MetadataPartition.INDEX);
-    private static final String REPAIR_MARKER = ".seedlog_repair";
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
 
@@ -83,7 +82,7 @@ public final class MetadataFiles {
 
     /** Whether the node has started a repair and not completed it. */
     public boolean isUnderRepair() {
-        return has(REPAIR_MARKER);
+        return has(LogFileNames.METADATA_REPAIR);
     }
 
     /** Whether there is a file with this name. */

@@ -59,7 +59,7 @@ final class OperatorMistakes {
     void backUp(RandomSource random) {
         List<String> logs = logs();
         String log = logs.isEmpty() ? null : FaultSite.one(logs, random);
-        if (log != null && !disk().names(log, false).contains(LogFileNames.CUT)
+        if (log != null && !disk().names(log, false).contains(LogFileNames.TRUNCATING)
                 && !ReplicaLog.isBeingReplaced(disk(), log)) {
             logBackups.put(log, new LogBackup(disk().backUp(log), endOffset(log)));
         }
@@ -74,7 +74,7 @@ final class OperatorMistakes {
         byte[] identity = content(directory, LogFileNames.META_PROPERTIES);
         return identity == null ? null : new DiskBackup(disk().backUp(directory),
                 metadata.processesOf(server.id()).size(), MetaProperties.decode(directory, identity).directoryId(),
-                DirectoryEpoch.decode(directory, content(directory, LogFileNames.EPOCH)));
+                DirectoryEpoch.decode(directory, content(directory, LogFileNames.DIRECTORY_EPOCH)));
     }
 
     private byte @Nullable [] content(String directory, String name) {

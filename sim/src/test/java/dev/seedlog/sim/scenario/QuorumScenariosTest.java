@@ -52,7 +52,8 @@ class QuorumScenariosTest {
                 Scenario.on(simulated(7).brokers(2).dynamicVoters().config("metadata.max.idle.interval.ms", "0"))) {
             t.voters().add(t.node(2));
             t.runFor(1_000);
-            t.node(1).allowExit().disk().faults().where(path -> path.endsWith(".seedlog_committed")).failWrites(1_000);
+            t.node(1).allowExit().disk().faults().where(path -> path.endsWith(".seedlog_committed_offset"))
+                    .failWrites(1_000);
             t.voters().remove(t.node(1)).expect(t.node(2));
         }
     }

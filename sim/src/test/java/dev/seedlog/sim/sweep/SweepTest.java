@@ -35,6 +35,8 @@ class SweepTest {
             FOLLOWER STOPPED .*metadata-0/leader-epoch-checkpoint, .*line 3 | rebuilt
             FOLLOWER STOPPED .*metadata-0/quorum-state, .*line 1, word 3 | stops, and says what to do
             LEADER STOPPED __share_group_state-0/0+.log, cut: at a border | no harm
+            LEADER STOPPED .seedlog_durability, .*line 1, word 2 | no harm
+            LEADER STOPPED .*metadata-0/.seedlog_committed_offset, .*line 1, word 2 | no harm
             FOLLOWER STOPPED bootstrap.checkpoint, zeros | no harm
             LEADER RUNNING plain-0/0+32.log, bad sector | batches overwritten
             LEADER STOPPED plain-0/0+16.index, bad sector | rebuilt

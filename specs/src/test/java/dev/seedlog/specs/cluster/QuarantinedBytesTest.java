@@ -256,7 +256,7 @@ class QuarantinedBytesTest {
         cluster.node(2).stop();
         disk(2).overwrite(LOG + "/" + LogFileNames.PARTITION_METADATA,
                 "version: 0\ntopic_id: o1tK988WlTsr8NeV9q_7Fw\n".getBytes(UTF_8));
-        disk(2).lose(LOG + "/" + LogFileNames.SEGMENTS);
+        disk(2).lose(LOG + "/" + LogFileNames.INVENTORY);
         startAgain(2);
         cluster.awaitIsr("orders", 0, List.of(1, 2));
 

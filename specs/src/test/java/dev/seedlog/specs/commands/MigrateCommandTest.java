@@ -72,7 +72,7 @@ class MigrateCommandTest {
     void repairsAndForeignDirectoriesStopTheWayBack() throws IOException {
         cluster.node(1).stop();
         Files.createFile(data.resolve("orders-1/.seedlog_incomplete"));
-        Files.createFile(data.resolve("__cluster_metadata-0/.seedlog_repair"));
+        Files.createFile(data.resolve("__cluster_metadata-0/.seedlog_metadata_repair"));
         Files.createDirectory(data.resolve("lost+found"));
         Files.createDirectory(data.resolve(LogFileNames.strayDirectory(new TopicPartition("x.".repeat(124), 0),
                 "moved", Uuid.ZERO)));

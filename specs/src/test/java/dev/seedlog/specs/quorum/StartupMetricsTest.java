@@ -15,7 +15,7 @@ class StartupMetricsTest {
         try (SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "controller").build()) {
             SimulatedNode broker = cluster.start().node(1).stop();
             broker.disk().lose("/data/replication-offset-checkpoint");
-            broker.disk().lose(LOG + "/.seedlog_committed");
+            broker.disk().lose(LOG + "/.seedlog_committed_offset");
             broker.disk().media().rot(LOG + "/00000000000000000000.log", 64, 1);
             broker.start();
             cluster.stepUntil("the broker serves", () -> {

@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Describes where a file's structures and their fields are, so that faults can target each field. The file name suffix
  * determines the format. A file in an unknown format is treated as text or, failing that, as a single binary structure.
+ * The envelope of a sidecar file is text, so its name, version and checksum are separate fields.
  *
  * @param structures the file's batches, entries or lines, in order
  */

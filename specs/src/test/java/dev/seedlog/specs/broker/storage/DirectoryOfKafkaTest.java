@@ -9,6 +9,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.CheckpointText;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SidecarFile;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
@@ -30,19 +31,22 @@ import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import dev.seedlog.wire.metadata.ZkMigrationStateRecord;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node starts on files as Kafka leaves them, or rejects them without a change. */
+/** A node starts on files as Kafka or another Seedlog version leaves them, or rejects them without a change. */
 class DirectoryOfKafkaTest extends SingleNodeTest {
 
     private static final String SEGMENT = LogFileNames.file("/data/t-0", 0, LogFileNames.LOG);
@@ -98,6 +102,45 @@ class DirectoryOfKafkaTest extends SingleNodeTest {
         appendMetadata(ConfigRecord.builder().resourceType(ConfigResource.BROKER).resourceName(broker).name("key")
                 .value(value).build());
         assertRejected("entry key of broker " + broker + " does not have format version 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".seedlog_run", ".seedlog_epoch", "t-0/.seedlog_segments", "t-0/.seedlog_cut",
+        "t-0/00000000000000000000.seedlog_damaged", "__cluster_metadata-0/.seedlog_repair",
+        "__cluster_metadata-0/.seedlog_committed"})
+    void aSidecarFileWithAnObsoleteNameIsRejected(String name) {
+        node.disk().touch("/data/" + name);
+        assertRejected("/data/" + name + " was written by an unreleased Seedlog build");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anIntactSidecarFileWithAnUnknownVersionIsRejected(SidecarFile sidecar) {
+        String text = sidecar.fileName() + " 2\nbody\n";
+        CRC32C crc = new CRC32C();
+        crc.update(text.getBytes(StandardCharsets.UTF_8));
+        write(sidecar, text + "crc32c %08x\n".formatted(crc.getValue()));
+        assertRejected(sidecar.fileName() + " has format version 2");
+    }
+
+    /** A single node cannot start with any repair marker, because no other voter has the metadata. */
+    @ParameterizedTest
+    @EnumSource(names = "METADATA_REPAIR", mode = EnumSource.Mode.EXCLUDE)
+    void aCorruptSidecarVersionDoesNotStopTheNode(SidecarFile sidecar) {
+        write(sidecar, new String(sidecar.encodeText("7\n"), StandardCharsets.UTF_8).replace(" 1\n", " 3\n"));
+        assertTrue(tryStartAgain());
+    }
+
+    private void write(SidecarFile sidecar, String text) {
+        String path = switch (sidecar) {
+            case DURABILITY, DIRECTORY_EPOCH -> "/data/";
+            case INVENTORY -> "/data/t-0/";
+            case COMMITTED_OFFSET, METADATA_REPAIR -> "/data/__cluster_metadata-0/";
+        } + sidecar.fileName();
+        if (!node.disk().isFile(path)) {
+            node.disk().touch(path);
+        }
+        node.disk().overwrite(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
