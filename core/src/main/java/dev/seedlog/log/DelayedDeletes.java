@@ -40,7 +40,7 @@ final class DelayedDeletes {
 
     private void deleteDue() {
         long now = log.context.clock().nanoTime();
-        while (!pending.isEmpty() 
+        while (!pending.isEmpty()
                 && (pending.peekFirst().deadlineNanos <= now || log.context.isSegmentBudgetExhausted())) {
             delete(pending.removeFirst());
         }

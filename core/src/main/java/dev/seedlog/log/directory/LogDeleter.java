@@ -64,7 +64,8 @@ public final class LogDeleter {
         rename(log.directory(), renamed, "deleting ");
         pendingBytes += sizeBytes;
         pendingLogs++;
-        long maxDelayMs = pendingLogs > MAX_LONG_DELAYS ? LogConfig.DEFAULT.fileDeleteDelayMs() : Long.MAX_VALUE / NANOS_PER_MS;
+        long maxDelayMs =
+                pendingLogs > MAX_LONG_DELAYS ? LogConfig.DEFAULT.fileDeleteDelayMs() : Long.MAX_VALUE / NANOS_PER_MS;
         context.timers().create("log directory delete", () -> {
             pendingBytes -= sizeBytes;
             pendingLogs--;

@@ -165,7 +165,7 @@ public final class AuditOutput implements AutoCloseable {
                 // changes.
                 boolean isAdmitted = file == null && entry.event().kind() == AuditEvent.Kind.CHANGE
                         || allowances.admit(entry.event(), line.length(), System.nanoTime(),
-                        notice -> admitted.append(lineOf(entry.time(), notice)));
+                                notice -> admitted.append(lineOf(entry.time(), notice)));
                 (isAdmitted ? admitted : excess).append(line);
             }
             if (file == null || overflow == null) {

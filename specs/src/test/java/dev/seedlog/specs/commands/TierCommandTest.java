@@ -38,7 +38,7 @@ class TierCommandTest {
     static void start() {
         try (ClusterDriver lost = tieringTo("old")) {
             CommandRun.of(lost, "topic create orders -p 2 -c remote.storage.enable=true -c local.retention.ms=1"
-                    + " -c min.insync.replicas=1 -c leader.replication.throttled.replicas=0:1").succeeds();
+                    + " -c min.insync.replicas=1 -c remote.log.copy.disable=false").succeeds();
             id = lost.metadata().topics().topic("orders").id();
             upload(lost, "a\nb\n", 2);
             upload(lost, "c\nd\n", 4);
@@ -148,7 +148,7 @@ class TierCommandTest {
     @Test
     void aRestoreShowsItsPlanAndThenContinuesAtTheSameOffsets() throws IOException {
         CommandRun plan = run("tier restore OLD orders -c retention.ms=1");
-        assertHas("\n0 +0 +4 +2 .*replicas=0:1 is omitted.*retention.ms=1 expires", plan.succeeds());
+        assertHas("\n0 +0 +4 +2 .*copy.disable=false is omitted.*retention.ms=1 expires", plan.succeeds());
         assertFalse(run("topic list").succeeds().contains("orders"));
         run("tier restore OLD orders --execute").succeeds();
         CommandRun.against(cluster.bootstrapServers()).input("e\n").run("produce orders -p 0").succeeds();

@@ -38,9 +38,6 @@ class ExtensionGoldenFileTest {
         Matcher definition = DEFINITION.matcher(Files.readString(Path.of("src/main/definitions/extensions.json")));
         while (definition.find()) {
             String carriers = definition.group(2).replaceAll("[\"\\s]", "");
-            if (carriers.contains("DescribeLogDirs")) {
-                continue;
-            }
             counter = 0;
             var value = (Extension) sample(Class.forName(getClass().getPackageName() + "." + definition.group(1)));
             var buffer = new ExpandableArrayBuffer();

@@ -38,9 +38,10 @@ final class ReplicaAdvice {
             case LOG_MISSING -> "The log's files have disappeared. The broker creates a new log once the controller has"
                     + " recorded the loss. If this state persists, check that there is an active controller.";
             case RECORDS_LOST -> "The log has lost records, for example through deleted files or a restored backup. "
-                    + (isOffline ? "It can lead only if no other replica has a more recent log, so start the brokers of all"
-                            + " other replicas. If a broker is lost for good, "
-                            + see("Stop waiting for a missing broker") + KAFKA_CONTROLLER
+                    + (isOffline
+                            ? "It can lead only if no other replica has a more recent log, so start the brokers of all"
+                                    + " other replicas. If a broker is lost for good, "
+                                    + see("Stop waiting for a missing broker") + KAFKA_CONTROLLER
                             : "The replica will fetch the records from the leader; no action is needed.");
             case COMPARING_LOGS -> "The controller will elect the best log once the other brokers have reported their"
                     + " logs. Start all brokers that are down." + KAFKA_CONTROLLER;

@@ -25,8 +25,6 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
     static final String OFFSETS = TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name();
     static final String ENABLE = TopicConfigKeys.REMOTE_STORAGE_ENABLE.name();
 
-    private static final List<String> OF_THE_OLD_CLUSTER = List.of("leader.replication.throttled.replicas",
-            "follower.replication.throttled.replicas", TopicConfigKeys.REMOTE_LOG_COPY_DISABLE.name());
     private static final List<String> NOTES = List.of(
             "Records from END on were not uploaded. They are not restored, and new records reuse their offsets.",
             "Group offsets, producer state and ACLs are not restored.",
@@ -41,7 +39,7 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
         SortedMap<String, String> configs = new TreeMap<>();
         SortedMap<String, String> dropped = new TreeMap<>();
         source.topic().configs().forEach((key, value) -> {
-            boolean applies = !OF_THE_OLD_CLUSTER.contains(key)
+            boolean applies = !key.equals(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE.name())
                     && !(key.equals(TopicConfigKeys.MIN_INSYNC_REPLICAS.name()) && number(value) > replicas);
             (applies ? configs : dropped).put(key, value);
         });
