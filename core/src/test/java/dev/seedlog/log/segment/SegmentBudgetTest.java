@@ -57,6 +57,8 @@ class SegmentBudgetTest {
         log.highWatermark(log.logEndOffset());
         assertTrue(log.applyRetention() > 0);
         world.turns(10);
+        world.nowMs++;
+        world.turn();
         assertFalse(world.env.disk().list(log.directory()).stream().anyMatch(file -> file.name().endsWith(".deleted")));
     }
 
