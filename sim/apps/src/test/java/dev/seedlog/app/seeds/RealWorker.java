@@ -56,6 +56,9 @@ final class RealWorker extends RealClient {
                     long value = record.value() == null ? 1 : RecordBytes.decode(record.value());
                     consumer.acknowledge(record, AcknowledgeType.valueOf(habits.decide(value).name()));
                 }
+                if (hasDuplicates(records)) {
+                    return;
+                }
                 if (habits.random().nextInt(2) == 0) {
                     consumer.commitAsync();
                 }
@@ -66,6 +69,17 @@ final class RealWorker extends RealClient {
                 throw e;
             }
         }
+    }
+
+    /**
+     * Kafka's 4.4 client can return two deliveries of a record in one poll, if the record's lock or connection ended
+     * while another record was being renewed. It accepts an acknowledgement only for the first delivery, and the next
+     * poll then throws, so the worker has to replace its consumer. The watch checks that both deliveries were
+     * legitimate.
+     */
+    private static boolean hasDuplicates(ConsumerRecords<byte[], byte[]> records) {
+        return records.partitions().stream().map(records::records)
+                .anyMatch(each -> each.stream().map(ConsumerRecord::offset).distinct().count() < each.size());
     }
 
     @Override
