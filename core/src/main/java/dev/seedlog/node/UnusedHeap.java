@@ -21,6 +21,8 @@ import java.util.function.LongSupplier;
 final class UnusedHeap implements NodeHeap {
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
     private static final int HEADROOM_PART = 4;
+    /** Reservations leave this fraction of the budget, or one user's large requests would get other users evicted. */
+    private static final int KEPT_PART = 4;
 
     private final MemoryBudget clients;
     private final Shards shards;
@@ -66,8 +68,9 @@ final class UnusedHeap implements NodeHeap {
                         stateBytes + shards.addTo(NodeTotal.RESERVATIONS, 0) / shards.count());
         // Reservations were granted in addition to the memory that clients already use. They may therefore delay new
         // requests, but must not lower the limit so far that a client is evicted.
-        clients.limitTo(Math.min(HeapBudget.clientBytes(heapBytes, stateBytes),
-                Math.max(besideReservations,
+        long besideState = HeapBudget.clientBytes(heapBytes, stateBytes);
+        clients.limitTo(Math.min(besideState,
+                Math.max(Math.max(besideReservations, besideState / KEPT_PART),
                         Math.min(clients.limitBytes(), clientBytes + clientBytes / HEADROOM_PART))));
     }
 }

@@ -190,7 +190,8 @@ class StoredStateBudgetsTest extends SingleNodeTest {
                 new SaslCredentials(SaslMechanism.PLAIN, "alice", "secret", new SeededRandom(1)));
         fill(POLICY_VIOLATION, number -> create("alice-" + number, 1));
         fill(POLICY_VIOLATION,
-                number -> configure(ConfigResource.TOPIC, "alice-0", "retention.ms", "0".repeat(100 * number) + "1"));
+                number -> configure(ConfigResource.TOPIC, "alice-0", "leader.replication.throttled.replicas",
+                        "0".repeat(100 * number) + "1:1"));
         assertFull("broker-replicas");
         assertFull("topic-bytes");
 
