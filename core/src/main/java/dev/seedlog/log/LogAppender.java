@@ -89,6 +89,8 @@ final class LogAppender {
         enqueue(new BufferSlice(buffer, offset, lengthBytes), next, leaderEpoch);
         if (origin == AppendOrigin.COORDINATOR && queue.sizeBytes() > MAX_COORDINATOR_QUEUE_BYTES) {
             write();
+            // The write can start a flush, whose failure ends the leadership without an exception.
+            log.context.health().check();
         }
         return new AppendResult(AppendStatus.APPENDED, base, next - 1, timestampMs);
     }

@@ -156,7 +156,12 @@ final class ReplicaRoles {
         replica.requireLog().probes().report(LOG, new ReplicaEvent.BecameLeader(replica.name(), brokerId,
                 partition.leaderEpoch(), replica.requireLog().extent()));
         replica.lead(new PartitionLeader(replica.requireLog(), partition, configs.settings(replica.topic()), context));
-        listeners.forEach(listener -> listener.onLeading(replica));
+        for (LeadershipListener listener : listeners) {
+            // A listener's append can take the log directory offline.
+            if (replica.leader() != null) {
+                listener.onLeading(replica);
+            }
+        }
     }
 
     /** The replica's log has changed: its leader checks the high watermark and the waiting requests. */

@@ -217,6 +217,10 @@ public final class PartitionLeader extends ServedPartition {
 
     /** Re-appends a committed transaction marker that was lost along with the end of the log. */
     public void restoreMarker(ProducerEntry producer, boolean isCommit) {
+        if (isEpochEnded()) {
+            // The log directory failed while an earlier marker was written.
+            return;
+        }
         appender.appendMarker(this, new TransactionMarker(producer.producerId(), producer.epoch(), isCommit,
                 Math.max(0, producer.coordinatorEpoch()), 0));
     }
