@@ -24,10 +24,13 @@ final class TransactionVerifications {
         this.producers = producers;
     }
 
-    /** The verification that records have to wait for; null if their transaction has begun in this partition. */
+    /** The verification that records have to wait for; null if they can be appended immediately. */
     @Nullable TransactionVerification of(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch) {
         if (producers.hasTransaction(producerId, producerEpoch)) {
-            return null;
+            // If the first batch's append was deferred, a second batch may be waiting. Later batches must not overtake
+            // it.
+            TransactionVerification pending = byProducer == null ? null : byProducer.get(producerId);
+            return pending != null && pending.isAsked() && pending.producerEpoch() == producerEpoch ? pending : null;
         }
         if (byProducer == null) {
             byProducer = new LinkedHashMap<>();
