@@ -159,8 +159,11 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      */
     boolean isSegmentLostBefore(long baseOffset, long expectedOffset, boolean isCopy) {
         long missing = baseOffset - expectedOffset;
+        // Even a readable checkpoint may not know this log's recovery point, for example if Kafka wrote it.
+        boolean isAboveRecoveryPoint =
+                pointsKnown && recoveryPoint != LogOffsets.NOT_KNOWN && baseOffset > recoveryPoint;
         return machineWasBooted() && !clean() && missing > 0
-                && (isCopy || pointsKnown && baseOffset > recoveryPoint && missing <= MAX_OFFSETS_LOST);
+                && (isCopy || isAboveRecoveryPoint && missing <= MAX_OFFSETS_LOST);
     }
 
     /** The hints for a metadata log written by Kafka, which keeps no checkpoints for that log. */

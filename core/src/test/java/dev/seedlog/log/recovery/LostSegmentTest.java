@@ -12,7 +12,9 @@ import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.compaction.CompactedLog;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.log.segment.SegmentList;
+import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,18 +49,34 @@ class LostSegmentTest {
 
     @Test
     void compactionGapsAreNotLostSegments() {
+        String all = compactWithGaps();
+        long end = compacted.log.logEndOffset();
+        cutPower();
+        compacted.restart();
+        assertEquals(end, compacted.log.logEndOffset());
+        assertEquals(all, compacted.all().toString());
+    }
+
+    /** Seed 801110343208: the checkpoint was readable, so every gap counted as being above the recovery point. */
+    @Test
+    void compactionGapsSurviveAPowerCutWhileTheRecoveryPointIsUnknown() {
+        String all = compactWithGaps();
+        cutPower();
+        disk.put(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS,
+                OffsetCheckpoint.encodeWithoutChecksum(new TreeMap<>()));
+        compacted.restart();
+        assertEquals(all, compacted.all().toString());
+    }
+
+    /** Compacts a log so that it has a gap between segments, and returns its records. */
+    private String compactWithGaps() {
         compacted.put("a=1");
         compacted.roll();
         compacted.put("a=2");
         fourSegments();
         compacted.clean();
-        long end = compacted.log.logEndOffset();
-        String all = compacted.all().toString();
         assertTrue(gaps() > 0, "there is no gap between segments");
-        cutPower();
-        compacted.restart();
-        assertEquals(end, compacted.log.logEndOffset());
-        assertEquals(all, compacted.all().toString());
+        return compacted.all().toString();
     }
 
     @Test
