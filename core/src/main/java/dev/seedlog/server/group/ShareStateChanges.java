@@ -88,8 +88,8 @@ final class ShareStateChanges {
             long count = created.values().stream().filter(each -> each.rejection() == null).count();
             if (count > 0) {
                 LOG.warn("Group {}: the state of {} share partitions was missing from __share_group_state, which may "
-                        + "have been deleted. They restart at the log start offset, so records may be delivered again; to "
-                        + "choose another position, use `seedlog group seek`", groupId, count);
+                        + "have been deleted. They restart at the log start offset, so records may be delivered again; "
+                        + "to choose another position, use `seedlog group seek`", groupId, count);
             }
             results.putAll(created);
             then.accept(results);

@@ -1,6 +1,5 @@
 package dev.seedlog.wire.extension;
 
-import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.Collections;
 import java.util.List;
