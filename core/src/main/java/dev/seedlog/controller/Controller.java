@@ -31,7 +31,7 @@ import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
@@ -178,8 +178,8 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     /**
      * Becomes the active controller.
      *
-     * @throws dev.seedlog.metadata.UnsupportedFeatureException if the cluster has finalized features that this node
-     *     does not support
+     * @throws dev.seedlog.metadata.feature.UnsupportedFeatureException if the cluster has finalized features that this
+     *     node does not support
      */
     @Override
     public Decision<MetadataRecord, ?> activate(DecisionPoint at) {

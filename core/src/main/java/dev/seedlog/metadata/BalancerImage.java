@@ -29,7 +29,7 @@ import org.pcollections.TreePMap;
  * @param entries the stored entries, with values in the {@link PrivateEntryFormat}
  */
 public record BalancerImage(TreePMap<String, String> entries) {
-    static final ConfigResource RESOURCE = ConfigResource.broker(-2);
+    public static final ConfigResource RESOURCE = ConfigResource.broker(-2);
 
     private static final String REQUESTED = "requested";
     private static final String FORCED = "forced";
@@ -80,7 +80,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
     }
 
     /** The entries without reassignments and throttles, whose effects are logged anyway. */
-    Map<String, String> goals() {
+    public Map<String, String> goals() {
         Map<String, String> goals = new TreeMap<>(entries);
         goals.keySet().removeIf(key -> key.startsWith(MOVE) || key.startsWith(THROTTLE));
         goals.replaceAll((key, value) -> PrivateEntryFormat.bodyOf(value));

@@ -1,5 +1,10 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.metadata.feature.FeaturesImage;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import dev.seedlog.wire.metadata.AbortTransactionRecord;
 import dev.seedlog.wire.metadata.BeginTransactionRecord;
 import dev.seedlog.wire.metadata.ConfigRecord;

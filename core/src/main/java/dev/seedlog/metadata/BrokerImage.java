@@ -1,6 +1,11 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.VersionRange;
+import dev.seedlog.metadata.storage.DirectoryEpochs;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.extension.DirectoryEpochsField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.ReplicaLimitField;

@@ -1,6 +1,8 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.VersionRange;
 import dev.seedlog.wire.metadata.RegisterControllerRecord;
 import dev.seedlog.wire.metadata.RegisterControllerRecord.ControllerEndpoint;
 import dev.seedlog.wire.metadata.RegisterControllerRecord.ControllerFeature;

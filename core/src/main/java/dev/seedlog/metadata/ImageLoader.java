@@ -2,6 +2,8 @@ package dev.seedlog.metadata;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package dev.seedlog.metadata;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.FenceBrokerRecord;
@@ -167,7 +168,7 @@ public final class MetadataDelta {
         return Collections.unmodifiableSortedSet(configs);
     }
 
-    SecurityDelta security() {
+    public SecurityDelta security() {
         return security;
     }
 

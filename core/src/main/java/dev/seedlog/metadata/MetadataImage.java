@@ -1,5 +1,9 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.metadata.feature.FeaturesImage;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.security.SecurityImage;
+
 /**
  * The state of the cluster at an offset of the metadata log. It is immutable; {@link RecordApplier} creates the next
  * image.

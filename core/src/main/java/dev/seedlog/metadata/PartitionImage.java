@@ -1,6 +1,8 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import dev.seedlog.wire.metadata.PartitionRecord;

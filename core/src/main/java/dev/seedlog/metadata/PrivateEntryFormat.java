@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import dev.seedlog.wire.metadata.ConfigRecord;
 
 /**

@@ -3,6 +3,10 @@ package dev.seedlog.metadata;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.FeaturesImage;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import dev.seedlog.wire.metadata.ClearElrRecord;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;

@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.wire.metadata.ProducerIdsRecord;
 import java.util.ArrayList;
 import java.util.List;

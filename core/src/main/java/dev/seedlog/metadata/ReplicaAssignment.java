@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.security.ScramUser;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.metadata.RemoveAccessControlEntryRecord;
@@ -14,7 +15,7 @@ import java.util.TreeSet;
  * The ACLs, credentials and delegation tokens that changed in a {@link MetadataDelta}. Changes that result from loading
  * a snapshot are not included.
  */
-final class SecurityDelta {
+public final class SecurityDelta {
 
     private final SortedSet<Uuid> acls = new TreeSet<>();
     private final SortedSet<ScramUser> scram = new TreeSet<>();
@@ -37,17 +38,17 @@ final class SecurityDelta {
     }
 
     /** The ids of ACLs. */
-    SortedSet<Uuid> acls() {
+    public SortedSet<Uuid> acls() {
         return acls;
     }
 
     /** The credentials of SCRAM. */
-    SortedSet<ScramUser> scram() {
+    public SortedSet<ScramUser> scram() {
         return scram;
     }
 
     /** The ids of delegation tokens. */
-    SortedSet<String> tokens() {
+    public SortedSet<String> tokens() {
         return tokens;
     }
 }

@@ -1,5 +1,8 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.metadata.security.QuotaEntity;
+import dev.seedlog.metadata.security.ScramUser;
+import dev.seedlog.metadata.security.SecurityImage;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import dev.seedlog.wire.metadata.ClientQuotaRecord;
 import dev.seedlog.wire.metadata.DelegationTokenRecord;

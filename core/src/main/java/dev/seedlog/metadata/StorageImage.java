@@ -1,6 +1,8 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.storage.StoreIdentity;
+import dev.seedlog.metadata.storage.TopicTombstones;
 import java.util.List;
 import java.util.Map;
 import org.pcollections.TreePMap;

@@ -1,6 +1,8 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import java.util.List;
 

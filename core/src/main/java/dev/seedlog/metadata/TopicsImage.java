@@ -39,7 +39,7 @@ public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid
         return topic == null ? null : topic.partition(partitionId);
     }
 
-    TopicsImage with(TopicImage topic) {
+    public TopicsImage with(TopicImage topic) {
         return new TopicsImage(byId.plus(topic.id(), topic), idByName.plus(topic.name(), topic.id()));
     }
 

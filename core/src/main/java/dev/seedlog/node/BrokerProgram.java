@@ -1,12 +1,14 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.ReclaimingDisk;
-import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.node.shard.WorkerShard;
+import dev.seedlog.node.startup.NodeLimits;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.server.shard.ApiRouting;
 

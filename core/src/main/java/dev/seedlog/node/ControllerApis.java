@@ -1,11 +1,12 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerGateway;
+import dev.seedlog.node.liveness.BrokerFailureDetector;
 import dev.seedlog.quorum.MetadataQuorum;
-import dev.seedlog.quorum.QuorumHandlers;
+import dev.seedlog.quorum.raft.QuorumHandlers;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admin.AdminApis;

@@ -1,7 +1,7 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.controller.node.NodeRegistrationHandler;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -11,7 +11,7 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.Dialect;

@@ -5,7 +5,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.directory.LogDirectory;
-import dev.seedlog.metadata.DirectoryEpochs;
+import dev.seedlog.metadata.storage.DirectoryEpochs;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -11,7 +11,8 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.MetadataReplayException;
-import dev.seedlog.metadata.UnsupportedFeatureException;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
+import dev.seedlog.node.shard.WorkerShards;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,8 +1,11 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.node.shard.WorkerShards;
+import dev.seedlog.node.startup.NodeDirectories;
+import dev.seedlog.node.startup.NodeListeners;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.shard.ShardMailbox;

@@ -2,7 +2,7 @@ package dev.seedlog.node;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.CordonedLogDirs;
+import dev.seedlog.base.config.node.CordonedLogDirs;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.forwarding.ControllerGateway;

@@ -1,6 +1,6 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.wire.sasl.SaslNetwork;

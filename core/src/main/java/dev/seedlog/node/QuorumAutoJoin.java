@@ -12,7 +12,7 @@ import dev.seedlog.forwarding.VoterCalls;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.quorum.MetadataQuorum;
-import dev.seedlog.quorum.QuorumSettings;
+import dev.seedlog.quorum.storage.QuorumSettings;
 import dev.seedlog.raft.Voter;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;

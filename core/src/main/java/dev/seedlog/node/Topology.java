@@ -1,7 +1,7 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

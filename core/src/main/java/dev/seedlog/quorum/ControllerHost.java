@@ -13,6 +13,8 @@ import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.machine.StateMachineStatus;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.quorum.raft.RaftDriver;
+import dev.seedlog.quorum.snapshot.SnapshotReader;
 import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.record.BatchBuilder;

@@ -8,7 +8,14 @@ import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.quorum.raft.ConflictingHistoryException;
+import dev.seedlog.quorum.raft.RaftDriver;
+import dev.seedlog.quorum.snapshot.SnapshotEncoder;
+import dev.seedlog.quorum.snapshot.SnapshotLineage;
+import dev.seedlog.quorum.snapshot.SnapshotPolicy;
+import dev.seedlog.quorum.snapshot.SnapshotReader;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordBatch;
@@ -88,7 +95,7 @@ public final class MetadataLoader {
         return loader.nextOffset() > 0 && id.endOffset() <= loader.nextOffset();
     }
 
-    /** See {@link RaftListener#checkSnapshot}. */
+    /** See {@code RaftListener.checkSnapshot}. */
     void check(SnapshotId id, List<MetadataRecord> records) {
         if (loader.nextOffset() == 0 || isApplied(id) || loader.inTransaction()) {
             return;

@@ -6,6 +6,7 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.StateMachineLog;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataRecordCodec;
+import dev.seedlog.quorum.raft.RaftDriver;
 import dev.seedlog.raft.message.SlicePayload;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;

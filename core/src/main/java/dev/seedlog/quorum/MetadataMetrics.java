@@ -1,11 +1,12 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.env.Clock;
-import dev.seedlog.metadata.FeaturesImage;
-import dev.seedlog.metadata.SupportedFeatures;
-import dev.seedlog.metadata.VersionRange;
+import dev.seedlog.metadata.feature.FeaturesImage;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.VersionRange;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.quorum.raft.RaftDriver;
 import dev.seedlog.raft.QuorumDescription;
 import java.util.Map;
 

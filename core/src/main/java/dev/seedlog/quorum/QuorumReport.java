@@ -1,6 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.quorum.raft.RaftDriver;
 import dev.seedlog.raft.QuorumState;
 import dev.seedlog.raft.Voter;
 import java.util.ArrayList;

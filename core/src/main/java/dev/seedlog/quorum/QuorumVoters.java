@@ -3,6 +3,7 @@ package dev.seedlog.quorum;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.controller.call.Voters;
+import dev.seedlog.quorum.raft.RaftDriver;
 import dev.seedlog.raft.QuorumDescription;
 import dev.seedlog.raft.RaftRequest;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metadata.storage.ReplicaLogEnd;
 
 /** Reports the log directories of replicas to the controller. */
 public interface DirectoryReports {

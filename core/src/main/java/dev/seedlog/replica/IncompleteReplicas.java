@@ -4,8 +4,8 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,13 +2,13 @@ package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.CordonedLogDirs;
+import dev.seedlog.base.config.node.CordonedLogDirs;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.directory.QuarantineReason;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.seedlog.replica;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.metadata.TopicTombstones;
+import dev.seedlog.metadata.storage.TopicTombstones;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package dev.seedlog.replica;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.tier.TieredStorage;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;

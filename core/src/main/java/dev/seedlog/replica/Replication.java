@@ -2,7 +2,7 @@ package dev.seedlog.replica;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.follower.FollowerSettings;

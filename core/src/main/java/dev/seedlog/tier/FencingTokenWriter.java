@@ -3,8 +3,8 @@ package dev.seedlog.tier;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.store.PutCondition;
-import dev.seedlog.metadata.FencingToken;
-import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.metadata.storage.FencingToken;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import dev.seedlog.tier.bucket.BucketLayout;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

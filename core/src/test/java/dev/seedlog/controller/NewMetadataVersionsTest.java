@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.node.NodeRegistrationHandler;
 import dev.seedlog.controller.security.CreateAclsHandler;
-import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ControllerRegistrationRequest;
 import dev.seedlog.wire.message.CreateAclsRequest;

@@ -2,6 +2,8 @@ package dev.seedlog.metadata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;
 import dev.seedlog.wire.metadata.MetadataRecordType;

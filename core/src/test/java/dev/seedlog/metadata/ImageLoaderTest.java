@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.AbortTransactionRecord;
 import dev.seedlog.wire.metadata.BeginTransactionRecord;

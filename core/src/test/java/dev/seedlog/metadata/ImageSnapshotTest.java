@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.GoldenFile;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.storage.FencingToken;
+import dev.seedlog.metadata.storage.StoreIdentity;
+import dev.seedlog.metadata.storage.TopicTombstones;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.UnsupportedFeatureException;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;

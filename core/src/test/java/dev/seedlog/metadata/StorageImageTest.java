@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.storage.FencingToken;
+import dev.seedlog.metadata.storage.StoreIdentity;
+import dev.seedlog.metadata.storage.TopicTombstones;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import java.net.URL;
 import java.util.Collections;

@@ -11,7 +11,7 @@ import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
-import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

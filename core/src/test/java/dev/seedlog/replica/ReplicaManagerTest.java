@@ -12,7 +12,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.directory.LogStore;
-import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.PartitionLeader;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.StandaloneDefaults;
 import dev.seedlog.real.network.SocketSettings;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.seedlog.real;
 
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.real.tls.CertificateAuthority;
 import java.io.IOException;
 import java.io.UncheckedIOException;

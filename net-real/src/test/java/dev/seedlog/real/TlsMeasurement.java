@@ -2,7 +2,7 @@ package dev.seedlog.real;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;

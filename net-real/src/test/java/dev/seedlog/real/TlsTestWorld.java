@@ -1,7 +1,7 @@
 package dev.seedlog.real;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;

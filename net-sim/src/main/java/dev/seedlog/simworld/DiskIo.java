@@ -2,6 +2,9 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.disk.TurnJournal;
+import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,6 +7,10 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FlushDone;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.disk.SimFile;
+import dev.seedlog.simworld.disk.TurnJournal;
+import dev.seedlog.simworld.engine.Trace;
 import org.agrona.MutableDirectBuffer;
 
 /** A shard's handle to an open file on a simulated disk. */
@@ -119,7 +123,7 @@ final class OpenFile implements DiskFile {
         disk.used(-cut);
         io.journal().add(new TurnJournal.Step(number, file) {
             @Override
-            void undo(int keepBytes) {
+            protected void undo(int keepBytes) {
                 file.untruncate(before);
                 disk.used(cut);
             }
@@ -244,12 +248,12 @@ final class OpenFile implements DiskFile {
         }
 
         @Override
-        int lengthBytes() {
+        protected int lengthBytes() {
             return length;
         }
 
         @Override
-        void undo(int keepBytes) {
+        protected void undo(int keepBytes) {
             if (keepBytes < before.length) {
                 file.write(position + keepBytes, before, keepBytes, before.length - keepBytes);
             }

@@ -2,6 +2,9 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.Probes;
+import dev.seedlog.simworld.disk.TurnJournal;
+import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.SimContext;
 import java.util.ArrayList;
 import java.util.List;
 

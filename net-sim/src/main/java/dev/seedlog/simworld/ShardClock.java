@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.env.Clock;
+import dev.seedlog.simworld.engine.SimOptions;
 
 /**
  * The clock seen by the program on a simulated shard. The time does not advance during an event loop iteration, but the

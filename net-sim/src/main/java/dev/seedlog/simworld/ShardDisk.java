@@ -9,6 +9,13 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.SpareDescriptor;
+import dev.seedlog.simworld.disk.Inode;
+import dev.seedlog.simworld.disk.SimDirectory;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.disk.SimFile;
+import dev.seedlog.simworld.disk.SimPaths;
+import dev.seedlog.simworld.disk.TurnJournal;
+import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +38,7 @@ final class ShardDisk implements Disk {
 
     @Override
     public @Nullable SpareDescriptor tryHoldDescriptor() {
-        if (!disk.descriptors().hasFree(io.process())) {
+        if (!disk.descriptors().hasFree(io.process().descriptors())) {
             return null;
         }
         io.process().addOpenFiles(1);
@@ -39,7 +46,7 @@ final class ShardDisk implements Disk {
     }
 
     private void requireDescriptor(String path) {
-        DiskException failure = disk.descriptors().failureOfOpen(path, io.process());
+        DiskException failure = disk.descriptors().failureOfOpen(path, io.process().descriptors());
         if (failure != null) {
             throw failure;
         }
@@ -150,7 +157,7 @@ final class ShardDisk implements Disk {
         }
         io.trace().note(Trace.Kind.FLUSH, upTo, 0, path);
         io.whenReleased(() -> {
-            DiskException shortage = disk.descriptors().failureOfOpen(path, io.process());
+            DiskException shortage = disk.descriptors().failureOfOpen(path, io.process().descriptors());
             DiskException failure = shortage != null ? shortage : io.failureOfFlush(path);
             if (failure == null) {
                 directory.flushed(upTo);
@@ -211,7 +218,7 @@ final class ShardDisk implements Disk {
     private void journalNames(long number, SimDirectory.Operation operation, SimDirectory... directories) {
         io.journal().add(new TurnJournal.Step(number, directories) {
             @Override
-            void undo(int keepBytes) {
+            protected void undo(int keepBytes) {
                 for (SimDirectory directory : directories) {
                     directory.undo(operation);
                 }

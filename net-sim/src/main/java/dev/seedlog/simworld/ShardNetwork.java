@@ -1,8 +1,8 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ObjectStoreConfig;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;

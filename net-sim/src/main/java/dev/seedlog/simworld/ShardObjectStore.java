@@ -1,7 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.ObjectKeys;
@@ -10,8 +10,10 @@ import dev.seedlog.env.store.ObjectUpload;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.simworld.SimObjectStore.RequestKind;
-import dev.seedlog.simworld.SimObjectStore.StoredObject;
+import dev.seedlog.simworld.engine.StoreFault;
+import dev.seedlog.simworld.store.SimObjectStore;
+import dev.seedlog.simworld.store.SimObjectStore.RequestKind;
+import dev.seedlog.simworld.store.SimObjectStore.StoredObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

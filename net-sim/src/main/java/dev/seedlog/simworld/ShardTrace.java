@@ -1,5 +1,6 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.simworld.engine.Trace;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,9 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.RandomValues;
+import dev.seedlog.simworld.engine.SimContext;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 

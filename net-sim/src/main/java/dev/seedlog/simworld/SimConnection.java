@@ -4,11 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.RandomValues;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.SimOptions;
+import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

@@ -1,6 +1,10 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.env.Shards;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

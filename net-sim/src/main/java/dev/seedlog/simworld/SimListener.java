@@ -1,7 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Listener;
 import java.util.ArrayList;

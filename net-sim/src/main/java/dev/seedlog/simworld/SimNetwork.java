@@ -1,6 +1,11 @@
 package dev.seedlog.simworld;
 
-import dev.seedlog.simworld.HostEvent.LinkFault.Effect;
+import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.engine.HostEvent.LinkFault.Effect;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.Trace;
+import dev.seedlog.simworld.engine.WorldObserver;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -7,6 +7,8 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Probes;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.engine.SimContext;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -188,9 +190,9 @@ public final class SimNode {
         return machine.memoryBytes();
     }
 
-    /** Lets a library in the running process take all free descriptors, until {@link SimDescriptors#vacate}. */
+    /** Lets a library in the running process take all free descriptors, until {@code SimDescriptors.vacate}. */
     public void exhaustDescriptors() {
-        disk().descriptors().exhaust(requireNonNull(process));
+        disk().descriptors().exhaust(requireNonNull(process).descriptors());
     }
 
     /** The value of a total of the last process. */

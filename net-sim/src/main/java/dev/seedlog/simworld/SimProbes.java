@@ -4,6 +4,8 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.Event;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.TurnProbes;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;

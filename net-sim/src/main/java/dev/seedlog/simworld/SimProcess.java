@@ -1,9 +1,13 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.engine.RandomValues;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

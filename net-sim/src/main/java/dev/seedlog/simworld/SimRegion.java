@@ -2,6 +2,8 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.disk.SimFile;
 import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;

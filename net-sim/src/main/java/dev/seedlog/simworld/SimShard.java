@@ -9,6 +9,13 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.simworld.disk.TurnJournal;
+import dev.seedlog.simworld.engine.RandomValues;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.SimFailure;
+import dev.seedlog.simworld.engine.SimOptions;
+import dev.seedlog.simworld.engine.Trace;
+import dev.seedlog.simworld.engine.TurnProbes;
 import java.util.List;
 
 /**

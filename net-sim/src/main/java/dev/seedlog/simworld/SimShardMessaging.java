@@ -6,6 +6,10 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Shards;
+import dev.seedlog.simworld.engine.RandomValues;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.SimOptions;
+import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.List;
 

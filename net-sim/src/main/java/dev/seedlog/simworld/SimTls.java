@@ -1,8 +1,8 @@
 package dev.seedlog.simworld;
 
-import dev.seedlog.base.config.ClientAuthentication;
-import dev.seedlog.base.config.TlsConfig;
-import dev.seedlog.base.config.TlsStore;
+import dev.seedlog.base.config.security.ClientAuthentication;
+import dev.seedlog.base.config.security.TlsConfig;
+import dev.seedlog.base.config.security.TlsStore;
 import org.jspecify.annotations.Nullable;
 
 /**

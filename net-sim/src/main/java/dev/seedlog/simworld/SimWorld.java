@@ -2,6 +2,16 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.event.Event;
+import dev.seedlog.simworld.engine.EventQueue;
+import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.IoObserver;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.SimFailure;
+import dev.seedlog.simworld.engine.SimFaults;
+import dev.seedlog.simworld.engine.SimOptions;
+import dev.seedlog.simworld.engine.Trace;
+import dev.seedlog.simworld.engine.WorldObserver;
+import dev.seedlog.simworld.store.SimObjectStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -18,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All random numbers come from named streams that are derived from one seed. Generating an additional number in one
  * component therefore does not change the numbers that other components get.
  *
- * <p>Programs run on {@link SimNode}s. To inject a fault, call a method on a node, {@link SimDisk}, {@link SimClock} or
+ * <p>Programs run on {@link SimNode}s. To inject a fault, call a method on a node, {@code SimDisk}, {@link SimClock} or
  * {@link SimNetwork}. Use {@link #in} to schedule the call as an event.
  */
 public final class SimWorld {

@@ -3,7 +3,13 @@ package dev.seedlog.simworld;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.simworld.SimObjectStore.RequestKind;
+import dev.seedlog.simworld.engine.RandomValues;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.engine.StoreFault;
+import dev.seedlog.simworld.engine.Trace;
+import dev.seedlog.simworld.store.SimObjectStore;
+import dev.seedlog.simworld.store.SimObjectStore.RequestKind;
+import dev.seedlog.simworld.store.StoreFaults;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

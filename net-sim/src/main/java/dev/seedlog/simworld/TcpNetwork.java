@@ -1,5 +1,8 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.SimContext;
+import dev.seedlog.simworld.store.SimObjectStore;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -7,6 +7,7 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.TestWorld;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.function.BooleanSupplier;
 
 /** A simulated world for the contract tests. */

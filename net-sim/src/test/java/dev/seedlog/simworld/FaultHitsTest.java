@@ -12,7 +12,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.contract.Peer;
-import dev.seedlog.simworld.Hits.Kind;
+import dev.seedlog.simworld.engine.Hits.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

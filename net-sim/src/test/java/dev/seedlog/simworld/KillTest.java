@@ -12,6 +12,7 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.contract.Files;
 import dev.seedlog.env.contract.Peer;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;

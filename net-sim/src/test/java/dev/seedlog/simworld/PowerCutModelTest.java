@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.simworld.disk.DiskLosses;
+import dev.seedlog.simworld.disk.SimFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -10,6 +10,8 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.contract.Files;
 import dev.seedlog.log.file.FileReplacement;
+import dev.seedlog.simworld.disk.DiskLosses;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.seedlog.simworld;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

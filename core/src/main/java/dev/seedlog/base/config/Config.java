@@ -140,12 +140,12 @@ public final class Config {
     }
 
     /** All entries of known names. */
-    Collection<ConfigEntry> entries() {
+    public Collection<ConfigEntry> entries() {
         return Collections.unmodifiableCollection(entries.values());
     }
 
     /** The last entry of a name that is no key. Its value can be the secret of a plugin. */
-    Optional<ConfigEntry> unknownEntry(String name) {
+    public Optional<ConfigEntry> unknownEntry(String name) {
         return unknown.stream().filter(entry -> entry.name().equals(name)).reduce((earlier, later) -> later);
     }
 
@@ -191,7 +191,7 @@ public final class Config {
     }
 
     /** The value of a string key for which an empty text means the same as no value. */
-    @Nullable String getNonEmptyString(ConfigKey key) {
+    public @Nullable String getNonEmptyString(ConfigKey key) {
         String value = getString(key);
         return value == null || value.isEmpty() ? null : value;
     }
@@ -228,7 +228,7 @@ public final class Config {
     }
 
     /** An exception for an invalid value that may contain a secret. It shows the source, but not the value. */
-    ConfigException invalidHidden(ConfigKey key, String why) {
+    public ConfigException invalidHidden(ConfigKey key, String why) {
         return invalid(key, true, why);
     }
 

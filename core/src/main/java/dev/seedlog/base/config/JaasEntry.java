@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One login module entry in {@code sasl.jaas.config} or a {@link JaasFile}: {@code MODULE required NAME="VALUE" ...;}.
+ * One login module entry in {@code sasl.jaas.config} or a {@code JaasFile}: {@code MODULE required NAME="VALUE" ...;}.
  * The module's class name serves only as an identifier; the class is never loaded.
  *
  * @param module the class name of the login module

@@ -41,7 +41,7 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
     }
 
     /** The reason why no listener of any node follows this override, and what to write instead. */
-    Optional<String> whyIgnored() {
+    public Optional<String> whyIgnored() {
         String lowerCase = listener.toLowerCase(Locale.ROOT);
         if (!listener.equals(lowerCase)) {
             return Optional.of("the listener name must be lowercase");
@@ -58,7 +58,7 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
      *
      * @param listeners the names of all listeners in upper case
      */
-    Optional<String> whyIgnored(Set<String> listeners) {
+    public Optional<String> whyIgnored(Set<String> listeners) {
         String name = ListenerParser.upper(listener);
         return listeners.contains(name) ? whyIgnored()
                 : Optional.of("there is no listener " + name + "; the listeners are " + String.join(", ", listeners));

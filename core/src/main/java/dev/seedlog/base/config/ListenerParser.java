@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Parses {@code listeners}, {@code advertised.listeners}, {@code controller.listener.names} and {@code
  * listener.security.protocol.map}.
  */
-final class ListenerParser {
+public final class ListenerParser {
 
     private static final String WILDCARD = "0.0.0.0";
 
@@ -23,19 +23,19 @@ final class ListenerParser {
     private final Set<String> controllerNames = new LinkedHashSet<>();
     private final Map<String, SecurityProtocol> protocols = new LinkedHashMap<>();
 
-    ListenerParser(Config config) {
+    public ListenerParser(Config config) {
         this.config = config;
         config.getList(BrokerConfigKeys.CONTROLLER_LISTENER_NAMES).forEach(name -> controllerNames.add(upper(name)));
         readProtocols();
     }
 
     /** The names of the controller listeners in upper case, in order. */
-    Set<String> controllerNames() {
+    public Set<String> controllerNames() {
         return controllerNames;
     }
 
     /** The names of all listeners in upper case, also of those that only other nodes have. */
-    Set<String> names() {
+    public Set<String> names() {
         Set<String> names = new LinkedHashSet<>(protocols.keySet());
         names.addAll(controllerNames);
         String ofBrokers = config.getString(BrokerConfigKeys.INTER_BROKER_LISTENER_NAME);
@@ -51,7 +51,7 @@ final class ListenerParser {
      * @param isBroker whether the node has that role; a controller ignores the advertised listeners of brokers
      * @param asVoter the address of this node in {@code controller.quorum.voters}; null if it is not there
      */
-    List<ListenerConfig> parse(boolean isBroker, @Nullable HostPort asVoter) {
+    public List<ListenerConfig> parse(boolean isBroker, @Nullable HostPort asVoter) {
         Map<String, HostPort> binds = endpoints(BrokerConfigKeys.LISTENERS, true);
         Map<String, HostPort> advertised = endpoints(BrokerConfigKeys.ADVERTISED_LISTENERS, false);
         if (advertised.isEmpty()) {
@@ -155,7 +155,7 @@ final class ListenerParser {
      *
      * @throws ConfigException if it has none
      */
-    SecurityProtocol protocolOf(String name) {
+    public SecurityProtocol protocolOf(String name) {
         SecurityProtocol protocol = protocols.get(name);
         if (protocol == null) {
             throw invalid(controllerNames.contains(name) ? BrokerConfigKeys.CONTROLLER_LISTENER_NAMES
@@ -170,7 +170,7 @@ final class ListenerParser {
         return config.invalid(key, why);
     }
 
-    static String upper(String name) {
+    public static String upper(String name) {
         return name.toUpperCase(Locale.ROOT);
     }
 }

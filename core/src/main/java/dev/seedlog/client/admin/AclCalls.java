@@ -1,8 +1,8 @@
 package dev.seedlog.client.admin;
 
-import dev.seedlog.metadata.AclBinding;
-import dev.seedlog.metadata.AclFilter;
-import dev.seedlog.metadata.AclResource;
+import dev.seedlog.metadata.security.AclBinding;
+import dev.seedlog.metadata.security.AclFilter;
+import dev.seedlog.metadata.security.AclResource;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;

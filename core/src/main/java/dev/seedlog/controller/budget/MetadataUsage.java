@@ -4,7 +4,7 @@ import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import java.util.List;
 import java.util.Map;
 import org.pcollections.TreePMap;

@@ -2,9 +2,9 @@ package dev.seedlog.controller.budget;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TokenBucket;
-import dev.seedlog.metadata.ClientQuota;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.QuotaKey;
+import dev.seedlog.metadata.security.ClientQuota;
+import dev.seedlog.metadata.security.QuotaKey;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;

@@ -5,7 +5,7 @@ import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 
 /** The controller state and settings that are available to request handlers. */
 public interface ControllerState {

@@ -2,7 +2,7 @@ package dev.seedlog.controller.call;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.storage.DirectoryIds;
 
 /** Generates random UUIDs (RFC 9562, version 4). */
 public final class RandomUuids {

@@ -1,6 +1,5 @@
 package dev.seedlog.controller.partition;
 
-import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -8,6 +7,7 @@ import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.UnassignedLogs;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.seedlog.controller.partition;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.ScramUser;
+import dev.seedlog.metadata.security.ScramUser;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;

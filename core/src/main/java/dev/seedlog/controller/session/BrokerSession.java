@@ -1,7 +1,7 @@
 package dev.seedlog.controller.session;
 
-import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

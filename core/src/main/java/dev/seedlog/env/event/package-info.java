@@ -3,8 +3,8 @@
  * event through {@code Probes.report}, and never does so per record or per request. The same event feeds the broker's
  * log, the simulator's report and the timeline viewer. Start reading at {@code Event} and {@code ReplicaEvent}.
  *
- * <p>Metadata changes are defined in {@code metadata.MetadataChange}. Messages that do not help to explain an incident,
- * such as routine startup messages, are logged without an event.
+ * <p>Metadata changes are defined in {@code metadata.change.MetadataChange}. Messages that do not help to explain an
+ * incident, such as routine startup messages, are logged without an event.
  */
 @NullMarked
 package dev.seedlog.env.event;

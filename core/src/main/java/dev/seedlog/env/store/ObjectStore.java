@@ -1,7 +1,7 @@
 package dev.seedlog.env.store;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

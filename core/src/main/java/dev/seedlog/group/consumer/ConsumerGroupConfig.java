@@ -2,7 +2,7 @@ package dev.seedlog.group.consumer;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.ConsumerAssignorNames;
+import dev.seedlog.base.config.node.ConsumerAssignorNames;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.consumer.assignor.Assignor;
 import dev.seedlog.group.consumer.assignor.RangeAssignor;

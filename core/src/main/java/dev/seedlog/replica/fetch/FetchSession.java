@@ -1,6 +1,6 @@
 package dev.seedlog.replica.fetch;
 
-import dev.seedlog.metadata.AclsImage;
+import dev.seedlog.metadata.security.AclsImage;
 import dev.seedlog.request.Principal;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.seedlog.replica.fetch;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.Probes;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;

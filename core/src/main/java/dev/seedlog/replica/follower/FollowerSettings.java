@@ -3,7 +3,7 @@ package dev.seedlog.replica.follower;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 
 /**
  * The replica fetcher settings.

@@ -1,8 +1,8 @@
 package dev.seedlog.request.grant;
 
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclResource;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclResource;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
 

@@ -1,8 +1,8 @@
 package dev.seedlog.request.grant;
 
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclsImage;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclsImage;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.ClientInfo;
 
 /**

@@ -1,11 +1,11 @@
 package dev.seedlog.request.grant;
 
 import dev.seedlog.env.Clock;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclResource;
-import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclResource;
+import dev.seedlog.metadata.security.AclsImage;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.ClientInfo;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.config.AlterClientQuotasHandler;
 import dev.seedlog.controller.config.AlterConfigsHandler;
@@ -19,10 +19,10 @@ import dev.seedlog.controller.topic.DeleteTopicsHandler;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.forwarding.ForwardedQuorumCalls;
 import dev.seedlog.forwarding.VoterCalls;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.quorum.MetadataQuorum;
-import dev.seedlog.quorum.VoterHandlers;
+import dev.seedlog.quorum.raft.VoterHandlers;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.config.BrokerLoggers;

@@ -3,9 +3,9 @@ package dev.seedlog.server.admin;
 import static dev.seedlog.controller.config.ConfigOperation.DELETE;
 
 import dev.seedlog.controller.config.ConfigOperation;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.server.pipeline.AccessFilter;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.Checks;

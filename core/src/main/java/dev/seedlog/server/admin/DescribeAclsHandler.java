@@ -1,8 +1,8 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.metadata.AclFilter;
-import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.security.AclFilter;
+import dev.seedlog.metadata.security.AclResource;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;

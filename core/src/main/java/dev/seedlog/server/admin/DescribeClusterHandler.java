@@ -1,11 +1,11 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.SupportedFeatures;
-import dev.seedlog.metadata.VersionRange;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.feature.VersionRange;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;

@@ -1,6 +1,6 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;

@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.ScramUser;
+import dev.seedlog.metadata.security.ScramUser;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeUserScramCredentialsRequest;

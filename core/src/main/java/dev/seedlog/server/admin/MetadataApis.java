@@ -1,9 +1,9 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.Config;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxConnections {@code listener.name.NAME.max.connections} by the name of the listener
  * @param protectedListener the listener that may exceed {@code max.connections} of the node; see {@link
- *     dev.seedlog.base.config.NodeConfig#protectedListener()}
+ *     dev.seedlog.base.config.node.NodeConfig#protectedListener()}
  */
 public record ListenerLimits(Map<String, Integer> maxConnections, @Nullable String protectedListener) {
 

@@ -1,8 +1,8 @@
 package dev.seedlog.server.audit;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;

@@ -4,7 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.seedlog.server.group;
 
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.server.pipeline.AccessFilter;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.Checks;

@@ -2,8 +2,8 @@ package dev.seedlog.server.group;
 
 import dev.seedlog.group.modern.HeartbeatRules;
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.Checks;
 import dev.seedlog.server.service.ResponseFilter;

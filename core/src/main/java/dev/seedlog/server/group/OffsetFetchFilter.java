@@ -1,7 +1,7 @@
 package dev.seedlog.server.group;
 
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.pipeline.AccessFilter;

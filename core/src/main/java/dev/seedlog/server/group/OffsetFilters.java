@@ -1,6 +1,6 @@
 package dev.seedlog.server.group;
 
-import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.server.pipeline.AccessFilter;
 import dev.seedlog.server.service.Checks;
 import dev.seedlog.server.service.ItemFilter;

@@ -3,7 +3,7 @@ package dev.seedlog.server.group;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.server.pipeline.AccessFilter;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.Checks;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.log.producer.ProducerEntry;
-import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.request.RequestContext;

@@ -1,9 +1,9 @@
 package dev.seedlog.server.partition;
 
 import dev.seedlog.env.Timers;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.fetch.FetchLimits;
 import dev.seedlog.replica.fetch.FetchReader;

@@ -2,8 +2,8 @@ package dev.seedlog.server.partition;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;

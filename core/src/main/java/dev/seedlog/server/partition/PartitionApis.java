@@ -1,8 +1,8 @@
 package dev.seedlog.server.partition;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.fetch.FetchReader;
 import dev.seedlog.replica.leader.DeferredAppends;

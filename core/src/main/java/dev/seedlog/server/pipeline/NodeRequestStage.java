@@ -2,7 +2,7 @@ package dev.seedlog.server.pipeline;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.WireMessage;

@@ -2,7 +2,7 @@ package dev.seedlog.server.quota;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TokenBucket;
-import dev.seedlog.metadata.QuotaKey;
+import dev.seedlog.metadata.security.QuotaKey;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;

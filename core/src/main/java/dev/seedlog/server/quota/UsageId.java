@@ -1,6 +1,6 @@
 package dev.seedlog.server.quota;
 
-import dev.seedlog.metadata.QuotaKey;
+import dev.seedlog.metadata.security.QuotaKey;
 import java.util.Comparator;
 
 /**

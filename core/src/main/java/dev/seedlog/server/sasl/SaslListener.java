@@ -2,8 +2,8 @@ package dev.seedlog.server.sasl;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.config.SaslConfig;
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.base.config.security.SaslConfig;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.sasl.SaslCredentials;

@@ -3,8 +3,8 @@ package dev.seedlog.server.sasl;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.ListenerConfig;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.NodeSaslConfig;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.NodeSaslConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.wire.sasl.DelegationTokenKey;

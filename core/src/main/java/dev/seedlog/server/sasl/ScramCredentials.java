@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.ScramUser;
+import dev.seedlog.metadata.security.ScramUser;
 import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.metadata.UserScramCredentialRecord;
 import dev.seedlog.wire.sasl.DelegationTokenKey;

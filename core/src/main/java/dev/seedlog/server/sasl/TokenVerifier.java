@@ -1,7 +1,7 @@
 package dev.seedlog.server.sasl;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.config.TokenConfig;
+import dev.seedlog.base.config.security.TokenConfig;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.sasl.SaslException;

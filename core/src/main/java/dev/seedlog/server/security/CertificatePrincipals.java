@@ -1,8 +1,8 @@
 package dev.seedlog.server.security;
 
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.SslConfigKeys;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.request.Principal;
 import java.util.Map;
 import java.util.TreeMap;

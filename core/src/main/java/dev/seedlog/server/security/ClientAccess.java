@@ -1,11 +1,11 @@
 package dev.seedlog.server.security;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;

@@ -1,11 +1,11 @@
 package dev.seedlog.server.security;
 
-import dev.seedlog.metadata.AclBinding;
-import dev.seedlog.metadata.AclIndex;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclResource;
-import dev.seedlog.metadata.AclsImage;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclBinding;
+import dev.seedlog.metadata.security.AclIndex;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclResource;
+import dev.seedlog.metadata.security.AclsImage;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.EnumMap;

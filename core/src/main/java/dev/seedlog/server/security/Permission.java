@@ -1,8 +1,8 @@
 package dev.seedlog.server.security;
 
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclResource;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclResource;
+import dev.seedlog.metadata.security.ResourceType;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package dev.seedlog.server.security;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.AccessEvent;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclsImage;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;

@@ -1,7 +1,7 @@
 package dev.seedlog.server.service;
 
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.request.SaslAuthenticator;

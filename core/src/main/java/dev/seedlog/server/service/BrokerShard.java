@@ -2,7 +2,7 @@ package dev.seedlog.server.service;
 
 import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.env.RequestFailures;

@@ -1,8 +1,8 @@
 package dev.seedlog.server.service;
 
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.ErrorCode;

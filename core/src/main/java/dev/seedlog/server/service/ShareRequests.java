@@ -2,7 +2,7 @@ package dev.seedlog.server.service;
 
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 

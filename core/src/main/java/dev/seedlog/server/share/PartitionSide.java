@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.FetchProbes;
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.fetch.CopiesInTransit;
 import dev.seedlog.replica.metrics.TopicMeter;

@@ -1,10 +1,10 @@
 package dev.seedlog.server.share;
 
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.LeaderHints;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.ClientQuota;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metadata.security.ClientQuota;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.share.Acknowledgement;
 import dev.seedlog.wire.message.ShareAcknowledgeRequest;

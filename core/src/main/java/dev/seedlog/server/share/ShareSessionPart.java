@@ -2,8 +2,8 @@ package dev.seedlog.server.share;
 
 import dev.seedlog.env.FetchProbes.Status;
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.request.grant.Grant;

@@ -11,10 +11,10 @@ import dev.seedlog.base.config.OffsetReset;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
-import dev.seedlog.metadata.FeaturesImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.FeaturesImage;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.share.DeliveryRules;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.seedlog.tier.bucket;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package dev.seedlog.wire.sasl;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
-import dev.seedlog.base.config.TokenEndpoint;
+import dev.seedlog.base.config.security.TokenEndpoint;
 import dev.seedlog.env.DocumentHandler;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;

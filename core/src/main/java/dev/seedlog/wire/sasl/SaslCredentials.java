@@ -2,9 +2,9 @@ package dev.seedlog.wire.sasl;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.config.SaslClientConfig;
 import dev.seedlog.base.config.SaslMechanism;
-import dev.seedlog.base.config.TokenEndpoint;
+import dev.seedlog.base.config.security.SaslClientConfig;
+import dev.seedlog.base.config.security.TokenEndpoint;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import java.util.function.Supplier;

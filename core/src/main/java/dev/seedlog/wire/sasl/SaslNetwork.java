@@ -2,8 +2,8 @@ package dev.seedlog.wire.sasl;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.RepeatedEvents;
-import dev.seedlog.base.config.ClientSecurity;
-import dev.seedlog.base.config.SaslClientConfig;
+import dev.seedlog.base.config.security.ClientSecurity;
+import dev.seedlog.base.config.security.SaslClientConfig;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ForwardingNetwork;

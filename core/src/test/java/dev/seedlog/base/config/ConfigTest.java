@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.config.node.EnvironmentEntries;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ConfigTest {
+public class ConfigTest {
 
     @Test
     void returnsDefaultsOfUnsetKeys() {
@@ -152,7 +153,7 @@ class ConfigTest {
         assertEquals(List.of(sorted), names);
     }
 
-    static ConfigEntry entry(String name, String value) {
+    public static ConfigEntry entry(String name, String value) {
         return new ConfigEntry(name, value, "here:1");
     }
 }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.ControllerFixture;
-import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.storage.DirectoryIds;
+import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.KafkaLogEndsField;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.controller.ControllerFixture;
-import dev.seedlog.metadata.MetadataVersion;
-import dev.seedlog.metadata.ScramUser;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.security.ScramUser;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.env.contract.StoreClient.Request;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.ObjectContent;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.StandaloneDefaults;
 import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.LogRead;

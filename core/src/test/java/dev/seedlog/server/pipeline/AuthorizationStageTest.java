@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.UnexpectedFailures;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.request.grant.Authorizer;

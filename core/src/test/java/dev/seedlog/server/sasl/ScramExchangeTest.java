@@ -17,7 +17,7 @@ import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import dev.seedlog.wire.sasl.DelegationTokenKey;

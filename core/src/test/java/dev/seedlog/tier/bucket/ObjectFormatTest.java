@@ -11,7 +11,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.segment.AbortedTransaction;
-import dev.seedlog.metadata.FencingToken;
+import dev.seedlog.metadata.storage.FencingToken;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

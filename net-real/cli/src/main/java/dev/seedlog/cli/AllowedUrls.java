@@ -2,10 +2,10 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ListenerConfig;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.NodeSaslConfig;
-import dev.seedlog.base.config.SaslClientConfig;
-import dev.seedlog.base.config.SaslConfig;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.NodeSaslConfig;
+import dev.seedlog.base.config.security.SaslClientConfig;
+import dev.seedlog.base.config.security.SaslConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -2,7 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.real.disk.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.node.DiscardCorruptProgram;
+import dev.seedlog.node.tool.DiscardCorruptProgram;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

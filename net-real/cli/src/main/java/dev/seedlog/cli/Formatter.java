@@ -1,12 +1,12 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.DirectoryIds;
-import dev.seedlog.node.FormatProgram;
+import dev.seedlog.metadata.storage.DirectoryIds;
+import dev.seedlog.node.tool.FormatProgram;
 import dev.seedlog.real.SystemRandom;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@ package dev.seedlog.cli;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.log.directory.MetaProperties;
-import dev.seedlog.node.StorageInfo;
-import dev.seedlog.node.ToolShard;
+import dev.seedlog.node.tool.StorageInfo;
+import dev.seedlog.node.tool.ToolShard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

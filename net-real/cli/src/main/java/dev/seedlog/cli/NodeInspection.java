@@ -2,11 +2,11 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.node.MigrationCheck;
-import dev.seedlog.node.MigrationFindings;
-import dev.seedlog.node.MigrationFindings.Kind;
-import dev.seedlog.node.ToolShard;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.node.migration.MigrationCheck;
+import dev.seedlog.node.migration.MigrationFindings;
+import dev.seedlog.node.migration.MigrationFindings.Kind;
+import dev.seedlog.node.tool.ToolShard;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordReader;

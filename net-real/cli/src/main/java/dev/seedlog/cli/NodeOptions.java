@@ -3,7 +3,7 @@ package dev.seedlog.cli;
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.seedlog.cli;
 
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 
 /** Runs a node in this process. */
 @FunctionalInterface

@@ -2,7 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.logging.AuditOutput;
 import dev.seedlog.real.NodeStatus;

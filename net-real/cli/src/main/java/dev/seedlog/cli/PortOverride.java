@@ -10,7 +10,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.node.StandaloneDefaults;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.real.SystemRandom;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -2,7 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.logging.AuditOutput;
 import dev.seedlog.logging.LogOutput;
 import dev.seedlog.monitor.MonitorServer;

@@ -1,10 +1,10 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.node.RecoverOptions;
-import dev.seedlog.node.RecoverProgram;
+import dev.seedlog.node.tool.RecoverOptions;
+import dev.seedlog.node.tool.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
 import java.io.PrintWriter;
 import java.nio.file.Path;

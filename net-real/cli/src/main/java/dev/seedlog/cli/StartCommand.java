@@ -3,7 +3,7 @@ package dev.seedlog.cli;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.logging.LogOutput;
 import java.io.PrintWriter;

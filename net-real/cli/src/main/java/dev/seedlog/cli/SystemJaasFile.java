@@ -2,7 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.JaasEntry;
-import dev.seedlog.base.config.JaasFile;
+import dev.seedlog.base.config.security.JaasFile;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.seedlog.logging;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.server.security.AuditEvent;
 import dev.seedlog.server.security.AuditLog;

@@ -1,6 +1,6 @@
 package dev.seedlog.real.network;
 
-import dev.seedlog.base.config.DocumentAddress;
+import dev.seedlog.base.config.security.DocumentAddress;
 import dev.seedlog.env.DocumentHandler;
 import dev.seedlog.real.base.HelperThreads;
 import dev.seedlog.real.base.Inbox;

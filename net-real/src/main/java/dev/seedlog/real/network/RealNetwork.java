@@ -1,9 +1,9 @@
 package dev.seedlog.real.network;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.DocumentAddress;
-import dev.seedlog.base.config.ObjectStoreConfig;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
+import dev.seedlog.base.config.security.DocumentAddress;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;

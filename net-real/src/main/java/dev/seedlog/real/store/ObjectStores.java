@@ -1,6 +1,6 @@
 package dev.seedlog.real.store;
 
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.base.HelperThreads;
 import dev.seedlog.real.disk.FileAccess;

@@ -1,7 +1,7 @@
 package dev.seedlog.real.store;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.env.Timers;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.ObjectContent;

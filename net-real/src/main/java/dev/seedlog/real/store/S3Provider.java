@@ -1,6 +1,6 @@
 package dev.seedlog.real.store;
 
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 
 /** The service interface that the {@code seedlog-s3} module implements. Each node has its own instance. */
 public interface S3Provider {

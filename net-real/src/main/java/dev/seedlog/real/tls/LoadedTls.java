@@ -1,8 +1,8 @@
 package dev.seedlog.real.tls;
 
-import dev.seedlog.base.config.ClientAuthentication;
-import dev.seedlog.base.config.TlsAlgorithms;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.ClientAuthentication;
+import dev.seedlog.base.config.security.TlsAlgorithms;
+import dev.seedlog.base.config.security.TlsConfig;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;

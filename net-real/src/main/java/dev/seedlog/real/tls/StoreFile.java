@@ -2,7 +2,7 @@ package dev.seedlog.real.tls;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.config.TlsStore;
+import dev.seedlog.base.config.security.TlsStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

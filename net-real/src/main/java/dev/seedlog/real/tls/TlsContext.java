@@ -1,7 +1,7 @@
 package dev.seedlog.real.tls;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

@@ -2,7 +2,7 @@ package dev.seedlog.real.tls;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.NetworkException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

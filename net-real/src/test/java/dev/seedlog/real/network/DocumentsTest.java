@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.DocumentAddress;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.StandaloneDefaults;
+import dev.seedlog.base.config.security.DocumentAddress;
 import dev.seedlog.env.DocumentHandler;
 import dev.seedlog.real.base.Inbox;
 import dev.seedlog.real.base.Parking;

@@ -4,7 +4,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.file.CorruptionMarker;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.seedlog.sim.cluster;
 
 import dev.seedlog.env.NodeProgram;
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.node.FormatOptions;
-import dev.seedlog.node.FormatProgram;
-import dev.seedlog.node.InitialVoters;
+import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.node.Topology;
-import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.node.tool.FormatOptions;
+import dev.seedlog.node.tool.FormatProgram;
+import dev.seedlog.node.tool.InitialVoters;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
 import java.util.List;
 import java.util.Map;

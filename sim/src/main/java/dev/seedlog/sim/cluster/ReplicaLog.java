@@ -9,7 +9,7 @@ import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;

@@ -2,11 +2,11 @@ package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.StandaloneDefaults;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.node.BrokerProgram;
-import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
 import java.util.ArrayList;
 import java.util.List;

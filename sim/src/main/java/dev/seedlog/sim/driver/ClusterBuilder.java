@@ -1,8 +1,8 @@
 package dev.seedlog.sim.driver;
 
-import dev.seedlog.base.config.ProcessRole;
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.base.config.node.ProcessRole;
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.node.Topology;
 import java.util.ArrayList;
 import java.util.List;

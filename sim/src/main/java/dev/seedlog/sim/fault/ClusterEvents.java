@@ -1,7 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;

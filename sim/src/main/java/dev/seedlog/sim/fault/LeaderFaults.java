@@ -3,7 +3,7 @@ package dev.seedlog.sim.fault;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;

@@ -13,7 +13,7 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.fault.file.FileFault;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.workload.history.Recorder;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -4,7 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.file.SmallFiles;
-import dev.seedlog.node.ToolShard;
+import dev.seedlog.node.tool.ToolShard;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.Map;

@@ -6,11 +6,11 @@ import dev.seedlog.env.event.Event;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.plan.FaultKind;
-import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimObjectStore;
-import dev.seedlog.simworld.StoreFault;
-import dev.seedlog.simworld.StoreFaults;
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.engine.StoreFault;
+import dev.seedlog.simworld.store.SimObjectStore;
+import dev.seedlog.simworld.store.StoreFaults;
 import java.util.List;
 
 /** Injects faults into object store requests. Half of the faults affect one broker, and the rest affect all brokers. */

@@ -7,8 +7,8 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.disk.SimDisk;
 
 /**
  * Simulates the operator of one node. Restarts the node, replaces its disk after a failed flush, and reports crashes

@@ -3,9 +3,9 @@ package dev.seedlog.sim.fault;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.plan.FaultKind;
-import dev.seedlog.simworld.DiskFaults;
-import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.disk.DiskFaults;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.fault;
 
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;

@@ -13,8 +13,8 @@ import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.replica.DirectoryMoveState;
 import dev.seedlog.sim.plan.Target;
 import dev.seedlog.sim.plan.Window;
-import dev.seedlog.simworld.IoObserver;
-import dev.seedlog.simworld.WorldObserver;
+import dev.seedlog.simworld.engine.IoObserver;
+import dev.seedlog.simworld.engine.WorldObserver;
 import java.util.Map;
 
 /**

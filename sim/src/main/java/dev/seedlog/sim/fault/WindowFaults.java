@@ -1,7 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ServerCluster;
@@ -10,7 +10,7 @@ import dev.seedlog.sim.plan.Fault.Scheduled;
 import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.report.Note;
 import dev.seedlog.sim.report.Totals;
-import dev.seedlog.simworld.WorldObserver;
+import dev.seedlog.simworld.engine.WorldObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,14 +2,14 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.FencingToken;
+import dev.seedlog.metadata.storage.FencingToken;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.plan.FaultKind;
-import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimObjectStore;
-import dev.seedlog.simworld.StoreObserver;
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.store.SimObjectStore;
+import dev.seedlog.simworld.store.StoreObserver;
 import dev.seedlog.tier.bucket.BucketLayout;
 import java.util.List;
 import java.util.NavigableMap;

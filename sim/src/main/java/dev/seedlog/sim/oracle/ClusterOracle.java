@@ -15,6 +15,18 @@ import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.fault.FaultBudget;
+import dev.seedlog.sim.oracle.deadline.DeadlineWatches;
+import dev.seedlog.sim.oracle.deadline.RecordEvents;
+import dev.seedlog.sim.oracle.metadata.BalancerWatch;
+import dev.seedlog.sim.oracle.metadata.QuorumWatch;
+import dev.seedlog.sim.oracle.metadata.ReplicaRemovalWatch;
+import dev.seedlog.sim.oracle.metadata.ThrottleWatch;
+import dev.seedlog.sim.oracle.replica.ObjectStoreAudit;
+import dev.seedlog.sim.oracle.replica.QuietReplicas;
+import dev.seedlog.sim.oracle.replica.RecoveryCheck;
+import dev.seedlog.sim.oracle.replica.ReplicaWatch;
+import dev.seedlog.sim.oracle.replica.TierWatch;
+import dev.seedlog.sim.oracle.response.DecisionWatches;
 import dev.seedlog.sim.plan.BalancerGenerator;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.RunSettings;
@@ -22,9 +34,9 @@ import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.HostEvent;
 import dev.seedlog.simworld.SimWorld;
-import dev.seedlog.simworld.WorldObserver;
+import dev.seedlog.simworld.engine.HostEvent;
+import dev.seedlog.simworld.engine.WorldObserver;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +153,7 @@ public final class ClusterOracle {
         return budget.allowsPowerCut(server);
     }
 
-    TierWatch tiers() {
+    public TierWatch tiers() {
         return replicas.tiers();
     }
 

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.page;
 
 import dev.seedlog.simworld.SimWorld;
-import dev.seedlog.simworld.StoreObserver;
+import dev.seedlog.simworld.store.StoreObserver;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegment;

@@ -5,13 +5,13 @@ import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
-import dev.seedlog.metadata.MetadataChange;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.change.MetadataChange;
 import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Timeline;
-import dev.seedlog.simworld.HostEvent;
+import dev.seedlog.simworld.engine.HostEvent;
 import java.util.HashMap;
 import java.util.Map;
 

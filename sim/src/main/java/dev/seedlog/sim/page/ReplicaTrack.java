@@ -3,7 +3,7 @@ package dev.seedlog.sim.page;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

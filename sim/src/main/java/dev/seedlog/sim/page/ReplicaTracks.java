@@ -1,6 +1,6 @@
 package dev.seedlog.sim.page;
 
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.seedlog.sim.plan;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import java.util.Map;
 
 /**

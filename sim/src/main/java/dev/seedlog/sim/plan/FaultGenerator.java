@@ -3,7 +3,7 @@ package dev.seedlog.sim.plan;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.plan.Fault.Scheduled;
 import dev.seedlog.sim.plan.Fault.Timing;
-import dev.seedlog.simworld.SimFaults;
+import dev.seedlog.simworld.engine.SimFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

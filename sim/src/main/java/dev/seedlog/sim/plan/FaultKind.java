@@ -1,6 +1,6 @@
 package dev.seedlog.sim.plan;
 
-import dev.seedlog.simworld.Hits;
+import dev.seedlog.simworld.engine.Hits;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,9 +3,9 @@ package dev.seedlog.sim.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.metadata.MetadataVersion;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 
 /**
  * Generates a cluster's initial feature levels. Most clusters use the defaults, some disable eligible leader replicas,

@@ -5,7 +5,7 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.MemberBehavior;
 import dev.seedlog.sim.workload.plan.MemberPlan;

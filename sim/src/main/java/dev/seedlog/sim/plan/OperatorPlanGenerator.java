@@ -1,10 +1,10 @@
 package dev.seedlog.sim.plan;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.plan;
 
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.NodeProgram;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.client.Workload;

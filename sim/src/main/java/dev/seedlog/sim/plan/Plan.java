@@ -1,10 +1,10 @@
 package dev.seedlog.sim.plan;
 
-import dev.seedlog.base.config.ProcessRole;
-import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.base.config.node.ProcessRole;
+import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.plan;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.client.group.GroupProtocol;
@@ -10,7 +10,7 @@ import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.client.txn.ConsumeTransformProduce;
 import dev.seedlog.client.txn.TransactionSettings;
-import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.node.Topology;
 import dev.seedlog.record.Compression;
 import dev.seedlog.sim.workload.history.RegisterOp;

@@ -2,12 +2,12 @@ package dev.seedlog.sim.plan;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.sim.workload.stubborn.StubbornProgram;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.plan;
 
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.node.Topology;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.plan;
 
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.sim.workload.plan.WorkerPlan;

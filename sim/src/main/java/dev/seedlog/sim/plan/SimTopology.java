@@ -1,7 +1,7 @@
 package dev.seedlog.sim.plan;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.node.Topology;
 import dev.seedlog.node.Topology.Listener;

@@ -1,13 +1,13 @@
 package dev.seedlog.sim.plan;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.plan.Fault.Scheduled;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

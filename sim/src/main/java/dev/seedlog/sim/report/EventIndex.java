@@ -6,7 +6,7 @@ import dev.seedlog.env.event.PartitionEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.InternalTopics;
-import dev.seedlog.metadata.MetadataChange;
+import dev.seedlog.metadata.change.MetadataChange;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

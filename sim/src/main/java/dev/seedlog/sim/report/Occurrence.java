@@ -4,7 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.Subject;
-import dev.seedlog.simworld.HostEvent;
+import dev.seedlog.simworld.engine.HostEvent;
 
 /**
  * An event in the timeline for one subject (such as a partition or group), annotated with how often it was repeated and

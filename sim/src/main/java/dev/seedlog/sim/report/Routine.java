@@ -7,7 +7,7 @@ import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.env.event.TierEvent;
-import dev.seedlog.metadata.MetadataChange;
+import dev.seedlog.metadata.change.MetadataChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

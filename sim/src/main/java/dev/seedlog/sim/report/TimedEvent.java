@@ -3,7 +3,7 @@ package dev.seedlog.sim.report;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.simworld.HostEvent;
+import dev.seedlog.simworld.engine.HostEvent;
 import java.util.stream.Stream;
 
 /**

@@ -3,7 +3,7 @@ package dev.seedlog.sim.report;
 import dev.seedlog.env.event.PartitionEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.simworld.HostEvent;
+import dev.seedlog.simworld.engine.HostEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package dev.seedlog.sim.scenario;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.FeatureCalls;
-import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataBackup;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.scenario;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.node.RecoverOptions;
+import dev.seedlog.node.tool.RecoverOptions;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.sim.fault.MetadataFiles;

@@ -1,7 +1,7 @@
 package dev.seedlog.replica.fetch;
 
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grant;

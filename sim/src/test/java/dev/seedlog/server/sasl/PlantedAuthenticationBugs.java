@@ -1,6 +1,6 @@
 package dev.seedlog.server.sasl;
 
-import dev.seedlog.metadata.ScramUser;
+import dev.seedlog.metadata.security.ScramUser;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.Map;
 import net.bytebuddy.asm.Advice;

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.fault;
 
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.sim.plan.Fault;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Plan;

@@ -5,7 +5,7 @@ import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.ProducerSnapshot;
-import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import java.util.List;
 import net.bytebuddy.asm.Advice;

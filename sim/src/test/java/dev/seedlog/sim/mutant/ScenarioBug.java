@@ -113,7 +113,7 @@ enum ScenarioBug {
             "sim.tier.WrongStoreTest", "onlyDeleteRecordsDiscardsTheRecordsThatAnAdoptedCopyIsMissing"),
     /** The object store's fencing tokens are not compared with the metadata. */
     ANY_STORE_MATCHES(
-            Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.Current.class),
+            Bug.in("metadata.storage.StoreIdentity", "compare/2", PlantedTieringBugs.Current.class),
             "sim.tier.WrongStoreTest", "aCloneDeletesNothingInTheStoreOfItsOriginal"),
     /** A replica with a lost disk leads immediately. */
     LEADS_BEHIND_UPLOADS(

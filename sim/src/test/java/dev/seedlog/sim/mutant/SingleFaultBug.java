@@ -64,7 +64,7 @@ enum SingleFaultBug {
     /** A rebuilt manifest lists none of the uploaded segments. */
     REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentSearch", "add/1", PlantedBugs.Nothing.class)),
     /** The cluster accepts an object store that is missing the cluster's latest fencing token. */
-    EARLIER_STORE_BELIEVED(Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.NeverBehind.class)),
+    EARLIER_STORE_BELIEVED(Bug.in("metadata.storage.StoreIdentity", "compare/2", PlantedTieringBugs.NeverBehind.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */

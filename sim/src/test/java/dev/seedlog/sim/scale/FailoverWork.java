@@ -2,11 +2,11 @@ package dev.seedlog.sim.scale;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.IoObserver;
+import dev.seedlog.simworld.engine.IoObserver;
 import java.util.Locale;
 
 /** The work of the active controller from the kill of a broker until all others know that it is fenced. */

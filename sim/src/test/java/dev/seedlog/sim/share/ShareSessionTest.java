@@ -14,9 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.FeatureCalls;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.share.AcknowledgeType;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.Api;

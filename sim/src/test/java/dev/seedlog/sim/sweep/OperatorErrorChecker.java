@@ -3,7 +3,7 @@ package dev.seedlog.sim.sweep;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.sim.sweep.OperatorErrorClient.Acked;
-import dev.seedlog.simworld.SimObjectStore;
+import dev.seedlog.simworld.store.SimObjectStore;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;

@@ -14,7 +14,7 @@ import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -15,7 +15,7 @@ import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.record.Crc32c;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.tier.bucket.ClusterClaim;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.wire.ErrorCode;

@@ -15,7 +15,7 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;

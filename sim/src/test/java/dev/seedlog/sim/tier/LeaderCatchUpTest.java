@@ -10,7 +10,7 @@ import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;

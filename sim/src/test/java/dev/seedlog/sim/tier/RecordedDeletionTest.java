@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.tier.bucket.SegmentName;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.sim.driver.WireClient;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.Api;
 import java.util.List;
 import org.junit.jupiter.api.Test;

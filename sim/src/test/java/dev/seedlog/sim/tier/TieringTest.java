@@ -19,7 +19,7 @@ import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collections;
 import java.util.List;

@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
-import dev.seedlog.metadata.FencingToken;
+import dev.seedlog.metadata.storage.FencingToken;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.SimObjectStore;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.engine.StoreFault;
+import dev.seedlog.simworld.store.SimObjectStore;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.wire.ErrorCode;
 import java.net.URL;

@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicsImage;
-import dev.seedlog.sim.oracle.ClassicAssignment;
+import dev.seedlog.sim.oracle.deadline.ClassicAssignment;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;

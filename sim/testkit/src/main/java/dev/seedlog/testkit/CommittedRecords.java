@@ -16,7 +16,7 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.share.ShareRecord;
 import dev.seedlog.share.ShareRecordCodec;
 import dev.seedlog.sim.cluster.ReplicaLog;
-import dev.seedlog.sim.oracle.ReplicaWatch;
+import dev.seedlog.sim.oracle.replica.ReplicaWatch;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import java.util.ArrayDeque;

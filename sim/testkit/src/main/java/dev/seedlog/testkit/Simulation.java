@@ -1,7 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.sim.oracle.ReplicaWatch;
+import dev.seedlog.sim.oracle.replica.ReplicaWatch;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.event.RepairEvent.FoundCorruption;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.node.DiscardCorruptProgram;
+import dev.seedlog.node.tool.DiscardCorruptProgram;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;

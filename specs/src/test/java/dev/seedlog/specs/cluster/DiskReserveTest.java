@@ -18,7 +18,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.sim.scenario.Scenario;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.node.FormatOptions;
-import dev.seedlog.node.FormatProgram;
-import dev.seedlog.node.InitialVoters;
+import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.node.tool.FormatOptions;
+import dev.seedlog.node.tool.FormatProgram;
+import dev.seedlog.node.tool.InitialVoters;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;

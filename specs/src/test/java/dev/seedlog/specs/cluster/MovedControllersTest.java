@@ -2,9 +2,9 @@ package dev.seedlog.specs.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.seedlog.node.RecoverOptions;
-import dev.seedlog.node.RecoverProgram;
 import dev.seedlog.node.Topology;
+import dev.seedlog.node.tool.RecoverOptions;
+import dev.seedlog.node.tool.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;

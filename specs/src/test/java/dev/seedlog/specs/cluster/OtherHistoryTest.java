@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.node.RecoverOptions;
-import dev.seedlog.node.RecoverProgram;
+import dev.seedlog.node.tool.RecoverOptions;
+import dev.seedlog.node.tool.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;

@@ -13,7 +13,7 @@ import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.extension.BrokerStatus;
 import dev.seedlog.wire.extension.BrokerStatusWantedField;

@@ -16,7 +16,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.simworld.engine.SimOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.node.FormatOptions;
-import dev.seedlog.node.InitialVoters;
+import dev.seedlog.node.tool.FormatOptions;
+import dev.seedlog.node.tool.InitialVoters;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.ClusterFailure;
 import dev.seedlog.sim.driver.SimulatedCluster;

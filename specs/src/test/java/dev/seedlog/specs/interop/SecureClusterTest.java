@@ -3,9 +3,9 @@ package dev.seedlog.specs.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.PropertiesParser;
 import dev.seedlog.base.config.SecurityProtocol;
+import dev.seedlog.base.config.node.NodeConfig;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;

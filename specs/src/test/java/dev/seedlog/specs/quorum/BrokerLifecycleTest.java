@@ -13,7 +13,7 @@ import dev.seedlog.node.BrokerRegistration;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.simworld.engine.SimOptions;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;

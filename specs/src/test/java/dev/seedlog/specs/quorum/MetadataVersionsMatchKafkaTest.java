@@ -2,7 +2,7 @@ package dev.seedlog.specs.quorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import org.junit.jupiter.api.Test;
 
 /** The metadata versions are those of Kafka: the same names and levels, and the same changes of records. */

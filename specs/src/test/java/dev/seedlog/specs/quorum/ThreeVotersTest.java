@@ -11,7 +11,7 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
-import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

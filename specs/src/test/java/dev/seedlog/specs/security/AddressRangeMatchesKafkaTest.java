@@ -2,7 +2,7 @@ package dev.seedlog.specs.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.metadata.AddressRange;
+import dev.seedlog.metadata.security.AddressRange;
 import java.util.List;
 import org.apache.kafka.server.authorizer.internals.CidrUtils;
 import org.junit.jupiter.params.ParameterizedTest;

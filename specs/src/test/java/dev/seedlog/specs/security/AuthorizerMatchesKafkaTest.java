@@ -10,7 +10,7 @@ import dev.seedlog.env.TimerQueue;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.memory.MemoryBudget;
@@ -119,9 +119,9 @@ class AuthorizerMatchesKafkaTest {
         ClientInfo client = new ClientInfo(new Principal(who.getPrincipalType(), who.getName()),
                 new HostPort(host, 1), "PLAINTEXT");
         AuthorizableRequestContext context = new Request(who, InetAddress.getByName(host));
-        for (var type : dev.seedlog.metadata.ResourceType.values()) {
+        for (var type : dev.seedlog.metadata.security.ResourceType.values()) {
             String name = random.nextInt(3) == 0 ? "abcd" : NAMES.get(random.nextInt(NAMES.size()));
-            for (var operation : dev.seedlog.metadata.AclOperation.values()) {
+            for (var operation : dev.seedlog.metadata.security.AclOperation.values()) {
                 AclOperation theirs = AclOperation.fromCode((byte) operation.code());
                 ResourceType theirType = ResourceType.fromCode(type.code());
                 Action action = new Action(theirs, new ResourcePattern(theirType, name, PatternType.LITERAL), 1, false,

@@ -2,10 +2,10 @@ package dev.seedlog.cli.admin;
 
 import dev.seedlog.cli.client.CommandGroup;
 import dev.seedlog.cli.client.Table;
-import dev.seedlog.metadata.AclBinding;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclResource;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclBinding;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclResource;
+import dev.seedlog.metadata.security.ResourceType;
 import java.util.Collection;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;

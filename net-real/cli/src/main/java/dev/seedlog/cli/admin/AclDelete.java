@@ -5,7 +5,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.AclCalls;
-import dev.seedlog.metadata.AclBinding;
+import dev.seedlog.metadata.security.AclBinding;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

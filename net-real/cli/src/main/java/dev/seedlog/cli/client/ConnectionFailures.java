@@ -1,7 +1,7 @@
 package dev.seedlog.cli.client;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ClientSecurity;
+import dev.seedlog.base.config.security.ClientSecurity;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.wire.Api;

@@ -1,9 +1,9 @@
 package dev.seedlog.cli.client;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.security.ClientSecurity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

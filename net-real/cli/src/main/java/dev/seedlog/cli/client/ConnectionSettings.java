@@ -1,7 +1,7 @@
 package dev.seedlog.cli.client;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ClientSecurity;
+import dev.seedlog.base.config.security.ClientSecurity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

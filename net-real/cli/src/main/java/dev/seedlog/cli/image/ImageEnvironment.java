@@ -4,7 +4,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.SslConfigKeys;
-import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.node.StandaloneDefaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

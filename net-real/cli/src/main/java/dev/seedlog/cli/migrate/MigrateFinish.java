@@ -5,7 +5,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.FeatureCalls;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

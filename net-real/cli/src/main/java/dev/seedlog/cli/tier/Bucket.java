@@ -3,7 +3,7 @@ package dev.seedlog.cli.tier;
 import dev.seedlog.base.Spelling;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.tier.StoreSession.Result;
 import dev.seedlog.env.store.ListedObject;

@@ -2,7 +2,7 @@ package dev.seedlog.cli.tier;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.LoopEnd;
 import dev.seedlog.env.Network;

@@ -1,6 +1,6 @@
 package dev.seedlog.cli.tier;
 
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.TerminalCommand;

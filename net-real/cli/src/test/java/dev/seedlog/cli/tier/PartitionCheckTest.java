@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.EpochEntry;

@@ -1,6 +1,6 @@
 package dev.seedlog.real.s3;
 
-import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.store.BlockingStore;
 import dev.seedlog.real.store.S3Provider;

@@ -1,7 +1,7 @@
 package dev.seedlog.app.seeds;
 
 import dev.seedlog.client.group.GroupGeneration;
-import dev.seedlog.sim.oracle.WireTap;
+import dev.seedlog.sim.oracle.response.WireTap;
 import dev.seedlog.sim.workload.group.MemberRecorder;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.Api;

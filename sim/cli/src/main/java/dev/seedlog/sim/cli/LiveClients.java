@@ -1,7 +1,7 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.ClientSecurity;
+import dev.seedlog.base.config.security.ClientSecurity;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.real.NodeListener;

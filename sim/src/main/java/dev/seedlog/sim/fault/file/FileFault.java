@@ -3,9 +3,9 @@ package dev.seedlog.sim.fault.file;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.simworld.SimObjectStore;
-import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.simworld.engine.StoreFault;
+import dev.seedlog.simworld.store.SimObjectStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

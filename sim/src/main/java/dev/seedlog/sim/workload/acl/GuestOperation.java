@@ -1,8 +1,8 @@
 package dev.seedlog.sim.workload.acl;
 
-import dev.seedlog.metadata.AclBinding;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclBinding;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.wire.Api;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package dev.seedlog.sim.workload.acl;
 
 import dev.seedlog.client.admin.AclCalls;
 import dev.seedlog.client.admin.AdminCall;
-import dev.seedlog.metadata.AclBinding;
-import dev.seedlog.metadata.AclFilter;
-import dev.seedlog.metadata.AclOperation;
-import dev.seedlog.metadata.AclResource;
-import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metadata.security.AclBinding;
+import dev.seedlog.metadata.security.AclFilter;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.AclResource;
+import dev.seedlog.metadata.security.ResourceType;
 import java.util.List;
 import java.util.stream.Stream;
 

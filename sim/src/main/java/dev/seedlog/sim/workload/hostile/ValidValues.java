@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.workload.plan;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.feature.MetadataVersion;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

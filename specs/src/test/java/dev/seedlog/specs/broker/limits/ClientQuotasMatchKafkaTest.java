@@ -2,9 +2,9 @@ package dev.seedlog.specs.broker.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.metadata.ClientQuota;
-import dev.seedlog.metadata.QuotaEntity;
-import dev.seedlog.metadata.QuotaKey;
+import dev.seedlog.metadata.security.ClientQuota;
+import dev.seedlog.metadata.security.QuotaEntity;
+import dev.seedlog.metadata.security.QuotaKey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

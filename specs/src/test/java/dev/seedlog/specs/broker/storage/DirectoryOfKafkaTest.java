@@ -15,7 +15,7 @@ import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataRecordCodec;
-import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.CodecInstances;

@@ -9,7 +9,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
-import dev.seedlog.simworld.DiskFaults;
+import dev.seedlog.simworld.disk.DiskFaults;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
 import dev.seedlog.specs.broker.SingleNodeTest;

@@ -1,0 +1,54 @@
+package dev.seedlog.base.config.node;
+
+import dev.seedlog.base.config.ConfigKey;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Detects settings that name a custom plugin class, such as a SASL callback handler, a topic creation policy or a quota
+ * callback. Seedlog never loads plugins, so a custom class is a configuration error. These settings may only name the
+ * standard Kafka classes whose behavior Seedlog implements itself.
+ */
+final class BuiltInClasses {
+
+    private static final String SECURITY = "org.apache.kafka.common.security.";
+    private static final Map<String, List<String>> BY_KEY = new TreeMap<>();
+
+    static {
+        add("alter.config.policy.class.name");
+        add("client.quota.callback.class");
+        add("create.topic.policy.class.name");
+        add("principal.builder.class", "authenticator.DefaultKafkaPrincipalBuilder");
+        add("sasl.client.callback.handler.class", "authenticator.SaslClientCallbackHandler",
+                "oauthbearer.internals.OAuthBearerSaslClientCallbackHandler");
+        // The package "secured" is that of Kafka 3.
+        add("sasl.login.callback.handler.class", "oauthbearer.OAuthBearerLoginCallbackHandler",
+                "oauthbearer.secured.OAuthBearerLoginCallbackHandler",
+                "authenticator.AbstractLogin$DefaultLoginCallbackHandler");
+        add("sasl.login.class", "authenticator.DefaultLogin", "oauthbearer.internals.OAuthBearerRefreshingLogin");
+        add("sasl.oauthbearer.jwt.retriever.class", "oauthbearer.DefaultJwtRetriever",
+                "oauthbearer.ClientCredentialsJwtRetriever", "oauthbearer.FileJwtRetriever");
+        add("sasl.oauthbearer.jwt.validator.class", "oauthbearer.DefaultJwtValidator",
+                "oauthbearer.BrokerJwtValidator");
+        add("sasl.server.callback.handler.class", "oauthbearer.OAuthBearerValidatorCallbackHandler",
+                "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
+                "plain.internals.PlainServerCallbackHandler");
+        add("security.providers");
+        add("ssl.engine.factory.class", "ssl.DefaultSslEngineFactory", "ssl.CommonNameLoggingSslEngineFactory");
+    }
+
+    private BuiltInClasses() {
+    }
+
+    private static void add(String key, String... classes) {
+        BY_KEY.put(key, Arrays.stream(classes).map(SECURITY::concat).toList());
+    }
+
+    /** Whether a value of a key names a class whose rules would be ignored. */
+    static boolean isPlugin(ConfigKey key, String value) {
+        List<String> builtIn = BY_KEY.get(key.name());
+        return builtIn != null && !value.isBlank() && !builtIn.contains(value.strip());
+    }
+}

@@ -1,0 +1,58 @@
+package dev.seedlog.metadata.storage;
+
+import dev.seedlog.wire.extension.LogEndField;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Describes where a replica's log ends, so that the replicas of a leaderless partition can be compared. Kafka has no
+ * request for this purpose yet (KIP-966), so a broker sends the data in a per-partition tagged field of
+ * AssignReplicasToDirs, which Kafka ignores.
+ *
+ * @param leaderEpoch the partition's leader epoch; the log does not change during this leaderless epoch
+ * @param lastEpoch the leader epoch of the last record; -1 if there is none
+ * @param endOffset the log end offset
+ * @param highWatermark the offset below which the replica knows its records to be committed
+ * @param uncommittedEpochs the start offsets of the leader epochs that lie entirely above the high watermark, by epoch
+ */
+public record ReplicaLogEnd(int leaderEpoch, int lastEpoch, long endOffset, long highWatermark,
+        SortedMap<Integer, Long> uncommittedEpochs) {
+
+    /** Copies the map. */
+    public ReplicaLogEnd {
+        uncommittedEpochs = Collections.unmodifiableSortedMap(new TreeMap<>(uncommittedEpochs));
+    }
+
+    /** The log end in a field. */
+    public static ReplicaLogEnd from(LogEndField field) {
+        SortedMap<Integer, Long> epochs = new TreeMap<>();
+        field.uncommittedEpochs().forEach(entry -> epochs.put(entry.epoch(), entry.startOffset()));
+        return new ReplicaLogEnd(field.leaderEpoch(), field.lastEpoch(), field.endOffset(), field.highWatermark(),
+                epochs);
+    }
+
+    /** The tagged field. */
+    public LogEndField toField() {
+        return new LogEndField(leaderEpoch, lastEpoch, endOffset, highWatermark, uncommittedEpochs.entrySet().stream()
+                .map(entry -> new LogEndField.Entry(entry.getKey(), entry.getValue())).toList());
+    }
+
+    /**
+     * Whether this log has uncommitted records where another log has committed ones of an earlier epoch. Unlike in
+     * Raft, a leader commits records of earlier epochs without one of its own (figure 8 of the Raft paper).
+     */
+    public boolean contradictsCommitted(ReplicaLogEnd other) {
+        return other.lastEpoch >= 0 && uncommittedEpochs.entrySet().stream()
+                .anyMatch(epoch -> epoch.getKey() > other.lastEpoch && epoch.getValue() < other.highWatermark);
+    }
+
+    /**
+     * Whether this log is more recent than another one, as in a Raft election. Retention may have deleted all records
+     * of a log; then only the offsets count.
+     */
+    public boolean isAfter(ReplicaLogEnd other) {
+        boolean epochsDecide = lastEpoch >= 0 && other.lastEpoch >= 0 && lastEpoch != other.lastEpoch;
+        return epochsDecide ? lastEpoch > other.lastEpoch : endOffset > other.endOffset;
+    }
+}

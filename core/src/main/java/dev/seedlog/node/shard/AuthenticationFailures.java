@@ -1,0 +1,112 @@
+package dev.seedlog.node.shard;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Connection;
+import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.ForwardingNetwork;
+import dev.seedlog.env.Network;
+import dev.seedlog.env.ShardEnv;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+
+/**
+ * Tracks the nodes with which this shard's most recent SASL authentication or TLS handshake failed, so that the
+ * {@code status} command can show the failures.
+ */
+public final class AuthenticationFailures {
+
+    /** How long a failure is remembered. A shard that still needs the connection retries much more often than this. */
+    private static final long MAX_AGE_NANOS = Nanos.ofSeconds(60);
+
+    private final Clock clock;
+    private final Map<String, Rejection> byAddress = new TreeMap<>();
+
+    private record Rejection(String reason, long atNanos) {
+    }
+
+    public AuthenticationFailures(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Wraps an environment so that authentication failures on its outgoing connections are recorded here. */
+    public ShardEnv observe(ShardEnv env) {
+        return new ObservedNetwork(env.network()).install(env);
+    }
+
+    /** Returns the reason for each recent failure, keyed by peer address. */
+    SortedMap<String, String> reasons() {
+        expire();
+        SortedMap<String, String> reasons = new TreeMap<>();
+        byAddress.forEach((address, rejection) -> reasons.put(address, rejection.reason()));
+        return reasons;
+    }
+
+    private void expire() {
+        byAddress.values().removeIf(rejection -> clock.nanoTime() - rejection.atNanos() > MAX_AGE_NANOS);
+    }
+
+    /** Wraps a network to observe its outgoing connections. */
+    private final class ObservedNetwork extends ForwardingNetwork {
+
+        private final Network network;
+
+        private ObservedNetwork(Network network) {
+            super(network);
+            this.network = network;
+        }
+
+        private ShardEnv install(ShardEnv env) {
+            return in(env);
+        }
+
+        @Override
+        public Connection connect(HostPort to, ConnectionHandler handler) {
+            return network.connect(to, new Observer(to.toString(), handler));
+        }
+    }
+
+    /** Records a connection's authentication result, and forwards all callbacks to the original handler. */
+    private final class Observer implements ConnectionHandler {
+
+        private final String address;
+        private final ConnectionHandler owner;
+
+        private Observer(String address, ConnectionHandler owner) {
+            this.address = address;
+            this.owner = owner;
+        }
+
+        @Override
+        public void onConnected() {
+            byAddress.remove(address);
+            owner.onConnected();
+        }
+
+        @Override
+        public void onBytes(DirectBuffer buffer, int offset, int length) {
+            owner.onBytes(buffer, offset, length);
+        }
+
+        @Override
+        public void onWritable() {
+            owner.onWritable();
+        }
+
+        @Override
+        public void onRejected(String reason) {
+            expire();
+            byAddress.put(address, new Rejection(reason, clock.nanoTime()));
+            owner.onRejected(reason);
+        }
+
+        @Override
+        public void onClosed(CloseReason why) {
+            owner.onClosed(why);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.seedlog.node.shard;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.replica.LogDirectories;
+import dev.seedlog.replica.ReplicaManager;
+import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.extension.DiskUsageField;
+import dev.seedlog.wire.extension.LogSizesField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Supplies the storage statistics in broker heartbeats. Disk usage is included in every heartbeat. Log sizes are
+ * collected from all shards only when the controller requests them.
+ */
+public final class StorageReporter {
+    private final ReplicaManager replicas;
+    private final ShardMailbox mailbox;
+    private final List<LogSizesField> parts = new ArrayList<>();
+    /** The completion callback of the log size collection in progress, or null if there is none. */
+    private @Nullable Runnable whenCollected;
+    private @Nullable LogSizesField collected;
+
+    /** @param replicas the first shard's replicas */
+    public StorageReporter(ReplicaManager replicas, ShardMailbox mailbox) {
+        this.replicas = replicas;
+        this.mailbox = mailbox;
+    }
+
+    /** The sizes of one shard's logs. */
+    static LogSizesField sizesOf(ReplicaManager replicas) {
+        return new LogSizesField(
+                replicas.directories().all().stream().mapToLong(each -> each.deleter().pendingBytes()).sum(),
+                replicas.all().stream().filter(replica -> replica.log() != null)
+                        .map(replica -> new LogSizesField.Entry(replica.topicId(), replica.partition(),
+                                replica.requireLog().sizeBytes()))
+                        .toList());
+    }
+
+    /**
+     * Returns the combined usage of the file systems that can accept new replicas. If every directory is cordoned, the
+     * cordoned directories are counted instead. Directories that are offline or cannot be measured are omitted.
+     */
+    public DiskUsageField diskUsage() {
+        LogDirectories directories = replicas.directories();
+        List<LogStore> online = directories.all().stream()
+                .filter(each -> each.health().isOnline() && each.space().totalBytes() > 0).toList();
+        List<LogStore> open = online.stream().filter(each -> !directories.isCordoned(each)).toList();
+        Set<String> fileSystems = new TreeSet<>();
+        long totalBytes = 0;
+        long usedBytes = 0;
+        for (LogStore directory : open.isEmpty() ? online : open) {
+            if (fileSystems.add(directory.space().fileSystemId())) {
+                totalBytes += directory.space().totalBytes();
+                usedBytes += directory.space().totalBytes() - directory.space().freeBytes();
+            }
+        }
+        return new DiskUsageField(totalBytes, usedBytes);
+    }
+
+    /** Requests the log sizes from all shards, unless a collection is already in progress. */
+    public void collectSizes(Runnable done) {
+        if (whenCollected == null) {
+            whenCollected = done;
+            mailbox.sendToOthers(new ShardControlMessage.MeasureLogs());
+            onSizes(sizesOf(replicas));
+        }
+    }
+
+    /** Records the log sizes reported by one shard. */
+    public void onSizes(LogSizesField ofShard) {
+        parts.add(ofShard);
+        if (parts.size() == mailbox.count()) {
+            collected = new LogSizesField(parts.stream().mapToLong(LogSizesField::deletedBytes).sum(),
+                    parts.stream().flatMap(part -> part.logs().stream()).toList());
+            parts.clear();
+            Runnable done = requireNonNull(whenCollected);
+            whenCollected = null;
+            done.run();
+        }
+    }
+
+    /**
+     * Returns and clears the collected log sizes, or returns null if there are none. If the heartbeat that carries the
+     * sizes is lost, the controller requests them again.
+     */
+    public @Nullable LogSizesField takeSizes() {
+        LogSizesField sizes = collected;
+        collected = null;
+        return sizes;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The components that a broker runs on every shard, and the control messages between the first shard and the worker
+ * shards. Start with {@code DataPlane} and {@code WorkerShard}.
+ */
+@NullMarked
+package dev.seedlog.node.shard;
+
+import org.jspecify.annotations.NullMarked;

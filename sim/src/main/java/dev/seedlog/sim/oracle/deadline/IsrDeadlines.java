@@ -1,0 +1,85 @@
+package dev.seedlog.sim.oracle.deadline;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.simworld.SimWorld;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks that a leader shrinks the ISR on time. A leader proposes removing a follower that has lagged for
+ * {@code replica.lag.time.max.ms}, and looks for such followers twice per period. Within 1.5 periods of an append,
+ * therefore, either the high watermark must advance or the leader must propose a new ISR.
+ */
+final class IsrDeadlines implements TimerWatch {
+
+    private final SimWorld world;
+    private final ServerCluster cluster;
+    private final Leaderships leaderships;
+    private final Deadlines deadlines;
+
+    /** The committed partition epoch at the last proposal. A leader proposes nothing else until it has a result. */
+    private final Map<TopicPartition, Integer> proposals = new HashMap<>();
+
+    IsrDeadlines(SimWorld world, ServerCluster cluster, Leaderships leaderships, Deadlines deadlines) {
+        this.world = world;
+        this.cluster = cluster;
+        this.leaderships = leaderships;
+        this.deadlines = deadlines;
+    }
+
+    private static Obligation shrink(TopicPartition partition) {
+        return new Obligation(Duty.ISR_SHRINK, Subject.of(partition), partition);
+    }
+
+    /** A node has written to a segment. */
+    void onAppend(String node, TopicPartition partition) {
+        PartitionImage image = leaderships.committed(partition);
+        if (image == null || image.isr().size() < 2
+                || image.partitionEpoch() == proposals.getOrDefault(partition, -1)
+                || cluster.named(node).filter(server -> server.id() == image.leader()).isEmpty()) {
+            return;
+        }
+        long appendNanos = world.nowNanos();
+        deadlines.begin(shrink(partition), () -> {
+            Leadership leader = leaderships.leader(partition);
+            // No follower can have a record at the instant it is appended, so there is no need to read their logs.
+            return leader != null && (world.nowNanos() == appendNanos || waitsForFollower(leader)) ? leader : null;
+        }, leader -> leader.setting(BrokerConfigKeys.REPLICA_LAG_TIME_MAX_MS) * 3 / 2);
+    }
+
+    /** The high watermark may also wait for the leader's own flush, or for an ISR of the minimum size. */
+    private boolean waitsForFollower(Leadership leader) {
+        long highWatermark = leaderships.highWatermark(leader);
+        return leaderships.endOffset(leader) > highWatermark
+                && requireNonNull(leaderships.committed(leader.partition())).isr().stream()
+                        .flatMap(id -> cluster.broker(id).stream())
+                        .anyMatch(member -> leaderships.endOffset(member, leader.partition()) <= highWatermark);
+    }
+
+    /** The high watermark of a replica has changed. */
+    void onHighWatermark(ServerNode server, TopicPartition partition) {
+        PartitionImage image = leaderships.committed(partition);
+        if (image != null && image.leader() == server.id()) {
+            deadlines.discharge(shrink(partition));
+        }
+    }
+
+    @Override
+    public void onEvent(ServerNode server, Event event) {
+        if (event instanceof ReplicaEvent.ProposedIsr || event instanceof ReplicaEvent.ProposedSameIsr) {
+            TopicPartition partition = ((ReplicaEvent) event).partition();
+            PartitionImage image = leaderships.committed(partition);
+            proposals.put(partition, image == null ? -1 : image.partitionEpoch());
+            deadlines.discharge(shrink(partition));
+        }
+    }
+}

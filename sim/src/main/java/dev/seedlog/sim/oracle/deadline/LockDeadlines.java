@@ -1,0 +1,141 @@
+package dev.seedlog.sim.oracle.deadline;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.ShareEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.oracle.response.Exchange;
+import dev.seedlog.sim.oracle.response.PromiseWatch;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ShareAcknowledgeRequest;
+import dev.seedlog.wire.message.ShareAcknowledgeResponse;
+import dev.seedlog.wire.message.ShareFetchRequest;
+import dev.seedlog.wire.message.ShareFetchResponse;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a share partition's leader releases a record when its acquisition lock expires (KIP-932). Locks are not
+ * persisted, so a missed release is visible only when a late acknowledgement succeeds. Only the first record of each
+ * acquired range is checked.
+ */
+final class LockDeadlines implements TimerWatch {
+
+    private final SimWorld world;
+    private final ServerCluster cluster;
+    private final Leaderships leaderships;
+    private final Deadlines deadlines;
+    private final Recorder recorder;
+
+    /** The last event of each share partition. A response may leave after its locks have ended. */
+    private final Map<Map.Entry<Subject, TopicPartition>, Long> releaseNanos = new HashMap<>();
+
+    private record Lock(String memberId, TopicPartition partition, long offset) {
+
+        @Override
+        public String toString() {
+            return "the lock of " + memberId + " on offset " + offset + " of " + partition;
+        }
+    }
+
+    LockDeadlines(SimWorld world, ServerCluster cluster, Leaderships leaderships, Deadlines deadlines,
+            Recorder recorder) {
+        this.world = world;
+        this.cluster = cluster;
+        this.leaderships = leaderships;
+        this.deadlines = deadlines;
+        this.recorder = recorder;
+    }
+
+    private static Predicate<Obligation> locks(Subject group, Predicate<Lock> isSelected) {
+        return each -> each.target() instanceof Lock lock && each.subject().equals(group) && isSelected.test(lock);
+    }
+
+    /** An expiry, a load and an unload may each end any lock of the partition. */
+    @Override
+    public void onEvent(ServerNode server, Event event) {
+        if (event instanceof ShareEvent share) {
+            releaseNanos.put(Map.entry(share.subject(), share.partition()), world.nowNanos());
+            deadlines.dischargeIf(locks(share.subject(), lock -> lock.partition.equals(share.partition())));
+        }
+    }
+
+    /** A new session replaces one that has ended with its locks. */
+    @Override
+    public void onRequest(WireMessage request) {
+        if (request instanceof ShareFetchRequest fetch && fetch.groupId() != null && fetch.shareSessionEpoch() == 0) {
+            deadlines
+                    .dischargeIf(locks(Subject.group(fetch.groupId()), lock -> lock.memberId.equals(fetch.memberId())));
+        }
+    }
+
+    @Override
+    public void onResponse(Exchange exchange) {
+        if (exchange.request() instanceof ShareAcknowledgeRequest request && request.groupId() != null
+                && exchange.response() instanceof ShareAcknowledgeResponse response) {
+            request.topics().forEach(topic -> topic.partitions().forEach(each -> each.acknowledgementBatches()
+                    .forEach(batch -> onAcknowledged(exchange, response, range(request.groupId(), request.memberId(),
+                            partition(topic.topicId(), each.partitionIndex()), batch.firstOffset(),
+                            batch.lastOffset())))));
+        } else if (exchange.request() instanceof ShareFetchRequest request && request.groupId() != null
+                && exchange.response() instanceof ShareFetchResponse response) {
+            request.topics().forEach(topic -> topic.partitions().forEach(each -> each.acknowledgementBatches()
+                    .forEach(batch -> onAcknowledged(exchange, response, range(request.groupId(), request.memberId(),
+                            partition(topic.topicId(), each.partitionIndex()), batch.firstOffset(),
+                            batch.lastOffset())))));
+            response.responses().forEach(topic -> topic.partitions().forEach(each -> each.acquiredRecords()
+                    .forEach(acquired -> onAcquired(exchange, request, response.acquisitionLockTimeoutMs(),
+                            partition(topic.topicId(), each.partitionIndex()), acquired))));
+        }
+    }
+
+    /** The name of a deleted topic is unknown, so its id stands in. */
+    private TopicPartition partition(Uuid topicId, int index) {
+        TopicImage topic = cluster.metadata().newest().topics().topic(topicId);
+        return new TopicPartition(topic == null ? topicId.toString() : topic.name(), index);
+    }
+
+    /** The locks on a range of offsets: those of a member, or of all members for null. */
+    private static Predicate<Obligation> range(String groupId, @Nullable String memberId, TopicPartition partition,
+            long firstOffset, long lastOffset) {
+        return locks(Subject.group(groupId), lock -> (memberId == null || lock.memberId.equals(memberId))
+                && lock.partition.equals(partition) && lock.offset >= firstOffset && lock.offset <= lastOffset);
+    }
+
+    private void onAcknowledged(Exchange exchange, WireMessage response, Predicate<Obligation> acknowledged) {
+        if (isSuccess(response)) {
+            deadlines.onUnmet(exchange, acknowledged);
+        }
+        deadlines.dischargeIf(acknowledged);
+    }
+
+    private static boolean isSuccess(WireMessage response) {
+        return PromiseWatch.isSuccess(response) && !(response instanceof ShareFetchResponse fetched
+                && fetched.responses().stream().flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(each -> each.acknowledgeErrorCode() != ErrorCode.NONE.code()));
+    }
+
+    /** Checks only topics that retain all records, because acknowledging a deleted record succeeds without a lock. */
+    private void onAcquired(Exchange exchange, ShareFetchRequest request, int timeoutMs, TopicPartition partition,
+            ShareFetchResponse.AcquiredRecords acquired) {
+        Subject group = Subject.group(requireNonNull(request.groupId()));
+        deadlines.dischargeIf(range(group.name(), null, partition, acquired.firstOffset(), acquired.lastOffset()));
+        if (recorder.keepsAllRecords(partition.topic())
+                && releaseNanos.getOrDefault(Map.entry(group, partition), -1L) < exchange.requestNanos()) {
+            Lock lock = new Lock(requireNonNull(request.memberId()), partition, acquired.firstOffset());
+            deadlines.begin(new Obligation(Duty.LOCK_EXPIRY, group, lock), () -> leaderships.leader(partition),
+                    leader -> timeoutMs);
+        }
+    }
+}

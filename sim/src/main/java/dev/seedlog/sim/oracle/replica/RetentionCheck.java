@@ -1,0 +1,107 @@
+package dev.seedlog.sim.oracle.replica;
+
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.sim.cluster.ReplicaLog;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.simworld.SimNode;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
+ * segments after it total at least {@code retention.bytes}.
+ */
+record RetentionCheck(String policy, long retentionMs, long retentionBytes, long deleteRetentionMs) {
+
+    private static final String WEEK_HOURS = "168";
+    private static final String DAY_MS = "86400000";
+
+    /** The retention of a topic on a broker: by the topic's configuration, else by the broker's. */
+    static RetentionCheck of(ConfigsImage configs, String topic, ServerNode server) {
+        Map<String, String> ofAll = configs.of(ConfigResource.ALL_BROKERS);
+        Map<String, String> ofBroker = configs.of(ConfigResource.broker(server.id()));
+        BinaryOperator<String> broker =
+                (name, absent) -> ofBroker.getOrDefault(name, ofAll.getOrDefault(name, server.setting(name, absent)));
+        Map<String, String> config = configs.of(ConfigResource.topic(topic));
+        String retentionMs = config.getOrDefault("retention.ms", broker.apply("log.retention.ms", ""));
+        return new RetentionCheck(
+                config.getOrDefault("cleanup.policy", broker.apply("log.cleanup.policy", "delete")),
+                retentionMs.isEmpty() ? coarseRetentionMs(broker) : number(retentionMs),
+                number(
+                        config.getOrDefault("retention.bytes", broker.apply("log.retention.bytes", "-1"))),
+                number(config.getOrDefault("delete.retention.ms",
+                        broker.apply("log.cleaner.delete.retention.ms", DAY_MS))));
+    }
+
+    private static long coarseRetentionMs(BinaryOperator<String> broker) {
+        String minutes = broker.apply("log.retention.minutes", "");
+        return !minutes.isEmpty() ? Duration.ofMinutes(Long.parseLong(minutes)).toMillis()
+                : Duration.ofHours(Long.parseLong(broker.apply("log.retention.hours", WEEK_HOURS))).toMillis();
+    }
+
+    private static long number(String configValue) {
+        return Long.parseLong(configValue.strip());
+    }
+
+    boolean compacts() {
+        return policy.contains("compact");
+    }
+
+    /** Describes why a log must not advance its start offset from {@code before} to {@code start}; null if it may. */
+    @Nullable String violation(SimNode node, String directory, long before, long start) {
+        List<String> segments = ReplicaLog.segments(node.disk(), directory);
+        if (!policy.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
+            return "deletes the records before offset " + start + " without a DeleteRecords request";
+        }
+        long bytesBehind = 0;
+        long endOffset = Long.MAX_VALUE;
+        for (int i = segments.size() - 1; i >= 0 && endOffset > before; i--) {
+            byte[] content = node.disk().soundContent(directory + "/" + segments.get(i));
+            boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
+            if (endOffset <= start && !isSurplus && !isExpired(content, node.clock().epochMillis())) {
+                return tooEarly("segment", endOffset, bytesBehind);
+            }
+            bytesBehind += content.length;
+            endOffset = LogFileNames.offsetOf(segments.get(i));
+        }
+        return null;
+    }
+
+    /**
+     * Describes why a tiered partition must not drop its oldest batches; null if it may.
+     *
+     * @param keptBytes the size of the batches after them, each counted once
+     */
+    @Nullable String violation(Collection<UploadedPartition.Batch> dropped, long keptBytes, long nowMs) {
+        long bytesBehind = keptBytes + dropped.stream().mapToLong(UploadedPartition.Batch::sizeBytes).sum();
+        for (UploadedPartition.Batch batch : dropped) {
+            bytesBehind -= batch.sizeBytes();
+            boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
+            boolean isExpired = retentionMs >= 0 && nowMs - batch.maxTimestampMs() > retentionMs;
+            if (!policy.contains("delete") || !isSurplus && !isExpired) {
+                return tooEarly("batch", batch.endOffset(), bytesBehind);
+            }
+        }
+        return null;
+    }
+
+    private String tooEarly(String part, long endOffset, long bytesBehind) {
+        return "deletes the " + part + " before offset " + endOffset + ", which is not older than " + retentionMs
+                + " ms, though only " + bytesBehind + " bytes follow it";
+    }
+
+    private boolean isExpired(byte[] segment, long nowMs) {
+        boolean expired = retentionMs >= 0;
+        for (BatchCursor cursor = ReplicaLog.batches(segment); cursor.next() == BatchCursor.Step.BATCH;) {
+            expired &= nowMs - cursor.batch().maxTimestamp() > retentionMs;
+        }
+        return expired;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.seedlog.sim.oracle.response;
+
+import dev.seedlog.env.event.Event;
+import dev.seedlog.raft.QuorumStateFile;
+import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.oracle.metadata.MetadataReplay;
+import dev.seedlog.sim.oracle.metadata.SnapshotWatch;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.simworld.engine.IoObserver;
+import dev.seedlog.wire.Api;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Dispatches the nodes' messages and file renames to {@code PromiseWatch}, {@code VoteWatch} and {@code SnapshotWatch}.
+ */
+public final class DecisionWatches implements IoObserver {
+
+    /** Only hostile clients send larger messages of the watched APIs. */
+    private static final int MAX_FRAME_BYTES = 1 << 16;
+
+    private final ServerCluster cluster;
+    private final MetadataReplay replay;
+    private final PromiseWatch promises;
+    private final VoteWatch votes;
+    private final SnapshotWatch snapshots;
+    private final Deque<Runnable> due = new ArrayDeque<>();
+
+    public DecisionWatches(SimWorld world, ServerCluster cluster, Recorder recorder) {
+        this.cluster = cluster;
+        replay = new MetadataReplay(world::nowNanos);
+        promises = new PromiseWatch(cluster, replay, recorder);
+        votes = new VoteWatch(recorder);
+        snapshots = new SnapshotWatch(replay, recorder);
+        Set<Api> apis = EnumSet.of(Api.VOTE);
+        apis.addAll(CoordinatorPromises.APIS);
+        apis.addAll(ControllerPromises.APIS);
+        cluster.metadata().observe(replay);
+        cluster.metadata().observe(snapshots);
+        world.observeIo(new WireTap(world, apis, MAX_FRAME_BYTES, this::onSent));
+        world.observeIo(this);
+    }
+
+    private void onSent(Exchange sent) {
+        cluster.named(sent.sender()).ifPresent(server -> {
+            promises.onSent(sent);
+            votes.onSent(server, sent);
+        });
+    }
+
+    /** Registers an additional observer of committed metadata log batches. */
+    public void observeMetadata(MetadataReplay.Observer observer) {
+        replay.observe(observer);
+    }
+
+    /** A record of a coordinator is committed. */
+    public void onCommitted(Event record) {
+        promises.onCommitted(record);
+    }
+
+    /** A fault has changed or removed a file or a directory. */
+    public void onFault(String node, String path) {
+        cluster.named(node).ifPresent(server -> votes.onFault(server, path));
+    }
+
+    /** Some or all nodes get another metadata log. */
+    public void beforeAnotherHistory() {
+        replay.abandon();
+        votes.forget();
+    }
+
+    @Override
+    public void onReplace(String node, String path) {
+        if (path.endsWith(QuorumStateFile.NAME)) {
+            cluster.named(node).ifPresent(server -> due.add(() -> votes.onReplaced(server, path)));
+        } else if (path.endsWith(SnapshotId.SUFFIX)) {
+            cluster.named(node).ifPresent(server -> due.add(() -> snapshots.onRenamed(server, path)));
+        }
+    }
+
+    @Override
+    public void afterEvent() {
+        while (!due.isEmpty()) {
+            due.remove().run();
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.seedlog.sim.oracle.response;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.oracle.metadata.MetadataReplay;
+import dev.seedlog.sim.oracle.replica.ReplicaWatch;
+import dev.seedlog.sim.report.RecordEvent;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.EndTxnRequest;
+import dev.seedlog.wire.message.WriteTxnMarkersRequest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks that no coordinator or controller sends a response or transaction marker before the corresponding record is
+ * committed. This detects a premature response even if no fault occurs before the commit. {@link ReplicaWatch} and
+ * {@code QuorumWatch} check that the record is not lost later.
+ */
+public final class PromiseWatch {
+
+    /** At the limit of producer ids, a marker names no producer. */
+    private static final Subject NO_PRODUCER = Subject.producer(-1, (short) -1);
+
+    private final ServerCluster cluster;
+    private final MetadataReplay replay;
+    private final Recorder recorder;
+    private final Set<Promise> kept = new HashSet<>();
+    private final Map<Subject, Subject> transactionalIds = new HashMap<>();
+
+    PromiseWatch(ServerCluster cluster, MetadataReplay replay, Recorder recorder) {
+        this.cluster = cluster;
+        this.replay = replay;
+        this.recorder = recorder;
+    }
+
+    /** A record of a coordinator is committed. */
+    void onCommitted(Event record) {
+        kept.addAll(Promise.keptBy(record));
+        if (record instanceof RecordEvent.Transition step) {
+            transactionalIds.put(step.producer(), step.subject());
+        }
+    }
+
+    /** Checks a message that a node has sent. */
+    void onSent(Exchange sent) {
+        CoordinatorPromises ofCoordinator =
+                new CoordinatorPromises(cluster.metadata().newest(), promise -> check(sent, promise));
+        WireMessage response = sent.response();
+        if (response == null) {
+            ofCoordinator.inRequest(sent.request());
+        } else if (isSuccess(response)) {
+            ofCoordinator.inResponse(sent.request(), response);
+            if (sent.request() instanceof WriteTxnMarkersRequest written) {
+                written.markers().forEach(marker -> checkWritten(sent, marker));
+            }
+            if (ControllerPromises.APIS.contains(sent.api()) && replay.isComplete()) {
+                new ControllerPromises(replay.since(sent.requestNanos()),
+                        fact -> report(sent, Scope.of(Subject.METADATA_LOG), fact))
+                        .check(sent.request(), response);
+            }
+        }
+    }
+
+    /** A coordinator completes a transaction when the leaders have confirmed its markers. */
+    private void checkWritten(Exchange sent, WriteTxnMarkersRequest.WritableTxnMarker marker) {
+        marker.topics().stream().filter(topic -> ReplicaWatch.isReadAtOnce(topic.name(), recorder))
+                .flatMap(topic -> topic.partitionIndexes().stream()
+                        .map(index -> new TopicPartition(topic.name(), index)))
+                .filter(partition -> !kept.contains(Promise.marker(NO_PRODUCER, partition)))
+                .forEach(partition -> check(sent,
+                        Promise.marker(Subject.producer(marker.producerId(), marker.producerEpoch()), partition)));
+    }
+
+    public static boolean isSuccess(WireMessage response) {
+        boolean[] hasError = {false};
+        response.countErrors(code -> hasError[0] |= code != ErrorCode.NONE.code());
+        return !hasError[0];
+    }
+
+    /** Beyond the budget, offsets are used again, and their later records may escape the oracle. */
+    private void check(Exchange sent, Promise promise) {
+        if (!kept.contains(promise) && !recorder.isBeyondBudget()) {
+            report(sent, Scope.of(timelineOf(sent, promise.subject())), promise.toString());
+        }
+    }
+
+    /** The group or the transactional id; all of the latter if no committed record has the producer's epoch. */
+    private Subject timelineOf(Exchange sent, Subject subject) {
+        return subject.kind() == Subject.Kind.GROUP ? subject : transactionalIds.getOrDefault(subject,
+                Subject.transaction(sent.request() instanceof EndTxnRequest end ? end.transactionalId() : ""));
+    }
+
+    private void report(Exchange sent, Scope scope, String fact) {
+        recorder.broken("sent-before-commit", scope, "the " + sent.api().apiName()
+                + (sent.response() == null ? " request of " : " response of ") + sent.sender() + " confirms " + fact
+                + ", but no such record is committed yet");
+    }
+}
