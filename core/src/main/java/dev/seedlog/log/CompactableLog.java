@@ -85,7 +85,7 @@ public interface CompactableLog {
 
     Uuid topicId();
 
-    /** See {@link PartitionLog#setFullyReplicated}. */
+    /** See {@link LogCleanup#setFullyReplicated}. */
     boolean isFullyReplicated();
 
     /** Deletes the segments below the log start offset that were kept because the compaction was reading them. */

@@ -13,7 +13,9 @@ import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,36 @@ final class FlushTracker {
         STOPPED
     }
 
+    /** A part of the log, other than a segment, that a round flushes only after it has changed. */
+    private enum Dirty {
+        /** The {@code partition.metadata} file. */
+        TOPIC_ID,
+        /** The partition directory, because files were added or removed. */
+        PARTITION_DIRECTORY,
+        /** The log directory, because the partition directory is new or renamed. */
+        LOG_DIRECTORY
+    }
+
+    /** What a crashed process may have left unflushed. Recovery sets the state, and rounds advance it towards NONE. */
+    private enum CrashLeftovers {
+        /** Like FILES, and also the directory entries of producer snapshots. Ends with the first round. */
+        FILES_AND_SNAPSHOT_NAMES,
+        /** Even unmodified files must be flushed. Ends with the first round that no truncation has invalidated. */
+        FILES,
+        NONE
+    }
+
+    /**
+     * The state of the log when a flush round started.
+     *
+     * @param truncations the log's truncation count
+     * @param sealed the sealed segments that the round covers
+     */
+    private record Round(long startNanos, long endOffset, long activeBaseOffset, long truncations,
+            List<Segment> sealed) {
+        static final Round NONE = new Round(0, 0, 0, 0, List.of());
+    }
+
     private static final int LARGE_SNAPSHOT_BYTES = 16 * 1024;
 
     private final LogState log;
@@ -78,33 +110,20 @@ final class FlushTracker {
     private final Timer flushTimer;
     private State state = State.IDLE;
     /** Whether a flush was requested during a round or while flushing was paused. */
-    private boolean again;
+    private boolean isRequested;
     /** Whether flushing is paused by {@link #hold}. */
-    private boolean held;
-    /** Whether the next round must flush the partition directory. */
-    private boolean directoryChanged;
-    /** Whether the next round must flush the log directory, because the partition directory is new or renamed. */
-    private boolean parentChanged;
-    /** Whether the next round must flush {@code partition.metadata}. */
-    private boolean identityChanged;
-    /** Whether a crash may have left producer snapshots whose directory entries are not durable. */
-    private boolean namesUncertain;
+    private boolean isPaused;
+    /** What the next round must flush in addition to the segments. */
+    private final Set<Dirty> dirty = EnumSet.noneOf(Dirty.class);
+    private CrashLeftovers leftovers = CrashLeftovers.NONE;
     /** The number of records written since the last round started, for {@code flush.messages}. */
     private long unflushedRecords;
     /** The number of segment rolls in this log that are not yet durable. */
     private int pendingRolls;
     /** The round's outstanding disk operations, plus one while operations are still being submitted. */
     private int roundOperations;
-    /** When the round started, for the flush latency metric. */
-    private long roundStartNanos;
-    /** The log end offset when the round started. */
-    private long roundEndOffset;
-    /** The active segment's base offset when the round started. */
-    private long roundBaseOffset;
-    /** The log's truncation count when the round started. */
-    private long roundTruncations;
-    /** The sealed segments that the round covers. */
-    private List<Segment> roundSealed = List.of();
+    /** The current or most recent round. */
+    private Round round = Round.NONE;
     /** The metadata phase's outstanding writes, plus one while writes are still being submitted. */
     private int metadataOperations;
     /** The flushed end offset when the metadata phase started; the next recovery point. */
@@ -113,8 +132,6 @@ final class FlushTracker {
     private long metadataTruncations;
     /** The leader epochs in the checkpoint; null if they are not known. */
     private @Nullable List<EpochEntry> writtenEpochs = List.of();
-    /** Whether a crashed process may have left unflushed data, so that even unmodified files must be flushed. */
-    private boolean filesUncertain;
     /** Callbacks to run when the metadata phase completes. */
     private final List<Runnable> onMetadataRest = new ArrayList<>(0);
     /** The callback of a pending {@link #close}, or null. */
@@ -145,7 +162,7 @@ final class FlushTracker {
     void onDirectoryRenamed() {
         epochsFile = newEpochsFile();
         inventory.abandon();
-        parentChanged = true;
+        dirty.add(Dirty.LOG_DIRECTORY);
     }
 
     /**
@@ -153,14 +170,16 @@ final class FlushTracker {
      * and {@code partition.metadata} have been flushed.
      */
     void onCreated() {
-        identityChanged = !log.topicId.isZero();
-        directoryChanged = true;
-        parentChanged = true;
+        if (!log.topicId.isZero()) {
+            dirty.add(Dirty.TOPIC_ID);
+        }
+        dirty.add(Dirty.PARTITION_DIRECTORY);
+        dirty.add(Dirty.LOG_DIRECTORY);
     }
 
     /** Called after files are added to or removed from the partition directory. */
     void onDirectoryChanged() {
-        directoryChanged = true;
+        dirty.add(Dirty.PARTITION_DIRECTORY);
     }
 
     /** Called on a roll. The roll stays pending until the sealed segment and the producer snapshot are flushed. */
@@ -199,10 +218,9 @@ final class FlushTracker {
      * durable. This includes the directory entries of producer snapshots.
      */
     private void onLoadedAfterKill() {
-        directoryChanged = true;
-        filesUncertain = true;
+        dirty.add(Dirty.PARTITION_DIRECTORY);
         writtenEpochs = null;
-        namesUncertain = !log.snapshots.isEmpty();
+        leftovers = log.snapshots.isEmpty() ? CrashLeftovers.FILES : CrashLeftovers.FILES_AND_SNAPSHOT_NAMES;
     }
 
     /** Called when a segment is removed and no longer needs to be flushed. */
@@ -242,7 +260,8 @@ final class FlushTracker {
 
     /** Whether the producer snapshot at this offset may not be on disk yet. */
     boolean isSnapshotPending(long offset) {
-        return metadataOperations > 0 || namesUncertain || !snapshots.isEmpty() && snapshots.get(0).offset() <= offset;
+        return metadataOperations > 0 || leftovers == CrashLeftovers.FILES_AND_SNAPSHOT_NAMES
+                || !snapshots.isEmpty() && snapshots.get(0).offset() <= offset;
     }
 
     /**
@@ -274,15 +293,15 @@ final class FlushTracker {
     /** The log was truncated to {@code endOffset}. */
     void onTruncated(long endOffset) {
         snapshots.removeIf(snapshot -> snapshot.offset() > endOffset);
-        directoryChanged = true;
+        dirty.add(Dirty.PARTITION_DIRECTORY);
     }
 
     /** Requests a flush of everything written so far. If a round is in progress, a new round starts after it. */
     void request() {
-        if (held) {
-            again = true;
+        if (isPaused) {
+            isRequested = true;
         } else if (state == State.FLUSHING) {
-            again = true;
+            isRequested = true;
             log.context.probes().hit("log.flush.shared");
         } else if (state == State.IDLE && log.context.health().isOnline()) {
             begin();
@@ -291,13 +310,13 @@ final class FlushTracker {
 
     /** Prevents new rounds from starting until {@link #release}, so that the flushed end offset stops advancing. */
     void hold() {
-        held = true;
+        isPaused = true;
     }
 
     /** Resumes flushing, and starts a round if a flush was requested since {@link #hold}. */
     void release() {
-        held = false;
-        if (again) {
+        isPaused = false;
+        if (isRequested) {
             request();
         }
     }
@@ -308,24 +327,20 @@ final class FlushTracker {
     }
 
     private boolean isDurable() {
-        return log.offsets.flushedEnd() == log.offsets.end() && sealed.isEmpty() && !directoryChanged && !parentChanged
-                && !identityChanged;
+        return log.offsets.flushedEnd() == log.offsets.end() && sealed.isEmpty() && dirty.isEmpty();
     }
 
     private void begin() {
         flushTimer.stop();
-        again = false;
+        isRequested = false;
         unflushedRecords = 0;
         if (isDurable()) {
             writeMetadata();
             return;
         }
         state = State.FLUSHING;
-        roundStartNanos = log.context.clock().nanoTime();
-        roundEndOffset = log.offsets.end();
-        roundBaseOffset = log.segments.active().baseOffset();
-        roundTruncations = log.truncations;
-        roundSealed = List.copyOf(sealed);
+        round = new Round(log.context.clock().nanoTime(), log.offsets.end(), log.segments.active().baseOffset(),
+                log.truncations, List.copyOf(sealed));
         roundOperations = 1;
         Disk disk = log.context.disk();
         try {
@@ -345,32 +360,29 @@ final class FlushTracker {
         List<DiskFile> files = new ArrayList<>(1);
         Segment active = log.segments.active();
         for (Segment segment : sealed) {
-            if (filesUncertain) {
+            if (leftovers != CrashLeftovers.NONE) {
                 files.add(segment.file());
                 files.addAll(segment.indexes().files());
             } else {
                 segment.addUnflushed(files);
             }
         }
-        if (!sealed.contains(active) && (filesUncertain || !active.isFlushed())) {
+        if (!sealed.contains(active) && (leftovers != CrashLeftovers.NONE || !active.isFlushed())) {
             files.add(active.file());
         }
         return files;
     }
 
     private void flushNewNames(Disk disk) {
-        if (identityChanged) {
-            identityChanged = false;
+        if (dirty.remove(Dirty.TOPIC_ID)) {
             roundOperations++;
             log.context.flushQueue().submit(this::flushIdentity, this::onOperation);
         }
-        if (directoryChanged) {
-            directoryChanged = false;
+        if (dirty.remove(Dirty.PARTITION_DIRECTORY)) {
             roundOperations++;
             disk.flushDirectory(log.directory, this::onOperation);
         }
-        if (parentChanged) {
-            parentChanged = false;
+        if (dirty.remove(Dirty.LOG_DIRECTORY)) {
             roundOperations++;
             disk.flushDirectory(log.context.health().directory(), this::onOperation);
         }
@@ -405,21 +417,23 @@ final class FlushTracker {
 
     private void onFlushed() {
         state = State.IDLE;
-        log.context.flushes().record(log.context.clock().nanoTime() - roundStartNanos);
-        namesUncertain = false;
+        log.context.flushes().record(log.context.clock().nanoTime() - round.startNanos());
+        if (leftovers == CrashLeftovers.FILES_AND_SNAPSHOT_NAMES) {
+            leftovers = CrashLeftovers.FILES;
+        }
         // If the log was truncated during the round, the flushed records may be gone, so another round is needed.
-        boolean counts = roundTruncations == log.truncations;
-        if (!counts) {
+        boolean isValid = round.truncations() == log.truncations;
+        if (!isValid) {
             log.context.probes().hit("log.flush.outdated");
         } else {
-            filesUncertain = false;
-            sealed.removeAll(roundSealed);
-            inventory.onFlushed(roundBaseOffset);
-            if (log.offsets.advanceFlushedEnd(roundEndOffset)) {
+            leftovers = CrashLeftovers.NONE;
+            sealed.removeAll(round.sealed());
+            inventory.onFlushed(round.activeBaseOffset());
+            if (log.offsets.advanceFlushedEnd(round.endOffset())) {
                 onFlushed.run();
             }
         }
-        if ((again || !counts) && !held && state == State.IDLE) {
+        if ((isRequested || !isValid) && !isPaused && state == State.IDLE) {
             begin();
         }
         writeMetadata();
@@ -520,7 +534,7 @@ final class FlushTracker {
             return;
         }
         onClosed = closed;
-        held = false;
+        isPaused = false;
         inventory.onClosing();
         request();
     }

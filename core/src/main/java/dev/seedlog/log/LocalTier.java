@@ -115,7 +115,7 @@ public final class LocalTier {
         if (offset > log.gapsBelow()) {
             return true;
         }
-        BatchPosition last = log.batchAt(offset - 1);
+        BatchPosition last = log.lookup().batchAt(offset - 1);
         if (last != null) {
             last.region().release();
         }

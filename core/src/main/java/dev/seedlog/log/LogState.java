@@ -54,7 +54,7 @@ final class LogState implements LogView {
     @Nullable OngoingCompaction compaction;
     /** The index rebuild in progress, or null. */
     @Nullable IndexRebuild indexRebuild;
-    /** See {@link PartitionLog#setFullyReplicated}. */
+    /** See {@link LogCleanup#setFullyReplicated}. */
     boolean isFullyReplicated = true;
     boolean closed;
 

@@ -19,6 +19,9 @@ final class LogStorage {
     final Retention retention;
     final LogTruncation truncation;
     final LogReader reader;
+    final LogLookup lookup;
+    final LogCheckpointing checkpointing;
+    final LogCleanup cleanup;
     final CompactableLog compactable;
     private final DelayedDeletes deletes;
     @LateInit
@@ -35,6 +38,9 @@ final class LogStorage {
         this.retention = new Retention(state, flushes, appender, deletes, () -> !isAppendable());
         this.truncation = new LogTruncation(state, flushes, appender, retention, this::onTruncated);
         this.reader = new LogReader(state, this::onReadable);
+        this.lookup = new LogLookup(this);
+        this.checkpointing = new LogCheckpointing(this);
+        this.cleanup = new LogCleanup(this);
         this.compactable = new CompactableStorage(this);
         state.corruption.listen(() -> listener.onCorruptionSuspected(log), this::onCorruptionChanged);
     }
@@ -70,6 +76,11 @@ final class LogStorage {
     /** Whether no truncation is pending. */
     boolean isAppendable() {
         return !truncation.isPending();
+    }
+
+    /** See {@link PartitionLog#lastStableOffset}. */
+    long lastStableOffset() {
+        return isAppendable() ? state.lastStableOffset() : state.offsets.start();
     }
 
     /** See {@link PartitionLog#allowGapsBelow}. */

@@ -1,11 +1,8 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.Invariant;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.DiskDone;
-import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.LogExtent;
@@ -15,16 +12,11 @@ import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.log.file.LogOffsets;
-import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.producer.ProducerStateManager;
-import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.DirectorySpace;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one partition: record batches in offset order, stored in a sequence of segment files. A log is confined to
@@ -216,41 +208,6 @@ public final class PartitionLog {
     }
 
     /**
-     * The first batch that has a record with this timestamp or a later one. The search starts at {@code
-     * fromOffset}, or at the log start if that is higher. The caller searches the batch for the record. If the record
-     * is below the log start, the caller searches again after the batch.
-     */
-    public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
-        return log.search(
-                () -> storage.reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.offsets.start())));
-    }
-
-    /** The first batch that has the log's largest timestamp. */
-    public @Nullable BatchPosition batchOfMaxTimestamp() {
-        return log.search(storage.reader::batchOfMaxTimestamp);
-    }
-
-    /** The batch with this offset or, after a compaction, the next one; null if the log has none. */
-    public @Nullable BatchPosition batchAt(long offset) {
-        return log.search(() -> storage.reader.batchAt(offset));
-    }
-
-    /**
-     * The aborted transactions in the range of a read.
-     *
-     * @param fromOffset the start of the read
-     * @param sizeBytes the number of bytes that the read returned
-     */
-    public List<AbortedTransaction> abortedTransactionsOfRead(long fromOffset, int sizeBytes) {
-        return log.search(() -> storage.reader.abortedTransactions(fromOffset, sizeBytes, lastStableOffset()));
-    }
-
-    /** The aborted transactions that have records between {@code fromOffset} and {@code upperBound}. */
-    public List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound) {
-        return log.search(() -> storage.reader.abortedTransactions(fromOffset, upperBound));
-    }
-
-    /**
      * Removes all records at or above {@code offset}, including the entire batch that contains the offset.
      * {@link #logEndOffset} then returns the actual end offset. The append queue must be empty. If anything was
      * removed, appends must wait for {@link PartitionLog.Listener#onAppendable}. Records that may have been committed
@@ -296,21 +253,6 @@ public final class PartitionLog {
         }
         storage.retention.deleteBefore(offset, cause);
         return true;
-    }
-
-    /**
-     * Applies retention by time and size. The log start offset advances immediately, and files are deleted later.
-     *
-     * @return the number of segments that will be deleted
-     */
-    public int applyRetention() {
-        return storage.retention.apply();
-    }
-
-    /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
-    public void expireProducers() {
-        // An idle producer is forgotten after producer.id.expiration.ms.
-        log.producers.expire(log.context.clock().nanoTime(), Nanos.ofMillis(log.config.producerIdExpirationMs()));
     }
 
     /** Flushes everything written so far, then notifies the listener. Requests made during a flush are coalesced. */
@@ -362,12 +304,27 @@ public final class PartitionLog {
      * because the open transactions are not known until the producer state is rebuilt.
      */
     public long lastStableOffset() {
-        return isAppendable() ? log.lastStableOffset() : log.offsets.start();
+        return storage.lastStableOffset();
     }
 
     /** The first offset that may be read from the local segments. */
     public long logStartOffset() {
         return log.offsets.start();
+    }
+
+    /** Finds batches by offset or timestamp, and aborted transactions by offset range. */
+    public LogLookup lookup() {
+        return storage.lookup;
+    }
+
+    /** Provides and persists the facts about a log that recovery reads after a restart. */
+    public LogCheckpointing checkpointing() {
+        return storage.checkpointing;
+    }
+
+    /** Gives background tasks access to retention, compaction and producer expiration. */
+    public LogCleanup cleanup() {
+        return storage.cleanup;
     }
 
     /** A combined view of the local log and the records in tiered storage. */
@@ -400,15 +357,6 @@ public final class PartitionLog {
         return log.offsets.recoveryPoint();
     }
 
-    /**
-     * Sets whether all replicas are in sync. Tombstones and transaction markers expire only while they are. A replica
-     * that missed a tombstone would keep the deleted key, and a replica that missed an abort marker would treat the
-     * aborted records as part of a later transaction.
-     */
-    public void setFullyReplicated(boolean areAllInSync) {
-        log.isFullyReplicated = areAllInSync;
-    }
-
     /** The current log start offset, log end offset and high watermark, for event reporting. */
     public LogExtent extent() {
         return new LogExtent(log.offsets.start(), log.offsets.end(), log.offsets.highWatermark());
@@ -437,11 +385,6 @@ public final class PartitionLog {
         return log.epochs.endOf(leaderEpoch, log.offsets.end());
     }
 
-    /** See {@link LogView#certainEpochOf}. */
-    public int certainEpochOf(long offset) {
-        return log.certainEpochOf(offset);
-    }
-
     /** The leader epochs of the records. Callers must not change them. */
     public LeaderEpochCache leaderEpochs() {
         return log.epochs;
@@ -468,22 +411,6 @@ public final class PartitionLog {
     /** The topic's id, or {@link Uuid#ZERO} if the directory does not have it. */
     public Uuid topicId() {
         return log.topicId;
-    }
-
-    /**
-     * Stores the topic id, if a power failure has removed the file that had it.
-     *
-     * @throws LogDirectoryOffline if that fails
-     */
-    public void rememberTopicId(Uuid id) {
-        Invariant.check(log.topicId.isZero(), "log-topic-id", log.partition, "the topic id of a log cannot change");
-        try {
-            log.topicId = id;
-            PartitionMetadata.write(log.context.disk(), log.directory, id);
-            storage.flushes.onCreated();
-        } catch (DiskException e) {
-            throw log.context.health().fail("writing the topic id of " + log.directory, e);
-        }
     }
 
     public String directory() {
@@ -531,36 +458,6 @@ public final class PartitionLog {
     /** The number of committed offsets that truncations have quarantined since startup. */
     public long quarantinedCommittedRecords() {
         return log.quarantinedCommittedRecords;
-    }
-
-    /** The offsets for the directory's checkpoints. */
-    public LogOffsets checkpointedOffsets() {
-        return log.checkpointedOffsets();
-    }
-
-    /** The high watermark of {@link #checkpointedOffsets}. */
-    public long checkpointedHighWatermark() {
-        return log.checkpointedHighWatermark();
-    }
-
-    /**
-     * Lowers the log's offset in the cleaner checkpoint to the end of its compacted part, if it is higher. Earlier
-     * truncations must be durable.
-     *
-     * @return false if nothing is written; then {@code done} is not called
-     */
-    public boolean lowerCleanedOffset(DiskDone done) {
-        return log.lowerCleanedOffset(done);
-    }
-
-    /** Persists the current {@link Inventory}. Calls {@code done} immediately if the file is already up to date. */
-    public void updateInventory(DiskDone done) {
-        storage.flushes.inventory().update(done);
-    }
-
-    /** The log cleaner's interface to this log. Valid until the log moves to another log directory. */
-    public CompactableLog forCompaction() {
-        return storage.compactable;
     }
 
     FlushTracker flushes() {

@@ -46,7 +46,7 @@ final class Retention {
         this.truncating = truncating;
     }
 
-    /** See {@link PartitionLog#applyRetention}. */
+    /** See {@link LogCleanup#applyRetention}. */
     int apply() {
         log.context.health().check();
         // Write the queue first, because a busy partition always has queued records.

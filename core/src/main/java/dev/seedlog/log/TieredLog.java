@@ -58,18 +58,18 @@ public final class TieredLog {
     }
 
     /**
-     * Like {@link PartitionLog#batchByTimestamp}, in both tiers.
+     * Like {@link LogLookup#batchByTimestamp}, in both tiers.
      *
      * @throws RemoteLog.NotLoadedException if the result is not known yet
      */
     public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         long from = Math.max(fromOffset, startOffset());
         BatchPosition found = isOnlyRemote(from) ? requireNonNull(remote).batchByTimestamp(timestampMs, from) : null;
-        return found != null ? found : local.batchByTimestamp(timestampMs, from);
+        return found != null ? found : local.lookup().batchByTimestamp(timestampMs, from);
     }
 
     /**
-     * Like {@link PartitionLog#batchOfMaxTimestamp}, in both tiers.
+     * Like {@link LogLookup#batchOfMaxTimestamp}, in both tiers.
      *
      * @throws RemoteLog.NotLoadedException if the result is not known yet
      */
@@ -78,7 +78,7 @@ public final class TieredLog {
         long localMs = local.state().segments.all().stream().mapToLong(Segment::maxTimestampMs).max().orElseThrow();
         BatchPosition found =
                 remoteMs >= 0 && remoteMs >= localMs ? requireNonNull(remote).batchByTimestamp(remoteMs, 0) : null;
-        return found != null ? found : local.batchOfMaxTimestamp();
+        return found != null ? found : local.lookup().batchOfMaxTimestamp();
     }
 
     /** The leader epochs of both tiers, as far as they are known. Callers must not change them. */

@@ -228,7 +228,7 @@ final class DirectoryMove {
         source.add(copy.copy());
         target.add(replica.requireLog());
         // The log may have been truncated since the move began.
-        replica.requireLog().lowerCleanedOffset(failure -> {
+        replica.requireLog().checkpointing().lowerCleanedOffset(failure -> {
             if (failure != null) {
                 target.health().fail("moving " + copy, failure);
             }

@@ -164,7 +164,7 @@ public final class DirectoryMoves {
     void resume(Replica replica, PartitionLog copy) {
         if (copy.topicId().isZero()) {
             // The process was killed while it created the copy.
-            copy.rememberTopicId(replica.topicId());
+            copy.checkpointing().rememberTopicId(replica.topicId());
         }
         begin(replica, directories.of(copy), copy);
     }

@@ -29,7 +29,8 @@ public final class LogMaintenance {
     public LogMaintenance(ReplicaManager replicas, long retentionIntervalMs, long producersIntervalMs, Timers timers) {
         this.replicas = replicas;
         this.retention = new Sweep("log retention", retentionIntervalMs, timers, this::applyRetention);
-        this.producers = new Sweep("producer expiration", producersIntervalMs, timers, PartitionLog::expireProducers);
+        this.producers = new Sweep("producer expiration", producersIntervalMs, timers,
+                log -> log.cleanup().expireProducers());
     }
 
     /** Starts the timers. */
@@ -45,7 +46,7 @@ public final class LogMaintenance {
     }
 
     private void applyRetention(PartitionLog log) {
-        if (log.applyRetention() > 0) {
+        if (log.cleanup().applyRetention() > 0) {
             // Followers and consumers with a fetch session need the new log start offset.
             replicas.onStartMoved(log);
         }

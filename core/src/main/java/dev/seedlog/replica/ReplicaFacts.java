@@ -57,7 +57,7 @@ record ReplicaFacts(int brokerId, LogDirectories directories, IncompleteReplicas
             return false;
         }
         try {
-            BatchPosition last = log.batchAt(log.logEndOffset() - 1);
+            BatchPosition last = log.lookup().batchAt(log.logEndOffset() - 1);
             if (last != null) {
                 last.region().release();
             }

@@ -90,7 +90,7 @@ final class ReplicaLogOpener {
             if (log == null) {
                 log = create(replica, name, partition, copy);
             } else if (log.topicId().isZero()) {
-                log.rememberTopicId(replica.topicId());
+                log.checkpointing().rememberTopicId(replica.topicId());
             }
             if (log == null) {
                 return;

@@ -10,6 +10,7 @@ import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentIndex;
@@ -57,8 +58,10 @@ final class LeaderCatchUp {
 
     final int leaderEpoch;
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
     private final PartitionLog log;
+    private final PartitionObjects objects;
     private final TaskSteps steps;
     private final boolean mayHaveLostRecords;
     private final Runnable onProgress;
@@ -74,13 +77,16 @@ final class LeaderCatchUp {
      *
      * @param onProgress called when {@link #advance} can take its next step
      */
-    LeaderCatchUp(PartitionTier tier, int leaderEpoch, boolean mayHaveLostRecords, Runnable onProgress) {
-        this.tier = tier;
-        this.log = tier.log;
+    LeaderCatchUp(TierContext context, PartitionStores stores, int leaderEpoch, boolean mayHaveLostRecords,
+            Runnable onProgress) {
+        this.context = context;
+        this.stores = stores;
+        this.log = stores.log;
+        this.objects = stores.objects;
         this.leaderEpoch = leaderEpoch;
         this.mayHaveLostRecords = mayHaveLostRecords;
         this.onProgress = onProgress;
-        this.steps = new TaskSteps(tier.context, "find the remote log end offset before leading " + log.partition());
+        this.steps = new TaskSteps(context, "find the remote log end offset before leading " + log.partition());
     }
 
     void start() {
@@ -89,8 +95,8 @@ final class LeaderCatchUp {
             return;
         }
         steps.runIn(MAX_OPTIONAL_WAIT_NANOS, () -> continueWith(State.DONE));
-        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(manifest -> {
-            if (!manifest.isVoid(tier.turnOffEpoch()) && manifest.segments().endOffset() >= minEndToContinue()) {
+        objects.readManifest(BucketLayout.MANIFEST, steps.then(manifest -> {
+            if (!manifest.isVoid(stores.turnOffEpoch()) && manifest.segments().endOffset() >= minEndToContinue()) {
                 steps.cancelScheduled();
                 search();
             } else {
@@ -117,17 +123,17 @@ final class LeaderCatchUp {
     }
 
     private void search() {
-        int generation = tier.context.check.generation();
-        StoredManifest.read(tier.objects, steps, stored -> {
-            PartitionManifest valid = stored.valid(tier.turnOffEpoch());
-            new SegmentSearch(tier, steps, valid, described, found -> tier.context.check.confirm(steps, isPassed -> {
-                if (generation != tier.context.check.generation()) {
+        int generation = context.check.generation();
+        StoredManifest.read(objects, steps, stored -> {
+            PartitionManifest valid = stored.valid(stores.turnOffEpoch());
+            new SegmentSearch(stores, steps, valid, described, found -> context.check.confirm(steps, isPassed -> {
+                if (generation != context.check.generation()) {
                     search();
-                } else if (tier.context.check.hasAllUploads()) {
+                } else if (context.check.hasAllUploads()) {
                     onFound(valid, found);
                 } else {
-                    steps.retryQuietly(new StoreError(StoreError.Kind.REJECTED, tier.context.store.url(),
-                            tier.context.check.problem()), this::search);
+                    steps.retryQuietly(new StoreError(StoreError.Kind.REJECTED, context.store.url(),
+                            context.check.problem()), this::search);
                 }
             })).start();
         });
@@ -139,7 +145,7 @@ final class LeaderCatchUp {
         uploadedEndOffset = uploaded.endOffset();
         if (uploadedEndOffset > log.logEndOffset() && writerEpoch >= leaderEpoch) {
             // Leading now would give new records offsets and leader epochs that uploaded records already use.
-            steps.retryQuietly(tier.laterLeader(writerEpoch, leaderEpoch), this::search);
+            steps.retryQuietly(stores.laterLeader(writerEpoch, leaderEpoch), this::search);
         } else if (uploadedEndOffset < minEndToContinue() || !Lineage.precedes(log, uploaded, writerEpoch)) {
             continueWith(State.DONE);
         } else if (uploadedEndOffset == log.logEndOffset()) {
@@ -157,7 +163,7 @@ final class LeaderCatchUp {
      */
     private boolean isOnlyInManifest(RemoteSegments uploaded, List<ListedObject> listing) {
         List<RemoteSegment> later = uploaded.between(log.logEndOffset(), uploadedEndOffset);
-        return !later.isEmpty() && tier.objects.findBroken(later, listing).size() == later.size();
+        return !later.isEmpty() && objects.findBroken(later, listing).size() == later.size();
     }
 
     /** Returns whether every local record has a verified copy in the object store. */
@@ -165,8 +171,8 @@ final class LeaderCatchUp {
         List<RemoteSegment> needed = uploaded.between(log.logStartOffset(), log.logEndOffset());
         return uploaded.startOffset() <= log.logStartOffset()
                 && Lineage.endsWith(log, log.logEndOffset(), uploaded.epochOf(log.logEndOffset() - 1))
-                && tier.objects.findBroken(needed, listing).isEmpty()
-                && tier.objects.findUnverified(needed, listing).isEmpty();
+                && objects.findBroken(needed, listing).isEmpty()
+                && objects.findUnverified(needed, listing).isEmpty();
     }
 
     private void readLast(RemoteSegments uploaded, State next) {
@@ -175,7 +181,7 @@ final class LeaderCatchUp {
             continueWith(next);
             return;
         }
-        tier.objects.readIndex(segment, steps.then(index -> {
+        objects.readIndex(segment, steps.then(index -> {
             last = index;
             continueWith(next);
         }, error -> {
@@ -210,7 +216,7 @@ final class LeaderCatchUp {
         }
         if (state == State.RESTARTING && log.isAppendable()) {
             state = State.INSTALLING;
-            tier.setReliesOnStore(true);
+            stores.setReliesOnStore(true);
             log.truncateFullyAndStartAt(uploadedEndOffset);
         } else if (state == State.INSTALLING) {
             state = State.FLUSHING;

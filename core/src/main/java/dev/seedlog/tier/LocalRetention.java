@@ -7,11 +7,15 @@ import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +35,15 @@ final class LocalRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);
     private static final int INTERVALS_FOR_LEADER = 4;
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final SegmentHealth health;
+    /** Supplies the manifest while this replica is the leader, and null while it is a follower. */
+    private final Supplier<@Nullable ManifestOwner> leaderManifest;
+    private final Runnable onDeleted;
+    private final PartitionLog log;
+    private final LocalTier local;
+    private final PartitionObjects objects;
     private final TaskSteps steps;
     private boolean isRunning;
     private @Nullable RemoteSegment suspect;
@@ -40,9 +52,24 @@ final class LocalRetention {
     private @Nullable RemoteSegment unverified;
     private long verifyAtNanos;
 
-    LocalRetention(PartitionTier tier) {
-        this.tier = tier;
-        this.steps = new TaskSteps(tier.context, "confirm an upload");
+    LocalRetention(TierContext context, PartitionStores stores, SegmentHealth health,
+            Supplier<@Nullable ManifestOwner> leaderManifest, Runnable onDeleted) {
+        this.context = context;
+        this.stores = stores;
+        this.health = health;
+        this.leaderManifest = leaderManifest;
+        this.onDeleted = onDeleted;
+        this.log = stores.log;
+        this.local = stores.local;
+        this.objects = stores.objects;
+        this.steps = new TaskSteps(context, "confirm an upload");
+    }
+
+    /** Returns the manifest's segments if this replica has claimed the manifest as leader, or null otherwise. */
+    private @Nullable RemoteSegments claimedSegments() {
+        ManifestOwner owner = leaderManifest.get();
+        PartitionManifest claimed = owner == null ? null : owner.claimed();
+        return claimed == null ? null : claimed.segments();
     }
 
     boolean isFailing() {
@@ -69,16 +96,16 @@ final class LocalRetention {
     }
 
     private void begin() {
-        if (!mayDeleteBelow(tier.local.isUsable() ? expiredEnd() : 0)) {
+        if (!mayDeleteBelow(local.isUsable() ? expiredEnd() : 0)) {
             end();
             return;
         }
         isRunning = true;
-        if (tier.isLeader()) {
-            confirm(tier.claimedSegments());
+        if (leaderManifest.get() != null) {
+            confirm(claimedSegments());
             return;
         }
-        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
+        objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
                 // The leader has not written the manifest yet.
                 end();
@@ -89,7 +116,7 @@ final class LocalRetention {
     }
 
     private void onManifest(PartitionManifest manifest) {
-        confirm(manifest.isVoid(tier.turnOffEpoch()) ? null : manifest.segments());
+        confirm(manifest.isVoid(stores.turnOffEpoch()) ? null : manifest.segments());
     }
 
     /**
@@ -97,14 +124,14 @@ final class LocalRetention {
      * other broker can repair corrupt segments, so they are deleted early and served from remote storage.
      */
     private long expiredEnd() {
-        RemoteSegments claimed = tier.claimedSegments();
-        return Math.max(tier.local.expiredEnd(),
-                claimed != null && tier.isOnlyReplica() ? tier.local.corruptEnd(claimed.endOffset()) : 0);
+        RemoteSegments claimed = claimedSegments();
+        return Math.max(local.expiredEnd(),
+                claimed != null && stores.isOnlyReplica() ? local.corruptEnd(claimed.endOffset()) : 0);
     }
 
     private boolean mayDeleteBelow(long offset) {
-        return offset > tier.log.logStartOffset() && tier.log.config().tiering().copies()
-                && tier.context.check.isPassed();
+        return offset > log.logStartOffset() && log.config().tiering().copies()
+                && context.check.isPassed();
     }
 
     private void confirm(@Nullable RemoteSegments uploaded) {
@@ -114,12 +141,12 @@ final class LocalRetention {
             end();
             return;
         }
-        List<RemoteSegment> needed = requireNonNull(uploaded).between(tier.log.logStartOffset(), endOffset);
-        int generation = tier.context.check.generation();
-        tier.objects.list(needed.get(0).baseOffset(), endOffset, steps.then(listing -> {
+        List<RemoteSegment> needed = requireNonNull(uploaded).between(log.logStartOffset(), endOffset);
+        int generation = context.check.generation();
+        objects.list(needed.get(0).baseOffset(), endOffset, steps.then(listing -> {
             steps.succeeded();
             long intactEnd = Math.min(endOffset, firstBrokenOffset(needed, listing));
-            RemoteSegment next = tier.objects.findUnverified(needed, listing).stream()
+            RemoteSegment next = objects.findUnverified(needed, listing).stream()
                     .filter(segment -> segment.baseOffset() < intactEnd).findFirst().orElse(null);
             if (next == null) {
                 deleteAfterCheck(uploaded, intactEnd, generation, this::end);
@@ -138,8 +165,8 @@ final class LocalRetention {
             next.run();
             return;
         }
-        tier.context.check.confirm(steps, isPassed -> {
-            if (isPassed && generation == tier.context.check.generation()) {
+        context.check.confirm(steps, isPassed -> {
+            if (isPassed && generation == context.check.generation()) {
                 deleteBelow(deletableEnd(uploaded, maxOffset), uploaded);
                 next.run();
             } else {
@@ -149,25 +176,25 @@ final class LocalRetention {
     }
 
     private void verify(RemoteSegment segment) {
-        TierSettings settings = tier.context.settings;
+        TierSettings settings = context.settings;
         if (!segment.equals(unverified)) {
             // A follower that had to verify the previous segment itself does not wait for the leader again.
-            boolean waits = !tier.isLeader() && verification == null;
+            boolean waits = leaderManifest.get() == null && verification == null;
             unverified = segment;
-            verifyAtNanos = tier.context.nowNanos() + (waits ? INTERVALS_FOR_LEADER * settings.intervalNanos() : 0);
+            verifyAtNanos = context.nowNanos() + (waits ? INTERVALS_FOR_LEADER * settings.intervalNanos() : 0);
         }
-        if (verifyAtNanos - tier.context.nowNanos() > 0) {
+        if (verifyAtNanos - context.nowNanos() > 0) {
             end();
             return;
         }
-        verification = new ObjectVerification(tier, segment, steps.then(version -> {
-            tier.onIntact(segment);
+        verification = new ObjectVerification(context, objects, segment, steps.then(version -> {
+            health.onIntact(segment);
             begin();
         }, error -> {
             // A missing object is handled by the next object listing.
             if (error.kind() == StoreError.Kind.CORRUPT) {
-                verifyAtNanos = tier.context.nowNanos() + settings.sweepIntervalNanos();
-                tier.onBroken(segment, error);
+                verifyAtNanos = context.nowNanos() + settings.sweepIntervalNanos();
+                health.onBroken(segment, error);
             }
             end();
         }));
@@ -179,19 +206,19 @@ final class LocalRetention {
      * {@code uploaded}, or 0 if there are no such segments.
      */
     private long deletableEnd(RemoteSegments uploaded, long maxOffset) {
-        if (!tier.local.isUsable()) {
+        if (!local.isUsable()) {
             return 0;
         }
-        long endOffset = tier.local.segmentBaseOf(Math.min(Math.min(maxOffset, expiredEnd()),
-                Math.min(uploaded.endOffset(), tier.log.highWatermark())));
-        return Lineage.endsWith(tier.log, endOffset, uploaded.epochOf(endOffset - 1)) ? endOffset : 0;
+        long endOffset = local.segmentBaseOf(Math.min(Math.min(maxOffset, expiredEnd()),
+                Math.min(uploaded.endOffset(), log.highWatermark())));
+        return Lineage.endsWith(log, endOffset, uploaded.epochOf(endOffset - 1)) ? endOffset : 0;
     }
 
     private long firstBrokenOffset(List<RemoteSegment> needed, List<ListedObject> listing) {
-        for (var broken : tier.objects.findBroken(needed, listing).entrySet()) {
+        for (var broken : objects.findBroken(needed, listing).entrySet()) {
             // Report only the second occurrence: the leader may have removed the segment after we read the manifest.
             if (broken.getKey().equals(suspect)) {
-                tier.onBroken(broken.getKey(), broken.getValue());
+                health.onBroken(broken.getKey(), broken.getValue());
             }
             suspect = broken.getKey();
             return suspect.baseOffset();
@@ -201,13 +228,14 @@ final class LocalRetention {
 
     private void deleteBelow(long offset, RemoteSegments uploaded) {
         if (mayDeleteBelow(offset)) {
-            Invariant.check(offset <= uploaded.endOffset(), "tier-local-uploaded", tier.log.partition(),
+            Invariant.check(offset <= uploaded.endOffset(), "tier-local-uploaded", log.partition(),
                     "the local records below %d are deleted, and the uploads end at %d", offset, uploaded.endOffset());
-            tier.context.env.probes().hit("tier.local.deleted");
-            tier.context.env.probes().report(LOG,
-                    new TierEvent.DeletedLocally(tier.log.partition(), tier.log.logStartOffset(), offset - 1));
-            tier.setReliesOnStore(true);
-            tier.deleteLocallyBefore(offset, DeletionCause.UPLOADED);
+            context.env.probes().hit("tier.local.deleted");
+            context.env.probes().report(LOG,
+                    new TierEvent.DeletedLocally(log.partition(), log.logStartOffset(), offset - 1));
+            stores.setReliesOnStore(true);
+            log.deleteRecordsBefore(offset, DeletionCause.UPLOADED);
+            onDeleted.run();
         }
     }
 

@@ -8,11 +8,14 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentName;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -60,7 +63,11 @@ final class ManifestOwner {
     private record Deletion(long belowOffset, String reason) {
     }
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final StartOffsets startOffsets;
+    private final PartitionLog log;
+    private final PartitionObjects objects;
     private final int leaderEpoch;
     private final Runnable onChanged;
     private final TaskSteps steps;
@@ -91,12 +98,17 @@ final class ManifestOwner {
      *
      * @param onChanged called when the segment list, the claim or the pending segment may have changed
      */
-    ManifestOwner(PartitionTier tier, int leaderEpoch, Runnable onChanged) {
-        this.tier = tier;
+    ManifestOwner(TierContext context, PartitionStores stores, StartOffsets startOffsets, int leaderEpoch,
+            Runnable onChanged) {
+        this.context = context;
+        this.stores = stores;
+        this.startOffsets = startOffsets;
+        this.log = stores.log;
+        this.objects = stores.objects;
         this.leaderEpoch = leaderEpoch;
         this.onChanged = onChanged;
-        this.steps = new TaskSteps(tier.context, "update a manifest");
-        this.probes = tier.context.env.probes();
+        this.steps = new TaskSteps(context, "update a manifest");
+        this.probes = context.env.probes();
     }
 
     /** Returns the manifest used to serve reads, which may have gaps, or null if it is not loaded. */
@@ -109,7 +121,7 @@ final class ManifestOwner {
      * otherwise. The leader may upload or delete segments only while the result is not null.
      */
     @Nullable PartitionManifest claimed() {
-        return (state == State.CLAIMED || state == State.UPDATING) && tier.context.check.isPassed() ? current : null;
+        return (state == State.CLAIMED || state == State.UPDATING) && context.check.isPassed() ? current : null;
     }
 
     /**
@@ -155,6 +167,29 @@ final class ManifestOwner {
         read();
     }
 
+    /** Returns the offset ranges that this leader can find in neither local nor remote storage. */
+    List<RemoteSegments.Gap> gaps() {
+        PartitionManifest manifest = current();
+        return manifest == null ? List.of() : manifest.segments().gapsBelow(log.logStartOffset());
+    }
+
+    /** Reports that the partition has {@link #gaps} even though the object store is confirmed to be the cluster's. */
+    private void onGap() {
+        context.env.probes().hit("tier.manifest.gap");
+        context.logFailure("serve all records of " + log.partition(),
+                new StoreError(StoreError.Kind.NOT_FOUND, objects.url(), describeGaps()));
+    }
+
+    /** Describes the {@link #gaps}, of which there must be at least one, and the remedy. */
+    String describeGaps() {
+        List<RemoteSegments.Gap> gaps = gaps();
+        return "the offsets " + gaps.get(0).fromOffset() + " to " + (gaps.get(0).toOffset() - 1)
+                + (gaps.size() > 1 ? " and later ones" : "") + " are in neither tier, so uploads are paused; copy their"
+                + " objects back, or delete all records up to the end of the gap with seedlog topic trim "
+                + log.partition().topic() + " -p " + log.partition().partition() + " --before "
+                + gaps.get(gaps.size() - 1).toOffset();
+    }
+
     void stop() {
         steps.stop();
     }
@@ -176,8 +211,8 @@ final class ManifestOwner {
     }
 
     private void read() {
-        readGeneration = tier.context.check.generation();
-        StoredManifest.read(tier.objects, steps, this::onRead);
+        readGeneration = context.check.generation();
+        StoredManifest.read(objects, steps, this::onRead);
     }
 
     private void onRead(StoredManifest stored) {
@@ -188,10 +223,10 @@ final class ManifestOwner {
             return;
         }
         state = State.CLAIMING;
-        PartitionManifest valid = stored.valid(tier.turnOffEpoch());
+        PartitionManifest valid = stored.valid(stores.turnOffEpoch());
         PartitionManifest agreed = valid == null ? null
-                : valid.with(valid.segments().cutAt(Lineage.agreedEnd(tier.log, valid)))
-                        .deleteBelow(tier.deletedBelow());
+                : valid.with(valid.segments().cutAt(Lineage.agreedEnd(log, valid)))
+                        .deleteBelow(startOffsets.deletedBelow());
         if (stored.leaderEpoch() > leaderEpoch) {
             onFenced(stored.leaderEpoch());
         } else if (agreed == null || hasGap(agreed)) {
@@ -204,8 +239,8 @@ final class ManifestOwner {
 
     /** Checks the object store's identity after a read, and reads again if the wrong store may have responded. */
     private void confirmRead(Consumer<Boolean> onResult) {
-        tier.context.check.confirm(steps, isPassed -> {
-            if (readGeneration == tier.context.check.generation()) {
+        context.check.confirm(steps, isPassed -> {
+            if (readGeneration == context.check.generation()) {
                 onResult.accept(isPassed);
             } else {
                 read();
@@ -214,31 +249,32 @@ final class ManifestOwner {
     }
 
     private boolean hasGap(PartitionManifest manifest) {
-        return !manifest.segments().gapsBelow(tier.log.logStartOffset()).isEmpty();
+        return !manifest.segments().gapsBelow(log.logStartOffset()).isEmpty();
     }
 
     private void onFenced(int laterEpoch) {
         probes.hit("tier.manifest.fenced");
         serve(null);
         // A metadata update usually ends this broker's leadership before the next attempt.
-        steps.retryQuietly(tier.laterLeader(laterEpoch, leaderEpoch), this::read);
+        steps.retryQuietly(stores.laterLeader(laterEpoch, leaderEpoch), this::read);
     }
 
     /** Rebuilds an unusable manifest. {@code agreed} is the part of the stored manifest that can still be trusted. */
     private void rebuild(StoredManifest stored, @Nullable PartitionManifest agreed) {
-        new SegmentSearch(tier, steps, agreed, described, found -> {
+        new SegmentSearch(stores, steps, agreed, described, found -> {
             if (found.maxLeaderEpoch() > leaderEpoch) {
                 onFenced(found.maxLeaderEpoch());
-            } else if (agreed == null && found.isEmpty() && tier.restoredOffset() > 0) {
+            } else if (agreed == null && found.isEmpty() && stores.restoredOffset() > 0) {
                 // The restore tool writes this object only after it has created the topic.
                 steps.retryQuietly(new StoreError(StoreError.Kind.NOT_FOUND,
-                        tier.objects.url() + "/" + BucketLayout.RESTORED,
+                        objects.url() + "/" + BucketLayout.RESTORED,
                         "the topic is waiting for this object; run seedlog tier restore again if the restore was"
                                 + " interrupted"),
                         this::read);
             } else {
                 confirmRead(isPassed -> {
-                    serve(new ManifestRebuild(tier, stored, agreed, found).toManifest(isPassed));
+                    serve(new ManifestRebuild(context, stores, startOffsets, stored, agreed,
+                            found).toManifest(isPassed));
                     claim(stored, isPassed);
                 });
             }
@@ -261,9 +297,9 @@ final class ManifestOwner {
         } else if (hasGap(fitted.deleteBelow(deletion.belowOffset))) {
             steps.succeeded();
             state = State.GAP;
-            tier.onGap();
+            onGap();
         } else {
-            reportCut(stored.valid(tier.turnOffEpoch()));
+            reportCut(stored.valid(stores.turnOffEpoch()));
             unchanged = stored.unchanged();
             write();
         }
@@ -271,11 +307,11 @@ final class ManifestOwner {
 
     private void reportCut(@Nullable PartitionManifest stored) {
         if (stored != null && !stored.segments().all().isEmpty()) {
-            long agreedEnd = Math.max(Lineage.agreedEnd(tier.log, stored), stored.segments().startOffset());
+            long agreedEnd = Math.max(Lineage.agreedEnd(log, stored), stored.segments().startOffset());
             if (agreedEnd < stored.segments().endOffset()) {
                 probes.hit("tier.manifest.cut");
-                probes.report(LOG, new TierEvent.CutManifest(tier.log.partition(), agreedEnd,
-                        stored.segments().endOffset() - 1, tier.objects.url()));
+                probes.report(LOG, new TierEvent.CutManifest(log.partition(), agreedEnd,
+                        stored.segments().endOffset() - 1, objects.url()));
             }
         }
     }
@@ -292,7 +328,7 @@ final class ManifestOwner {
             return;
         }
         PartitionManifest wanted = wanted();
-        if (!wanted.equals(current) || !wanted.topic().equals(tier.describeTopic())) {
+        if (!wanted.equals(current) || !wanted.topic().equals(stores.describeTopic())) {
             state = State.UPDATING;
             write();
         } else if (pending != null) {
@@ -307,8 +343,8 @@ final class ManifestOwner {
     }
 
     private void write() {
-        if (tier.context.check.isPassed()) {
-            put(wanted().next(tier.describeTopic(), leaderEpoch), pending);
+        if (context.check.isPassed()) {
+            put(wanted().next(stores.describeTopic(), leaderEpoch), pending);
         } else {
             claimAgain();
         }
@@ -320,14 +356,14 @@ final class ManifestOwner {
     }
 
     private void put(PartitionManifest next, @Nullable RemoteSegments published) {
-        TopicPartition partition = tier.log.partition();
+        TopicPartition partition = log.partition();
         long orderedBelow = Math.max(requireNonNull(current).deletedBelow(), deletion.belowOffset);
         Invariant.check(next.deletedBelow() <= orderedBelow, "tier-deletion-ordered", partition,
                 "the manifest deletes the records below %d, but deletion was only requested below %d",
                 next.deletedBelow(), orderedBelow);
         Invariant.check(next.segments().gapsBelow(0).isEmpty(), "tier-manifest-contiguous", partition,
                 "the manifest has a gap");
-        tier.objects.writeManifest(next, unchanged, steps.then(version -> onWritten(next, published, version),
+        objects.writeManifest(next, unchanged, steps.then(version -> onWritten(next, published, version),
                 error -> {
                     if (error.kind() == StoreError.Kind.CONDITION_FAILED) {
                         probes.hit("tier.manifest.conflict");
@@ -341,7 +377,7 @@ final class ManifestOwner {
     private void onWritten(PartitionManifest written, @Nullable RemoteSegments published, String version) {
         RemoteSegments before = requireNonNull(current).segments();
         RemoteSegments after = written.segments();
-        TopicPartition partition = tier.log.partition();
+        TopicPartition partition = log.partition();
         if (state == State.CLAIMING) {
             probes.hit("tier.manifest.claimed");
             probes.report(LOG,

@@ -33,42 +33,45 @@ import org.slf4j.LoggerFactory;
  *
  * @param agreed the part of the stored manifest that matches the local log, or null if there is no valid manifest
  */
-record ManifestRebuild(PartitionTier tier, StoredManifest stored, @Nullable PartitionManifest agreed,
+record ManifestRebuild(TierContext context, PartitionStores stores, StartOffsets startOffsets, StoredManifest stored,
+        @Nullable PartitionManifest agreed,
         SegmentSearch.Result found) {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestRebuild.class);
 
     /** Returns the rebuilt manifest, which may have gaps. */
     PartitionManifest toManifest(boolean isStoreChecked) {
         RemoteSegments chain =
-                found.chain().build(tier.log, agreed == null ? tier.deletedBelow() : agreed.deletedBelow());
-        RemoteSegments joined = chain.afterGapsBelow(tier.log.logStartOffset());
-        long knownStart = Math.max(tier.lastStartOffset(), agreed == null ? 0 : agreed.segments().startOffset());
+                found.chain().build(stores.log, agreed == null ? startOffsets.deletedBelow() : agreed.deletedBelow());
+        RemoteSegments joined = chain.afterGapsBelow(stores.log.logStartOffset());
+        long knownStart = Math.max(Math.min(startOffsets.lastSeen(), stores.log.logStartOffset()), agreed == null ? 0
+                : agreed.segments().startOffset());
         boolean hasEarlier = chain.all().size() > joined.all().size();
         boolean isGap = joined.startOffset() > Math.max(chain.startOffset(), knownStart) && (!isStoreChecked
-                || tier.reliesOnStore() && (agreed != null || hasEarlier || stored.isMissing() && found.isEmpty()));
+                || stores.reliesOnStore() && (agreed != null || hasEarlier || stored.isMissing() && found.isEmpty()));
         RemoteSegments segments = isGap ? chain.startingAt(knownStart) : joined;
         if (isStoreChecked && !isGap && (agreed == null || !segments.equals(agreed.segments()))) {
             report(segments, hasEarlier);
         }
         long quarantinedBelow = segments.startOffset() > chain.startOffset() ? segments.startOffset()
                 : agreed == null || agreed.deletedBelow() == 0 ? 0 : agreed.quarantinedBelow();
-        return new PartitionManifest(tier.describeTopic(), tier.log.partition().partition(), stored.leaderEpoch(),
-                stored.sequence(tier.context.random), false, quarantinedBelow, segments);
+        return new PartitionManifest(stores.describeTopic(), stores.log.partition().partition(), stored.leaderEpoch(),
+                stored.sequence(context.random), false, quarantinedBelow, segments);
     }
 
     private void report(RemoteSegments segments, boolean hasEarlier) {
-        Probes probes = tier.context.env.probes();
+        Probes probes = context.env.probes();
         if (found.maxLeaderEpoch() >= 0) {
             String state = stored.isMissing() ? "missing" : stored.decoded() == null ? "corrupt" : "out of date";
             probes.hit("tier.manifest.rebuilt");
-            probes.report(LOG, new TierEvent.RebuiltManifest(tier.log.partition(),
-                    tier.objects.url() + "/" + BucketLayout.MANIFEST + " is " + state, segments.startOffset(),
+            probes.report(LOG, new TierEvent.RebuiltManifest(stores.log.partition(),
+                    stores.objects.url() + "/" + BucketLayout.MANIFEST + " is " + state, segments.startOffset(),
                     segments.endOffset()));
         }
         if (hasEarlier) {
             probes.hit("tier.objects.quarantined");
             probes.report(LOG,
-                    new TierEvent.QuarantinedObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
+                    new TierEvent.QuarantinedObjects(stores.log.partition(), segments.startOffset(),
+                            stores.objects.url()));
         }
     }
 }

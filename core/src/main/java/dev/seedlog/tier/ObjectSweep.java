@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.SegmentName;
 import java.util.ArrayDeque;
@@ -25,7 +28,12 @@ import java.util.List;
 final class ObjectSweep {
     private static final long NOTHING = -1;
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final SegmentHealth health;
+    private final PartitionLog log;
+    private final LocalTier local;
+    private final PartitionObjects objects;
     private final ManifestOwner manifest;
     private final Uploader uploader;
     private final TaskSteps steps;
@@ -37,11 +45,17 @@ final class ObjectSweep {
     /** The highest end offset of the orphaned segments that can be deleted once uploads have reached this offset. */
     private long uncoveredEndOffset;
 
-    ObjectSweep(PartitionTier tier, ManifestOwner manifest, Uploader uploader) {
-        this.tier = tier;
+    ObjectSweep(TierContext context, PartitionStores stores, SegmentHealth health, ManifestOwner manifest,
+            Uploader uploader) {
+        this.context = context;
+        this.stores = stores;
+        this.health = health;
+        this.log = stores.log;
+        this.local = stores.local;
+        this.objects = stores.objects;
         this.manifest = manifest;
         this.uploader = uploader;
-        this.steps = new TaskSteps(tier.context, "delete unlisted objects");
+        this.steps = new TaskSteps(context, "delete unlisted objects");
     }
 
     /** Requests a sweep of the segments with a base offset below {@code belowOffset}. {@link #advance} starts it. */
@@ -65,13 +79,13 @@ final class ObjectSweep {
     /** Starts a requested sweep, if the manifest is claimed. */
     void advance() {
         PartitionManifest claimed = manifest.claimed();
-        if (claimed == null || isRunning || manifest.isPublishing() || !tier.local.isUsable()) {
+        if (claimed == null || isRunning || manifest.isPublishing() || !local.isUsable()) {
             return;
         }
         if (uncoveredEndOffset > claimed.segments().endOffset()) {
-            if (tier.log.config().tiering().copies()
-                    && tier.local.segmentBaseOf(Long.MAX_VALUE) < uncoveredEndOffset) {
-                tier.local.roll();
+            if (log.config().tiering().copies()
+                    && local.segmentBaseOf(Long.MAX_VALUE) < uncoveredEndOffset) {
+                local.roll();
             }
         } else if (uncoveredEndOffset > 0) {
             request(uncoveredEndOffset);
@@ -99,9 +113,9 @@ final class ObjectSweep {
             uploader.setPaused(false);
             list(belowOffset);
         };
-        tier.objects.store().abortUploads(tier.objects.key(""), steps.then(aborted -> next.run(), error -> {
+        objects.store().abortUploads(objects.key(""), steps.then(aborted -> next.run(), error -> {
             // Missing permission to abort uploads must not stop the rest of the sweep.
-            tier.context.logFailure("abort unfinished uploads", error);
+            context.logFailure("abort unfinished uploads", error);
             next.run();
         }));
     }
@@ -109,12 +123,12 @@ final class ObjectSweep {
     private void list(long belowOffset) {
         PartitionManifest before = manifest.current();
         List<RemoteSegment> expected = before == null ? List.of() : before.segments().between(0, belowOffset);
-        tier.objects.list(0, belowOffset, steps.thenOrRetry(listing -> {
+        objects.list(0, belowOffset, steps.thenOrRetry(listing -> {
             // Corruption that an object listing cannot reveal is detected only while the leader has a local copy.
-            expected.stream().filter(each -> each.endOffset() <= tier.log.logStartOffset()).forEach(tier::onIntact);
-            hasBrokenSegments = tier.hasBrokenSegment();
+            expected.stream().filter(each -> each.endOffset() <= log.logStartOffset()).forEach(health::onIntact);
+            hasBrokenSegments = health.hasBrokenSegment();
             hasReturnedObjects = false;
-            tier.objects.findBroken(expected, listing).forEach(this::onBroken);
+            objects.findBroken(expected, listing).forEach(this::onBroken);
             for (ListedObject object : listing) {
                 SegmentName name = SegmentName.ofKey(object.key());
                 if (name != null && !isInUse(name)) {
@@ -127,14 +141,14 @@ final class ObjectSweep {
     }
 
     private boolean mayRejoin(SegmentName name, PartitionManifest listed) {
-        return name.leaderEpoch() >= tier.turnOffEpoch() && name.endOffset() >= listed.segments().startOffset()
+        return name.leaderEpoch() >= stores.turnOffEpoch() && name.endOffset() >= listed.segments().startOffset()
                 && (hasBrokenSegments || listed.quarantines(name));
     }
 
     private void onBroken(RemoteSegment segment, StoreError error) {
         if (manifest.mayList(segment.name())) {
             hasBrokenSegments = true;
-            tier.onBroken(segment, error);
+            health.onBroken(segment, error);
         }
     }
 
@@ -163,10 +177,10 @@ final class ObjectSweep {
         }
         String key = unlisted.getFirst().key();
         SegmentName name = requireNonNull(SegmentName.ofKey(key));
-        DeletionReason reason = DeletionReason.of(name, requireNonNull(claimed), tier.turnOffEpoch());
-        Invariant.check(reason != null && !isInUse(name), "tier-object-unneeded", tier.log.partition(),
+        DeletionReason reason = DeletionReason.of(name, requireNonNull(claimed), stores.turnOffEpoch());
+        Invariant.check(reason != null && !isInUse(name), "tier-object-unneeded", log.partition(),
                 "an object is deleted without a reason, or while a manifest may list it");
-        tier.context.deleteObject(tier.log.partition(), key, reason, steps.thenOrRetry(deleted -> {
+        context.deleteObject(log.partition(), key, reason, steps.thenOrRetry(deleted -> {
             steps.succeeded();
             unlisted.removeFirst();
             deleteNext();
@@ -177,9 +191,9 @@ final class ObjectSweep {
         if (name.leaderEpoch() > claimed.leaderEpoch() || isInUse(name)) {
             return false;
         }
-        DeletionReason reason = DeletionReason.of(name, claimed, tier.turnOffEpoch());
+        DeletionReason reason = DeletionReason.of(name, claimed, stores.turnOffEpoch());
         if (reason == null && name.endOffset() > claimed.segments().endOffset()
-                && Lineage.endsWith(tier.log, name.endOffset(), name.lastEpoch())) {
+                && Lineage.endsWith(log, name.endOffset(), name.lastEpoch())) {
             uncoveredEndOffset = Math.max(uncoveredEndOffset, name.endOffset());
         }
         return reason == DeletionReason.DUPLICATE ? !hasBrokenSegments : reason != null;

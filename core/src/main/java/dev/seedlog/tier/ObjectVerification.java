@@ -6,6 +6,7 @@ import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.Chunk;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * the size of a multipart upload part. It therefore keeps pace with uploads without needing additional memory.
  */
 final class ObjectVerification {
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionObjects objects;
     private final RemoteSegment segment;
     private final StoreDone<String> done;
     private final TaskSteps steps;
@@ -36,17 +38,18 @@ final class ObjectVerification {
      *
      * @param done fails only if an object is confirmed to be corrupt or missing
      */
-    ObjectVerification(PartitionTier tier, RemoteSegment segment, StoreDone<String> done) {
-        this.tier = tier;
+    ObjectVerification(TierContext context, PartitionObjects objects, RemoteSegment segment, StoreDone<String> done) {
+        this.context = context;
+        this.objects = objects;
         this.segment = segment;
         this.done = done;
-        this.reservation = new HeapReservation(tier.context.env.shards());
-        this.steps = new TaskSteps(tier.context, "verify an upload");
+        this.reservation = new HeapReservation(context.env.shards());
+        this.steps = new TaskSteps(context, "verify an upload");
         this.resume = () -> steps.run(this::start);
     }
 
     void start() {
-        hasSlot = tier.context.uploads.tryAcquire(resume);
+        hasSlot = context.uploads.tryAcquire(resume);
         if (hasSlot) {
             advance();
         }
@@ -58,16 +61,16 @@ final class ObjectVerification {
 
     void stop() {
         steps.stop();
-        tier.context.uploads.cancel(resume);
+        context.uploads.cancel(resume);
         releaseSlot();
     }
 
     private void advance() {
-        if (!tier.context.check.isPassed()) {
+        if (!context.check.isPassed()) {
             releaseSlot();
             steps.retry(this::start);
         } else if (chunks == null) {
-            tier.objects.readIndex(segment, steps.then(index -> {
+            objects.readIndex(segment, steps.then(index -> {
                 chunks = index.chunks();
                 advance();
             }, this::onFailed));
@@ -76,9 +79,9 @@ final class ObjectVerification {
             int count = steps.isFailing() ? 1 : TierSettings.CHUNKS_IN_PART;
             readWithinPart(chunks.subList(verifiedChunks, Math.min(chunks.size(), verifiedChunks + count)));
         } else {
-            tier.objects.store().put(tier.objects.key(segment.name() + BucketLayout.VERIFIED_SUFFIX),
+            objects.store().put(objects.key(segment.name() + BucketLayout.VERIFIED_SUFFIX),
                     BucketLayout.markerContent(), PutCondition.NONE, steps.then(version -> {
-                        tier.context.env.probes().hit("tier.object.verified");
+                        context.env.probes().hit("tier.object.verified");
                         stop();
                         done.onSuccess(version);
                     }, this::onFailed));
@@ -88,7 +91,7 @@ final class ObjectVerification {
     /** Reads as many of the chunks as fit in one upload part. Batches are never split, so a chunk can be any size. */
     private void readWithinPart(List<Chunk> next) {
         long sizeBytes = next.stream().mapToLong(Chunk::sizeBytes).sum();
-        if (sizeBytes <= tier.context.settings.partBytes(tier.objects.store())) {
+        if (sizeBytes <= context.settings.partBytes(objects.store())) {
             read(next);
         } else if (next.size() > 1) {
             readWithinPart(next.subList(0, next.size() - 1));
@@ -102,7 +105,7 @@ final class ObjectVerification {
     private void read(List<Chunk> next) {
         pendingReads = next.size();
         readError = null;
-        next.forEach(chunk -> tier.objects.readChunk(segment, chunk, steps.then(bytes -> onRead(next), error -> {
+        next.forEach(chunk -> objects.readChunk(segment, chunk, steps.then(bytes -> onRead(next), error -> {
             readError = error;
             onRead(next);
         })));
@@ -137,7 +140,7 @@ final class ObjectVerification {
         reservation.lowerTo(0);
         if (hasSlot) {
             hasSlot = false;
-            tier.context.uploads.release();
+            context.uploads.release();
         }
     }
 }

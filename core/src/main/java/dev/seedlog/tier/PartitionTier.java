@@ -11,17 +11,14 @@ import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
-import dev.seedlog.log.TieredMarker;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.tier.bucket.PartitionManifest;
-import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentName;
-import dev.seedlog.tier.bucket.TopicDescription;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -60,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A start offset that was merely reported by another leader never causes remote records to be deleted.
  * </ul>
  */
-final class PartitionTier implements RemoteLog {
+final class PartitionTier implements RemoteLog, SegmentHealth {
     /** The generic problem that every partition reports while the object store itself has a problem. */
     static final String REQUESTS_FAIL = "object store requests are failing or delayed; see the broker's log";
 
@@ -77,12 +74,14 @@ final class PartitionTier implements RemoteLog {
         REPLICATED
     }
 
-    final TierContext context;
     final PartitionLog log;
     final LocalTier local;
-    final PartitionObjects objects;
+
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final StartOffsets startOffsets = new StartOffsets();
     /** Tracks failed segment index reads across {@link RestartSearch} attempts. */
-    final CorruptReads restartReads = new CorruptReads();
+    private final CorruptReads restartReads = new CorruptReads();
 
     private final Consumer<PartitionLog> onChanged;
     private final TaskSteps ticks;
@@ -98,13 +97,6 @@ final class PartitionTier implements RemoteLog {
     /** Determines whether an election requires a catch-up, and whether the catch-up may time out. */
     private LogEnd logEnd;
 
-    /**
-     * The log start offset most recently seen in the claimed manifest or reported by a leader. This value never
-     * justifies deleting records.
-     */
-    private long lastStartOffset;
-    /** The offset below which records are deleted according to the last manifest this leader wrote; 0 on a follower. */
-    private long deletedBelow;
     /** The highest offset that DeleteRecords has requested from this leader. Kept across consecutive leader epochs. */
     private long requestedStartOffset;
 
@@ -125,11 +117,12 @@ final class PartitionTier implements RemoteLog {
         this.onChanged = onChanged;
         this.logEnd = log.corruption().isEndMissing() ? LogEnd.LOST : LogEnd.UNCONFIRMED;
         this.readsFailUntilNanos = context.nowNanos();
-        this.local = new LocalTier(log);
-        this.objects = context.objectsOf(log.partition(), log.topicId());
+        this.stores = new PartitionStores(context, log);
+        this.local = stores.local;
         this.ticks = new TaskSteps(context, "tier a partition");
-        this.localRetention = new LocalRetention(this);
-        this.reader = new RemoteReader(this);
+        this.localRetention = new LocalRetention(context, stores, this, () -> leader == null ? null : leader.manifest,
+                this::wake);
+        this.reader = new RemoteReader(context, stores, this::wake, this::onReadFailed);
         log.tiers().attach(this);
         ticks.runIn(Math.floorMod(context.random.nextLong(), context.settings.intervalNanos()), this::tick);
     }
@@ -151,8 +144,8 @@ final class PartitionTier implements RemoteLog {
             if (elected.leaderEpoch() == 0 || logEnd == LogEnd.REPLICATED && !isUnclean) {
                 return true;
             }
-            catchUp = new LeaderCatchUp(this, elected.leaderEpoch(),
-                    isUnclean || logEnd == LogEnd.LOST || log.logEndOffset() <= restoredOffset(), onProgress);
+            catchUp = new LeaderCatchUp(context, stores, elected.leaderEpoch(),
+                    isUnclean || logEnd == LogEnd.LOST || log.logEndOffset() <= stores.restoredOffset(), onProgress);
             catchUp.start();
         }
         return catchUp.advance();
@@ -180,7 +173,7 @@ final class PartitionTier implements RemoteLog {
         endCatchUp();
         logEnd = LogEnd.REPLICATED;
         localRetention.onElected();
-        leader = new TierLeader(this, leaderEpoch);
+        leader = new TierLeader(context, stores, startOffsets, this, this::onManifestChanged, leaderEpoch);
         leader.start();
         deleteRecordsBefore(requestedStartOffset);
     }
@@ -191,7 +184,7 @@ final class PartitionTier implements RemoteLog {
             leader = null;
         }
         requestedStartOffset = 0;
-        deletedBelow = 0;
+        startOffsets.onResigned();
     }
 
     void stop() {
@@ -206,7 +199,7 @@ final class PartitionTier implements RemoteLog {
         if (!local.isUsable()) {
             return;
         }
-        PartitionImage partition = metadata();
+        PartitionImage partition = stores.metadata();
         if (catchUp != null && (partition == null || partition.leaderEpoch() != catchUp.leaderEpoch)) {
             endCatchUp();
         }
@@ -218,19 +211,18 @@ final class PartitionTier implements RemoteLog {
         // the next upload.
         local.rollIfExpired();
         localRetention.advance();
-        if (lastStartOffset >= log.logStartOffset() || claimedSegments() != null) {
-            setReliesOnStore(lastStartOffset < log.logStartOffset());
+        if (startOffsets.lastSeen() >= log.logStartOffset() || claimedSegments() != null) {
+            stores.setReliesOnStore(startOffsets.lastSeen() < log.logStartOffset());
         }
         if (leader != null) {
             leader.tick();
         }
     }
 
-    void onManifestChanged() {
+    private void onManifestChanged() {
         PartitionManifest claimed = leader == null ? null : leader.manifest.claimed();
         if (claimed != null) {
-            lastStartOffset = claimed.segments().startOffset();
-            deletedBelow = claimed.deletedBelow();
+            startOffsets.onClaimed(claimed);
             followManifest();
             localRetention.advance();
         }
@@ -244,21 +236,18 @@ final class PartitionTier implements RemoteLog {
     private void followManifest() {
         RemoteSegments claimed = claimedSegments();
         if (claimed != null && claimed.startOffset() > log.logStartOffset() && local.isUsable()) {
-            deleteLocallyBefore(Math.min(claimed.startOffset(), log.highWatermark()), DeletionCause.START_OF_MANIFEST);
+            log.deleteRecordsBefore(Math.min(claimed.startOffset(), log.highWatermark()),
+                    DeletionCause.START_OF_MANIFEST);
+            wake();
         }
     }
 
-    void deleteLocallyBefore(long offset, DeletionCause cause) {
-        log.deleteRecordsBefore(offset, cause);
-        wake();
-    }
-
-    void wake() {
+    private void wake() {
         onChanged.accept(log);
     }
 
     /** Returns the manifest's segments if this replica has claimed the manifest as leader, or null otherwise. */
-    @Nullable RemoteSegments claimedSegments() {
+    private @Nullable RemoteSegments claimedSegments() {
         PartitionManifest claimed = leader == null ? null : leader.manifest.claimed();
         return claimed == null ? null : claimed.segments();
     }
@@ -273,81 +262,12 @@ final class PartitionTier implements RemoteLog {
                 && current.segments().endOffset() < log.logStartOffset() ? null : current.segments();
     }
 
-    /** Returns the offset ranges that this leader can find in neither local nor remote storage. */
-    List<RemoteSegments.Gap> gaps() {
-        PartitionManifest current = leader == null ? null : leader.manifest.current();
-        return current == null ? List.of() : current.segments().gapsBelow(log.logStartOffset());
+    private List<RemoteSegments.Gap> gaps() {
+        return leader == null ? List.of() : leader.manifest.gaps();
     }
 
-    /** Reports that the partition has {@link #gaps} even though the object store is confirmed to be the cluster's. */
-    void onGap() {
-        context.env.probes().hit("tier.manifest.gap");
-        context.logFailure("serve all records of " + log.partition(),
-                new StoreError(StoreError.Kind.NOT_FOUND, objects.url(), describeGaps()));
-    }
-
-    private String describeGaps() {
-        List<RemoteSegments.Gap> gaps = gaps();
-        return "the offsets " + gaps.get(0).fromOffset() + " to " + (gaps.get(0).toOffset() - 1)
-                + (gaps.size() > 1 ? " and later ones" : "") + " are in neither tier, so uploads are paused; copy their"
-                + " objects back, or delete all records up to the end of the gap with seedlog topic trim "
-                + log.partition().topic() + " -p " + log.partition().partition() + " --before "
-                + gaps.get(gaps.size() - 1).toOffset();
-    }
-
-    /** Creates the error for a leader that finds objects written by a later leader. */
-    StoreError laterLeader(int laterEpoch, int leaderEpoch) {
-        return new StoreError(StoreError.Kind.CONDITION_FAILED, objects.url(), "it was written in leader epoch "
-                + laterEpoch + ", but this broker was elected in epoch " + leaderEpoch + "; if the metadata is from a"
-                + " backup, raise its epochs with seedlog recover");
-    }
-
-    long lastStartOffset() {
-        return Math.min(lastStartOffset, log.logStartOffset());
-    }
-
-    /** Returns the offset below which this leader has recorded a deletion, regardless of any outdated manifest. */
-    long deletedBelow() {
-        return deletedBelow;
-    }
-
-    int turnOffEpoch() {
-        return context.turnOffEpoch(log);
-    }
-
-    /** Returns the end offset of the records that were restored from another topic, or 0 if there are none. */
-    long restoredOffset() {
-        return turnOffEpoch() > 0 ? 0 : log.config().tiering().restoredOffset(log.partition().partition());
-    }
-
-    /** Returns whether the log has a {@link TieredMarker}, meaning that it depends on records in remote storage. */
-    boolean reliesOnStore() {
-        return TieredMarker.isSet(log, turnOffEpoch());
-    }
-
-    void setReliesOnStore(boolean relies) {
-        TieredMarker.set(log, turnOffEpoch(), relies);
-    }
-
-    boolean isOnlyReplica() {
-        PartitionImage partition = metadata();
-        return partition != null && partition.replicas().size() == 1;
-    }
-
-    private @Nullable PartitionImage metadata() {
-        return context.metadata.image().topics().partition(log.topicId(), log.partition().partition());
-    }
-
-    TopicDescription describeTopic() {
-        return context.describeTopic(log);
-    }
-
-    void count(TierMeter meter, long count) {
-        context.metrics.mark(log.partition().topic(), meter, count);
-    }
-
-    /** Called when a segment in the manifest has a missing or corrupt object. */
-    void onBroken(RemoteSegment segment, StoreError error) {
+    @Override
+    public void onBroken(RemoteSegment segment, StoreError error) {
         context.env.probes().hit("tier.object.broken");
         context.logFailure("use an uploaded segment of " + log.partition(), error);
         brokenSegment = segment.name();
@@ -356,14 +276,14 @@ final class PartitionTier implements RemoteLog {
         }
     }
 
-    /** Called when a segment was verified, or has reappeared after its last local copy was deleted. */
-    void onIntact(RemoteSegment segment) {
+    @Override
+    public void onIntact(RemoteSegment segment) {
         brokenSegment = segment.name().equals(brokenSegment) ? null : brokenSegment;
     }
 
-    void onReadFailed(StoreError error) {
+    private void onReadFailed(StoreError error) {
         context.env.probes().hit("tier.read.failed");
-        count(TierMeter.FETCH_ERRORS, 1);
+        stores.count(TierMeter.FETCH_ERRORS, 1);
         readsFailUntilNanos = context.nowNanos() + FAILED_READ_NANOS;
         context.logFailure("read uploaded records", error);
         if (leader != null && error.kind() == StoreError.Kind.NOT_FOUND) {
@@ -377,9 +297,9 @@ final class PartitionTier implements RemoteLog {
         if (catchUp != null && catchUp.isFailing()) {
             return "the replica may have lost records, and cannot lead until its log has been compared with the object"
                     + " store";
-        } else if (!gaps().isEmpty()) {
-            return context.check.isPassed() ? describeGaps() : "the object store is missing some of the partition's"
-                    + " records";
+        } else if (leader != null && !gaps().isEmpty()) {
+            return context.check.isPassed() ? leader.manifest.describeGaps()
+                    : "the object store is missing some of the partition's records";
         } else if (hasBrokenSegment()) {
             return "an object of segment " + brokenSegment + " is missing or corrupt; run seedlog tier verify";
         }
@@ -388,8 +308,8 @@ final class PartitionTier implements RemoteLog {
         return isFailing ? REQUESTS_FAIL : null;
     }
 
-    /** Returns whether a remote segment that this replica needs is known to be missing or corrupt. */
-    boolean hasBrokenSegment() {
+    @Override
+    public boolean hasBrokenSegment() {
         RemoteSegments loaded = loadedSegments();
         return brokenSegment != null && (loaded == null ? brokenSegment.endOffset() > log.logStartOffset()
                 : loaded.lists(brokenSegment));
@@ -400,7 +320,8 @@ final class PartitionTier implements RemoteLog {
         RemoteSegments loaded = loadedSegments();
         // A leader does not repeat the start offset that the previous leader reported, because the previous leader may
         // not have had access to the object store.
-        return loaded != null ? loaded.startOffset() : isLeader() ? deletedBelow : lastStartOffset();
+        return loaded != null ? loaded.startOffset() : isLeader() ? startOffsets.deletedBelow()
+                : Math.min(startOffsets.lastSeen(), log.logStartOffset());
     }
 
     @Override
@@ -462,14 +383,14 @@ final class PartitionTier implements RemoteLog {
 
     @Override
     public void onLeaderStart(long offset) {
-        lastStartOffset = offset;
+        startOffsets.onReportedByLeader(offset);
         logEnd = LogEnd.REPLICATED;
     }
 
     @Override
     public void findRestartPoint(long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
             Consumer<@Nullable RestartPoint> done) {
-        new RestartSearch(this, minOffset, leaderEpoch, ofLeader, done).start();
+        new RestartSearch(context, stores, restartReads, minOffset, leaderEpoch, ofLeader, done).start();
     }
 
     @Override

@@ -4,17 +4,21 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.tier.bucket.Chunk;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentIndex;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up record batches in a partition's remote segments by offset or timestamp, using the shard's caches. */
@@ -23,16 +27,26 @@ final class RemoteReader {
     /** Read-ahead starts only after the first quarter of a chunk, because a reader may just be sampling records. */
     private static final int READ_AHEAD_DIVISOR = 4;
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final Runnable onLoaded;
+    private final Consumer<StoreError> onFailed;
+    private final PartitionLog log;
+    private final PartitionObjects objects;
     private final RemoteCache<SegmentIndex> indexes;
     private final RemoteCache<BufferSlice> chunks;
     private final long id;
 
-    RemoteReader(PartitionTier tier) {
-        this.tier = tier;
-        this.indexes = tier.context.indexes;
-        this.chunks = tier.context.chunks;
-        this.id = tier.context.random.nextLong();
+    RemoteReader(TierContext context, PartitionStores stores, Runnable onLoaded, Consumer<StoreError> onFailed) {
+        this.context = context;
+        this.stores = stores;
+        this.onLoaded = onLoaded;
+        this.onFailed = onFailed;
+        this.log = stores.log;
+        this.objects = stores.objects;
+        this.indexes = context.indexes;
+        this.chunks = context.chunks;
+        this.id = context.random.nextLong();
     }
 
     /** See {@link RemoteLog#read}. All returned batches come from a single chunk. */
@@ -74,7 +88,7 @@ final class RemoteReader {
         if (to > chunk.lengthBytes() / READ_AHEAD_DIVISOR) {
             readAhead(uploaded, segmentNumber, number + 1);
         }
-        tier.context.env.probes().hit("tier.read");
+        context.env.probes().hit("tier.read");
         return result(LogRead.found(regionOf(chunk, from, to), false),
                 committedOnly ? index.abortedBetween(offset, endOffset) : List.of());
     }
@@ -89,7 +103,7 @@ final class RemoteReader {
     }
 
     RemoteLog.Read result(LogRead batches, List<AbortedTransaction> aborted) {
-        return new RemoteLog.Read(batches, aborted, tier.context.settings.fetchMaxWaitMs());
+        return new RemoteLog.Read(batches, aborted, context.settings.fetchMaxWaitMs());
     }
 
     /** Moves the cursor to the batch that contains the offset. Skips empty batches, except for the last batch. */
@@ -108,7 +122,7 @@ final class RemoteReader {
      */
     private FileRegion regionOf(BufferSlice chunk, int from, int to) {
         BufferSlice records = chunk.slice(from, to - from);
-        boolean isShared = !tier.context.chunkBuffers.fits(chunk.lengthBytes()) && to - from == chunk.lengthBytes();
+        boolean isShared = !context.chunkBuffers.fits(chunk.lengthBytes()) && to - from == chunk.lengthBytes();
         return new MemoryRegion(isShared ? records : BufferSlice.of(records.toByteArray()));
     }
 
@@ -116,7 +130,7 @@ final class RemoteReader {
     private void readAhead(RemoteSegments uploaded, int firstSegment, int firstChunk) {
         int left = CHUNKS_AHEAD;
         int number = firstChunk;
-        long localStart = tier.log.logStartOffset();
+        long localStart = log.logStartOffset();
         for (RemoteSegment segment : uploaded.all().subList(firstSegment, uploaded.all().size())) {
             SegmentIndex index =
                     left == 0 || segment.baseOffset() >= localStart ? null : indexes.readAhead(indexOf(segment));
@@ -133,7 +147,7 @@ final class RemoteReader {
 
     /** See {@link RemoteLog#batchByTimestamp}. */
     @Nullable BatchPosition batchByTimestamp(RemoteSegments uploaded, long timestampMs, long fromOffset) {
-        for (RemoteSegment segment : uploaded.between(fromOffset, tier.log.logStartOffset())) {
+        for (RemoteSegment segment : uploaded.between(fromOffset, log.logStartOffset())) {
             if (segment.maxTimestampMs() < timestampMs) {
                 continue;
             }
@@ -143,7 +157,7 @@ final class RemoteReader {
                         : search(segment, chunkOf(segment, index, number), timestampMs, fromOffset);
                 if (found != null && found.baseOffset() < segment.endOffset()) {
                     indexes.onConsumed(indexOf(segment).key());
-                    tier.context.env.probes().hit("tier.read.timestamp");
+                    context.env.probes().hit("tier.read.timestamp");
                     return found;
                 }
             }
@@ -177,26 +191,26 @@ final class RemoteReader {
         // Charge twice the size, because the decoded index retains the encoded bytes.
         return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), 0), segment.indexBytes(),
                 2L * segment.indexBytes(),
-                done -> tier.objects.readIndex(segment, counted(segment.indexBytes(), done)), tier::wake);
+                done -> objects.readIndex(segment, counted(segment.indexBytes(), done)), onLoaded);
     }
 
     private RemoteCache.Source<BufferSlice> chunkOf(RemoteSegment segment, SegmentIndex index, int number) {
         Chunk chunk = index.chunks().get(number);
-        ChunkBuffers buffers = tier.context.chunkBuffers;
+        ChunkBuffers buffers = context.chunkBuffers;
         return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), number),
                 chunk.sizeBytes(), buffers.memoryBytes(chunk.sizeBytes()),
-                done -> tier.objects.readChunk(segment, chunk, counted(chunk.sizeBytes(),
+                done -> objects.readChunk(segment, chunk, counted(chunk.sizeBytes(),
                         StoreDone.<BufferSlice>of(bytes -> done.onSuccess(buffers.store(bytes)), done::onFailure))),
-                tier::wake);
+                onLoaded);
     }
 
     private <T> StoreDone<T> counted(int sizeBytes, StoreDone<T> done) {
-        tier.count(TierMeter.FETCH_REQUESTS, 1);
+        stores.count(TierMeter.FETCH_REQUESTS, 1);
         return StoreDone.of(value -> {
-            tier.count(TierMeter.FETCH_BYTES, sizeBytes);
+            stores.count(TierMeter.FETCH_BYTES, sizeBytes);
             done.onSuccess(value);
         }, error -> {
-            tier.onReadFailed(error);
+            onFailed.accept(error);
             done.onFailure(error);
         });
     }

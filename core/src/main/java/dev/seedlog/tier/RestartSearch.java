@@ -1,10 +1,13 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.ArrayDeque;
@@ -19,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  * the producer snapshot stored for the end of a remote segment.
  */
 final class RestartSearch {
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final CorruptReads restartReads;
+    private final PartitionLog log;
+    private final LocalTier local;
+    private final PartitionObjects objects;
     private final TaskSteps steps;
     private final long minOffset;
     private final int leaderEpoch;
@@ -33,10 +41,16 @@ final class RestartSearch {
     private long uploadedEndOffset = Long.MAX_VALUE;
 
     /** Creates the search without starting it. See {@link RemoteLog#findRestartPoint} for the parameters. */
-    RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
+    RestartSearch(TierContext context, PartitionStores stores, CorruptReads restartReads, long minOffset,
+            int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
             Consumer<RemoteLog.@Nullable RestartPoint> done) {
-        this.tier = tier;
-        this.steps = new TaskSteps(tier.context, "read the producer state for a follower");
+        this.context = context;
+        this.stores = stores;
+        this.restartReads = restartReads;
+        this.log = stores.log;
+        this.local = stores.local;
+        this.objects = stores.objects;
+        this.steps = new TaskSteps(context, "read the producer state for a follower");
         this.minOffset = minOffset;
         this.leaderEpoch = leaderEpoch;
         this.ofLeader = ofLeader;
@@ -44,11 +58,11 @@ final class RestartSearch {
     }
 
     void start() {
-        tier.count(TierMeter.RESTART_REQUESTS, 1);
+        stores.count(TierMeter.RESTART_REQUESTS, 1);
         if (prefersLeader() && !hasRecords()) {
             steps.run(this::endWithoutStore);
         } else {
-            tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
+            objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
                 uploadedEndOffset = error.kind() == StoreError.Kind.NOT_FOUND ? 0 : Long.MAX_VALUE;
                 fail(error);
             }));
@@ -56,15 +70,15 @@ final class RestartSearch {
     }
 
     private boolean prefersLeader() {
-        return ofLeader != null && !tier.context.settings.skipsAllUploaded();
+        return ofLeader != null && !context.settings.skipsAllUploaded();
     }
 
     private boolean hasRecords() {
-        return tier.log.logEndOffset() > tier.log.logStartOffset();
+        return log.logEndOffset() > log.logStartOffset();
     }
 
     private void onManifest(PartitionManifest manifest) {
-        boolean isVoid = manifest.isVoid(tier.turnOffEpoch());
+        boolean isVoid = manifest.isVoid(stores.turnOffEpoch());
         uploadedEndOffset = isVoid ? Long.MAX_VALUE : manifest.segments().endOffset();
         if (prefersLeader() || isVoid || manifest.leaderEpoch() != leaderEpoch) {
             // Until the current leader has claimed the manifest, the manifest may diverge from the leader's log.
@@ -81,12 +95,12 @@ final class RestartSearch {
     }
 
     private void tryNext(Deque<RemoteSegment> candidates, int epochBefore) {
-        RemoteSegment segment = tier.context.settings.skipsAllUploaded() ? candidates.pollLast() : candidates.poll();
+        RemoteSegment segment = context.settings.skipsAllUploaded() ? candidates.pollLast() : candidates.poll();
         if (segment == null) {
             succeed(ofLeader != null ? ofLeader : ProducerSnapshot.of(fallbackOffset, List.of()), epochBefore);
             return;
         }
-        tier.objects.readIndex(segment, steps.then(index -> {
+        objects.readIndex(segment, steps.then(index -> {
             ProducerSnapshot producers = new ProducerSnapshot(segment.endOffset(), index.producers().toByteArray());
             if (producers.isValid()) {
                 succeed(producers, epochBefore);
@@ -95,7 +109,7 @@ final class RestartSearch {
             }
         }, error -> {
             boolean isLost = error.kind() == StoreError.Kind.CORRUPT || error.kind() == StoreError.Kind.NOT_FOUND;
-            if (isLost && (!candidates.isEmpty() || tier.restartReads.confirms(error))) {
+            if (isLost && (!candidates.isEmpty() || restartReads.confirms(error))) {
                 steps.logFailure(error);
                 tryNext(candidates, epochBefore);
             } else {
@@ -105,16 +119,16 @@ final class RestartSearch {
     }
 
     private void succeed(ProducerSnapshot producers, int epochBefore) {
-        tier.restartReads.clear();
-        if (tier.local.isUsable()) {
-            tier.setReliesOnStore(true);
+        restartReads.clear();
+        if (local.isUsable()) {
+            stores.setReliesOnStore(true);
         }
-        boolean isOnlyCopy = hasRecords() && uploadedEndOffset < Math.min(tier.log.logEndOffset(), producers.offset());
+        boolean isOnlyCopy = hasRecords() && uploadedEndOffset < Math.min(log.logEndOffset(), producers.offset());
         done.accept(new RemoteLog.RestartPoint(producers, epochBefore, isOnlyCopy));
     }
 
     private void fail(StoreError error) {
-        tier.count(TierMeter.RESTART_ERRORS, 1);
+        stores.count(TierMeter.RESTART_ERRORS, 1);
         steps.logFailure(error);
         endWithoutStore();
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * new partition, the search takes a single request.
  */
 final class SegmentSearch {
-    private final PartitionTier tier;
+    private final PartitionStores stores;
     private final TaskSteps steps;
     private final @Nullable PartitionManifest stored;
     private final Map<SegmentName, RemoteSegments> described;
@@ -55,9 +55,9 @@ final class SegmentSearch {
      * @param stored the part of the stored manifest that can be trusted, or null
      * @param described a cache of the segment indexes read by earlier searches, which this search adds to
      */
-    SegmentSearch(PartitionTier tier, TaskSteps steps, @Nullable PartitionManifest stored,
+    SegmentSearch(PartitionStores stores, TaskSteps steps, @Nullable PartitionManifest stored,
             Map<SegmentName, RemoteSegments> described, Consumer<Result> done) {
-        this.tier = tier;
+        this.stores = stores;
         this.steps = steps;
         this.stored = stored;
         this.described = described;
@@ -65,7 +65,7 @@ final class SegmentSearch {
     }
 
     void start() {
-        tier.objects.list(0, Long.MAX_VALUE, steps.thenOrRetry(this::onListed, this::start));
+        stores.objects.list(0, Long.MAX_VALUE, steps.thenOrRetry(this::onListed, this::start));
     }
 
     private void onListed(List<ListedObject> objects) {
@@ -73,7 +73,7 @@ final class SegmentSearch {
         Set<SegmentName> known = new TreeSet<>();
         if (stored != null) {
             List<RemoteSegment> listed = stored.segments().all();
-            Set<RemoteSegment> broken = tier.objects.findBroken(listed, listing).keySet();
+            Set<RemoteSegment> broken = stores.objects.findBroken(listed, listing).keySet();
             chain.add(stored.segments(), stored.deletedBelow(), segment -> !broken.contains(segment));
             listed.stream().filter(segment -> !segment.isCut()).forEach(segment -> known.add(segment.name()));
         }
@@ -81,14 +81,14 @@ final class SegmentSearch {
         listing.forEach(object -> keys.add(object.key()));
         for (String key : keys) {
             SegmentName name = SegmentName.ofKey(key);
-            if (name != null && key.endsWith(BucketLayout.LOG_SUFFIX) && name.leaderEpoch() >= tier.turnOffEpoch()) {
+            if (name != null && key.endsWith(BucketLayout.LOG_SUFFIX) && name.leaderEpoch() >= stores.turnOffEpoch()) {
                 maxLeaderEpoch = Math.max(maxLeaderEpoch, name.leaderEpoch());
-                if (!known.contains(name) && keys.contains(tier.objects.key(name + BucketLayout.INDEX_SUFFIX))) {
+                if (!known.contains(name) && keys.contains(stores.objects.key(name + BucketLayout.INDEX_SUFFIX))) {
                     unread.add(name);
                 }
             }
         }
-        isRestored = keys.contains(tier.objects.key(BucketLayout.RESTORED)) && tier.turnOffEpoch() == 0;
+        isRestored = keys.contains(stores.objects.key(BucketLayout.RESTORED)) && stores.turnOffEpoch() == 0;
         if (isRestored) {
             readRestored();
         } else {
@@ -97,7 +97,7 @@ final class SegmentSearch {
     }
 
     private void readRestored() {
-        tier.objects.readManifest(BucketLayout.RESTORED, steps.thenOrRetry(manifest -> {
+        stores.objects.readManifest(BucketLayout.RESTORED, steps.thenOrRetry(manifest -> {
             chain.add(manifest.segments());
             readNext();
         }, this::readRestored));
@@ -111,7 +111,7 @@ final class SegmentSearch {
             done.accept(new Result(chain, listing, maxLeaderEpoch, isRestored));
             return;
         }
-        tier.objects.describe(unread.getFirst(), steps.then(found -> {
+        stores.objects.describe(unread.getFirst(), steps.then(found -> {
             described.put(unread.getFirst(), found);
             readNext();
         }, error -> {

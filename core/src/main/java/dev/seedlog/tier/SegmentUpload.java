@@ -8,11 +8,13 @@ import dev.seedlog.env.store.ObjectUpload;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentIndex;
 import dev.seedlog.tier.bucket.SegmentName;
@@ -30,7 +32,11 @@ final class SegmentUpload {
     /** How long to wait before retrying a disk read, in case the prefetch does not wake this upload. */
     private static final long DISK_WAIT_NANOS = Nanos.ofMillis(100);
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final StartOffsets startOffsets;
+    private final PartitionLog log;
+    private final LocalTier local;
+    private final PartitionObjects objects;
     private final SegmentName name;
     private final StoreDone<RemoteSegments> done;
     private final TaskSteps steps;
@@ -52,16 +58,21 @@ final class SegmentUpload {
      * @param expectedBytes the estimated segment size
      * @param done receives the uploaded segment and its leader epochs
      */
-    SegmentUpload(PartitionTier tier, SegmentName name, long expectedBytes, StoreDone<RemoteSegments> done) {
-        TierSettings settings = tier.context.settings;
-        this.tier = tier;
+    SegmentUpload(TierContext context, PartitionStores stores, StartOffsets startOffsets, SegmentName name,
+            long expectedBytes, StoreDone<RemoteSegments> done) {
+        TierSettings settings = context.settings;
+        this.context = context;
+        this.startOffsets = startOffsets;
+        this.log = stores.log;
+        this.local = stores.local;
+        this.objects = stores.objects;
         this.name = name;
         this.done = done;
-        this.reservation = new HeapReservation(tier.context.env.shards());
-        this.steps = new TaskSteps(tier.context, "upload a segment");
-        this.object = tier.objects.store().upload(tier.objects.key(name + BucketLayout.LOG_SUFFIX));
+        this.reservation = new HeapReservation(context.env.shards());
+        this.steps = new TaskSteps(context, "upload a segment");
+        this.object = objects.store().upload(objects.key(name + BucketLayout.LOG_SUFFIX));
         this.chunks = new ChunkTable(settings.chunkBytes());
-        this.partBytes = settings.partBytes(tier.objects.store());
+        this.partBytes = settings.partBytes(objects.store());
         this.sliceBytes = settings.chunkBytes() / 2;
         this.part = new UnsafeBuffer(new byte[(int) Math.min(expectedBytes, partBytes + sliceBytes)]);
         this.nextOffset = name.baseOffset();
@@ -98,7 +109,7 @@ final class SegmentUpload {
     private void advance() {
         awaitsDisk = false;
         try {
-            if (!tier.local.isUsable()) {
+            if (!local.isUsable()) {
                 fail("the log is closed");
             } else if (filledBytes > partBytes) {
                 sendPart();
@@ -108,19 +119,19 @@ final class SegmentUpload {
                 complete();
             }
         } catch (CorruptFileException e) {
-            tier.context.env.probes().hit("tier.upload.corrupt");
+            context.env.probes().hit("tier.upload.corrupt");
             fail(String.valueOf(e.getMessage()));
         }
     }
 
     private void readSlice() {
-        long throttleNanos = tier.context.copyQuota.waitNanos();
+        long throttleNanos = context.copyQuota.waitNanos();
         if (throttleNanos > 0) {
-            tier.context.env.probes().hit("tier.upload.throttled");
+            context.env.probes().hit("tier.upload.throttled");
             steps.runIn(throttleNanos, this::advance);
             return;
         }
-        LogRead read = tier.local.read(nextOffset, sliceBytes, name.endOffset());
+        LogRead read = local.read(nextOffset, sliceBytes, name.endOffset());
         FileRegion region = read.region();
         if (read.cold()) {
             awaitDisk();
@@ -151,17 +162,17 @@ final class SegmentUpload {
             part = new UnsafeBuffer(Arrays.copyOf(part.byteArray(), capacity));
         }
         int before = filledBytes;
-        tier.local.copyVerified(region, nextOffset, part, filledBytes, batch -> {
+        local.copyVerified(region, nextOffset, part, filledBytes, batch -> {
             chunks.add(batch, part.byteArray(), filledBytes);
             filledBytes += batch.sizeBytes();
             nextOffset = batch.nextOffset();
         });
-        tier.context.copyQuota.take(filledBytes - before);
+        context.copyQuota.take(filledBytes - before);
     }
 
     /** Sends one part. All parts except the last have the same size, which some object stores require. */
     private void sendPart() {
-        tier.context.env.probes().hit("tier.upload.part");
+        context.env.probes().hit("tier.upload.part");
         object.append(new BufferSlice(part, 0, partBytes), steps.then(sent -> {
             filledBytes -= partBytes;
             System.arraycopy(part.byteArray(), partBytes, part.byteArray(), 0, filledBytes);
@@ -174,22 +185,21 @@ final class SegmentUpload {
     }
 
     private void complete() {
-        ProducerSnapshot producers = tier.local.producersAt(name.endOffset());
-        if (producers == null && tier.local.isSnapshotPending(name.endOffset())) {
+        ProducerSnapshot producers = local.producersAt(name.endOffset());
+        if (producers == null && local.isSnapshotPending(name.endOffset())) {
             // A producer snapshot rebuilt by log recovery is written by the next flush, but an idle log never flushes
             // on its own.
-            tier.log.requestFlush();
+            log.requestFlush();
             awaitDisk();
             return;
         }
-        PartitionLog log = tier.log;
         if (nextOffset != name.endOffset() || log.lastStableOffset() < name.endOffset()) {
             fail("its records do not end at offset " + name.endOffset() + ", or are not stable");
             return;
         }
-        SegmentIndex index = new SegmentIndex(name, tier.deletedBelow(), tier.context.env.clock().epochMillis(),
+        SegmentIndex index = new SegmentIndex(name, startOffsets.deletedBelow(), context.env.clock().epochMillis(),
                 chunks.finish(), log.leaderEpochs().between(name.baseOffset(), name.endOffset()),
-                log.abortedTransactions(name.baseOffset(), name.endOffset()),
+                log.lookup().abortedTransactions(name.baseOffset(), name.endOffset()),
                 producers == null ? BufferSlice.EMPTY : BufferSlice.of(producers.bytes()));
         object.complete(new BufferSlice(part, 0, filledBytes), steps.then(sent -> putIndex(index), this::fail));
     }
@@ -200,12 +210,12 @@ final class SegmentUpload {
         byte[] encoded = index.encode();
         RemoteSegments uploaded =
                 new RemoteSegments(name.baseOffset(), List.of(index.toSegment(encoded)), index.epochs());
-        tier.objects.store().put(tier.objects.key(name + BucketLayout.INDEX_SUFFIX), BufferSlice.of(encoded),
+        objects.store().put(objects.key(name + BucketLayout.INDEX_SUFFIX), BufferSlice.of(encoded),
                 PutCondition.NONE, steps.then(version -> done.onSuccess(uploaded), this::fail));
     }
 
     private void fail(String reason) {
-        fail(new StoreError(StoreError.Kind.REJECTED, tier.objects.url() + "/" + name + BucketLayout.LOG_SUFFIX,
+        fail(new StoreError(StoreError.Kind.REJECTED, objects.url() + "/" + name + BucketLayout.LOG_SUFFIX,
                 reason));
     }
 

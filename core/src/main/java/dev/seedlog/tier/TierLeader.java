@@ -1,5 +1,7 @@
 package dev.seedlog.tier;
 
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
 
@@ -14,20 +16,27 @@ final class TierLeader {
     final Uploader uploader;
     final ObjectSweep sweep;
 
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final Runnable onChanged;
+    private final PartitionLog log;
+    private final LocalTier local;
     private long nextSweepNanos;
     private long sweptStartOffset;
 
-    TierLeader(PartitionTier tier, int leaderEpoch) {
-        this.tier = tier;
+    TierLeader(TierContext context, PartitionStores stores, StartOffsets startOffsets, SegmentHealth health,
+            Runnable onChanged, int leaderEpoch) {
+        this.context = context;
+        this.onChanged = onChanged;
+        this.log = stores.log;
+        this.local = stores.local;
         this.leaderEpoch = leaderEpoch;
-        this.manifest = new ManifestOwner(tier, leaderEpoch, this::onManifestChanged);
-        this.uploader = new Uploader(tier, manifest, leaderEpoch, this::requestFullSweep);
-        this.sweep = new ObjectSweep(tier, manifest, uploader);
+        this.manifest = new ManifestOwner(context, stores, startOffsets, leaderEpoch, this::onManifestChanged);
+        this.uploader = new Uploader(context, stores, startOffsets, manifest, leaderEpoch, this::requestFullSweep);
+        this.sweep = new ObjectSweep(context, stores, health, manifest, uploader);
     }
 
     void start() {
-        nextSweepNanos = tier.context.nowNanos() + tier.context.settings.sweepIntervalNanos();
+        nextSweepNanos = context.nowNanos() + context.settings.sweepIntervalNanos();
         // The uploader stays paused until the first sweep has aborted incomplete uploads.
         requestFullSweep();
         manifest.start();
@@ -43,18 +52,18 @@ final class TierLeader {
         if (settled == null) {
             return;
         }
-        boolean isSweepDue = tier.context.nowNanos() - nextSweepNanos >= 0;
+        boolean isSweepDue = context.nowNanos() - nextSweepNanos >= 0;
         if (isSweepDue) {
-            nextSweepNanos = tier.context.nowNanos() + tier.context.settings.sweepIntervalNanos();
+            nextSweepNanos = context.nowNanos() + context.settings.sweepIntervalNanos();
             requestFullSweep();
         }
-        if (isSweepDue || !tier.gaps().isEmpty()) {
+        if (isSweepDue || !manifest.gaps().isEmpty()) {
             manifest.reload();
         }
         RemoteSegments uploaded = settled.segments();
-        TotalRetention retention = TotalRetention.of(tier.log.config(), uploaded,
-                tier.local.closedSegments(uploaded.endOffset(), tier.log.highWatermark()),
-                tier.local.bytesFrom(uploaded.endOffset()), tier.context.env.clock().epochMillis());
+        TotalRetention retention = TotalRetention.of(log.config(), uploaded,
+                local.closedSegments(uploaded.endOffset(), log.highWatermark()),
+                local.bytesFrom(uploaded.endOffset()), context.env.clock().epochMillis());
         if (retention.startOffset() > uploaded.startOffset()) {
             manifest.deleteBelow(retention.startOffset(), retention.reason());
         }
@@ -63,7 +72,7 @@ final class TierLeader {
     }
 
     private void onManifestChanged() {
-        tier.onManifestChanged();
+        onChanged.run();
         advance();
     }
 

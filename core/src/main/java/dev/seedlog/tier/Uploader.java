@@ -3,8 +3,11 @@ package dev.seedlog.tier;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentName;
@@ -18,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * whose remote copy is missing or corrupt.
  */
 final class Uploader {
-    private final PartitionTier tier;
+    private final TierContext context;
+    private final PartitionStores stores;
+    private final StartOffsets startOffsets;
+    private final PartitionLog log;
+    private final LocalTier local;
+    private final PartitionObjects objects;
     private final ManifestOwner manifest;
     private final int leaderEpoch;
     private final Runnable onLeftovers;
@@ -34,12 +42,18 @@ final class Uploader {
      *
      * @param onLeftovers called when an upload may leave objects that the manifest will not list
      */
-    Uploader(PartitionTier tier, ManifestOwner manifest, int leaderEpoch, Runnable onLeftovers) {
-        this.tier = tier;
+    Uploader(TierContext context, PartitionStores stores, StartOffsets startOffsets, ManifestOwner manifest,
+            int leaderEpoch, Runnable onLeftovers) {
+        this.context = context;
+        this.stores = stores;
+        this.startOffsets = startOffsets;
+        this.log = stores.log;
+        this.local = stores.local;
+        this.objects = stores.objects;
         this.manifest = manifest;
         this.leaderEpoch = leaderEpoch;
         this.onLeftovers = onLeftovers;
-        this.steps = new TaskSteps(tier.context, "upload a segment");
+        this.steps = new TaskSteps(context, "upload a segment");
         this.retry = () -> steps.run(this::advance);
     }
 
@@ -74,50 +88,51 @@ final class Uploader {
     void advance() {
         PartitionManifest claimed = manifest.claimed();
         if (claimed == null || upload != null || isPaused || isBackingOff || manifest.isPublishing()
-                || !tier.log.config().tiering().copies() || !tier.local.isUsable()) {
+                || !log.config().tiering().copies() || !local.isUsable()) {
             return;
         }
         try {
             UploadRange range = nextRange(claimed.segments());
             if (range == null) {
                 steps.succeeded();
-            } else if (tier.context.uploads.tryAcquire(retry)) {
+            } else if (context.uploads.tryAcquire(retry)) {
                 begin(range);
             }
         } catch (CorruptFileException e) {
-            backOff(new StoreError(StoreError.Kind.REJECTED, tier.objects.url(), String.valueOf(e.getMessage())));
+            backOff(new StoreError(StoreError.Kind.REJECTED, objects.url(), String.valueOf(e.getMessage())));
         }
     }
 
     private @Nullable UploadRange nextRange(RemoteSegments uploaded) {
-        long localStart = tier.log.logStartOffset();
+        long localStart = log.logStartOffset();
         broken.removeIf(segment -> !uploaded.lists(segment.name())
                 || Math.max(segment.baseOffset(), uploaded.startOffset()) < localStart);
         if (!broken.isEmpty()) {
             RemoteSegment first = broken.first();
-            tier.context.env.probes().hit("tier.upload.repeated");
+            context.env.probes().hit("tier.upload.repeated");
             return new UploadRange(Math.max(first.baseOffset(), uploaded.startOffset()), first.endOffset(),
                     first.sizeBytes());
         }
         return uploaded.endOffset() < localStart ? null : UploadRange.next(uploaded,
-                tier.local.dueSegments(uploaded.endOffset()),
-                tier.local::endsWithBatch);
+                local.dueSegments(uploaded.endOffset()),
+                local::endsWithBatch);
     }
 
     private void begin(UploadRange range) {
         SegmentName name = new SegmentName(range.baseOffset(), range.endOffset(),
-                Math.max(0, tier.log.leaderEpochs().epochOf(range.endOffset() - 1)), leaderEpoch,
-                tier.context.random.nextLong());
-        tier.count(TierMeter.COPY_REQUESTS, 1);
-        upload = new SegmentUpload(tier, name, range.expectedBytes(), steps.then(this::onUploaded, this::onFailed));
+                Math.max(0, log.leaderEpochs().epochOf(range.endOffset() - 1)), leaderEpoch,
+                context.random.nextLong());
+        stores.count(TierMeter.COPY_REQUESTS, 1);
+        upload = new SegmentUpload(context, stores, startOffsets, name, range.expectedBytes(),
+                steps.then(this::onUploaded, this::onFailed));
         upload.start();
     }
 
     private void onUploaded(RemoteSegments uploaded) {
         steps.succeeded();
-        tier.count(TierMeter.COPY_BYTES, uploaded.sizeBytes());
+        stores.count(TierMeter.COPY_BYTES, uploaded.sizeBytes());
         upload = null;
-        tier.context.uploads.release();
+        context.uploads.release();
         boolean replaces = !broken.isEmpty();
         manifest.publish(uploaded);
         if (replaces) {
@@ -127,13 +142,13 @@ final class Uploader {
 
     private void onFailed(StoreError error) {
         // Retention or DeleteRecords may have deleted the records during the upload. That does not count as an error.
-        if (requireNonNull(upload).name().baseOffset() >= tier.log.logStartOffset()) {
-            tier.context.env.probes().hit("tier.upload.failed");
-            tier.count(TierMeter.COPY_ERRORS, 1);
+        if (requireNonNull(upload).name().baseOffset() >= log.logStartOffset()) {
+            context.env.probes().hit("tier.upload.failed");
+            stores.count(TierMeter.COPY_ERRORS, 1);
             backOff(error);
         }
         upload = null;
-        tier.context.uploads.release();
+        context.uploads.release();
         onLeftovers.run();
     }
 
@@ -147,11 +162,11 @@ final class Uploader {
 
     void stop() {
         steps.stop();
-        tier.context.uploads.cancel(retry);
+        context.uploads.cancel(retry);
         if (upload != null) {
             upload.stop();
             upload = null;
-            tier.context.uploads.release();
+            context.uploads.release();
         }
     }
 }

@@ -126,7 +126,7 @@ class LogModelTest {
                 first = batch;
             }
         }
-        BatchPosition found = log.batchByTimestamp(number, 0);
+        BatchPosition found = log.lookup().batchByTimestamp(number, 0);
         assertEquals(first == null ? -1 : first.baseOffset(), found == null ? -1 : found.baseOffset());
     }
 }

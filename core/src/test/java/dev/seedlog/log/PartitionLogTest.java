@@ -143,11 +143,11 @@ class PartitionLogTest {
     void aTimestampIsFoundInItsFirstBatch() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000).withIndexIntervalBytes(100);
         PartitionLog log = withBatches(40, 4);
-        assertEquals(0, log.batchByTimestamp(0, 0).baseOffset());
-        assertEquals(4 * 19, log.batchByTimestamp(20_000, 0).baseOffset());
-        assertEquals(4 * 20, log.batchByTimestamp(20_004, 0).baseOffset());
-        assertNull(log.batchByTimestamp(40_004, 0));
-        assertEquals(156, log.batchOfMaxTimestamp().baseOffset());
+        assertEquals(0, log.lookup().batchByTimestamp(0, 0).baseOffset());
+        assertEquals(4 * 19, log.lookup().batchByTimestamp(20_000, 0).baseOffset());
+        assertEquals(4 * 20, log.lookup().batchByTimestamp(20_004, 0).baseOffset());
+        assertNull(log.lookup().batchByTimestamp(40_004, 0));
+        assertEquals(156, log.lookup().batchOfMaxTimestamp().baseOffset());
     }
 
     @Test
@@ -244,9 +244,9 @@ class PartitionLogTest {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000).withRetention(-1, 3_000)
                 .withFileDeleteDelayMs(10_000);
         PartitionLog log = withBatches(40, 4);
-        assertEquals(0, log.applyRetention(), "records above the high watermark are not deleted");
+        assertEquals(0, log.cleanup().applyRetention(), "records above the high watermark are not deleted");
         log.highWatermark(log.logEndOffset());
-        assertTrue(log.applyRetention() > 0);
+        assertTrue(log.cleanup().applyRetention() > 0);
         assertTrue(log.logStartOffset() > 0);
         world.turns(3);
         assertTrue(log.sizeBytes() >= 3_000 && log.sizeBytes() < 4_200, "size " + log.sizeBytes());
@@ -262,7 +262,7 @@ class PartitionLogTest {
         world.config = LogConfig.DEFAULT.withRetention(60_000, -1);
         PartitionLog log = withBatches(3, 4);
         log.highWatermark(12);
-        assertEquals(1, log.applyRetention());
+        assertEquals(1, log.cleanup().applyRetention());
         world.turns(10);
         assertEquals(12, log.logStartOffset());
         assertEquals(12, log.logEndOffset());
@@ -341,11 +341,11 @@ class PartitionLogTest {
             world.turn();
         }
         log.highWatermark(1_000);
-        assertEquals(500, log.abortedTransactions(0, 1_000).size());
+        assertEquals(500, log.lookup().abortedTransactions(0, 1_000).size());
         for (long from : new long[] {0, 1, 490, 998}) {
             LogRead read = log.read(from, 10_000, true, 1_000);
-            List<AbortedTransaction> told = log.abortedTransactionsOfRead(from, read.sizeBytes());
-            List<AbortedTransaction> all = log.abortedTransactions(from, 1_000);
+            List<AbortedTransaction> told = log.lookup().abortedTransactionsOfRead(from, read.sizeBytes());
+            List<AbortedTransaction> all = log.lookup().abortedTransactions(from, 1_000);
             assertEquals(all.subList(0, told.size()), told);
             // A transaction takes 258 bytes; the index knows an offset every 4,096.
             int met = read.sizeBytes() / 258;
@@ -367,8 +367,8 @@ class PartitionLogTest {
         world.turn();
         log.highWatermark(6);
         assertEquals(3, log.lastStableOffset());
-        assertEquals(List.of(new AbortedTransaction(5, 0, 5, 3)), log.abortedTransactions(0, 6));
-        assertEquals(List.of(), log.abortedTransactions(6, 10));
+        assertEquals(List.of(new AbortedTransaction(5, 0, 5, 3)), log.lookup().abortedTransactions(0, 6));
+        assertEquals(List.of(), log.lookup().abortedTransactions(6, 10));
         UnsafeBuffer commit = Batches.at(4).producer(6, 0, -1).marker(true, 1);
         log.appendAsLeader(commit, 0, commit.capacity(), 0, AppendOrigin.COORDINATOR);
         world.turn();

@@ -191,7 +191,8 @@ public final class LogCleaner {
         if (dirtiest != null) {
             metrics.begin();
             currentLog = dirtiest;
-            current = new LogCompaction(dirtiest.forCompaction(), requireNonNull(chosen), settings, mapper, filter,
+            current = new LogCompaction(dirtiest.cleanup().forCompaction(), requireNonNull(chosen), settings, mapper,
+                    filter,
                     metrics,
                     sliceWork, this::wake);
         }
@@ -199,9 +200,10 @@ public final class LogCleaner {
     }
 
     private boolean isCleanable(PartitionLog log) {
-        return log.config().compacts() && !log.isClosed() && log.isAppendable() && !log.forCompaction().isCompacting()
+        return log.config().compacts() && !log.isClosed() && log.isAppendable()
+                && !log.cleanup().forCompaction().isCompacting()
                 && !uncleanable.containsKey(log) && log.isOnline()
-                && !hasSegmentsBelowStart(log.forCompaction()) && log.corruption().isEmpty();
+                && !hasSegmentsBelowStart(log.cleanup().forCompaction()) && log.corruption().isEmpty();
     }
 
     /** Whether retention still has to delete segments. It cannot do that during a compaction. */
@@ -220,7 +222,7 @@ public final class LogCleaner {
             long bytes = 0;
             long partitions = 0;
             for (Map.Entry<PartitionLog, Long> log : uncleanable.entrySet()) {
-                if (log.getKey().forCompaction().context().health().directory().equals(directory)) {
+                if (log.getKey().cleanup().forCompaction().context().health().directory().equals(directory)) {
                     bytes += log.getValue();
                     partitions++;
                 }
@@ -232,10 +234,10 @@ public final class LogCleaner {
     /** The cleanable range of a log; null if reading it fails, which takes the directory offline. */
     private @Nullable CleanableRange rangeOf(PartitionLog log) {
         try {
-            long cleanedUpTo = log.forCompaction().context().checkpoints().cleanedUpTo(log.partition());
-            return CleanableRange.of(log.forCompaction(), cleanedUpTo, clock.epochMillis());
+            long cleanedUpTo = log.cleanup().forCompaction().context().checkpoints().cleanedUpTo(log.partition());
+            return CleanableRange.of(log.cleanup().forCompaction(), cleanedUpTo, clock.epochMillis());
         } catch (DiskException e) {
-            log.forCompaction().context().health().fail("reading " + log.directory(), e);
+            log.cleanup().forCompaction().context().health().fail("reading " + log.directory(), e);
             return null;
         }
     }

@@ -259,7 +259,7 @@ final class DirectoryOffsets {
 
     private SortedMap<TopicPartition, Long> offsets(ToLongFunction<LogOffsets> value) {
         for (PartitionLog log : logs.values()) {
-            reported.put(log.partition(), log.checkpointedOffsets());
+            reported.put(log.partition(), log.checkpointing().offsets());
         }
         SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
         reported.forEach((partition, of) -> offsets.put(partition, value.applyAsLong(of)));
@@ -362,7 +362,7 @@ final class DirectoryOffsets {
     private long hashOfWatermarks() {
         long hash = logs.size();
         for (PartitionLog log : logs.values()) {
-            hash = 31 * hash + log.checkpointedHighWatermark();
+            hash = 31 * hash + log.checkpointing().highWatermark();
         }
         return hash;
     }

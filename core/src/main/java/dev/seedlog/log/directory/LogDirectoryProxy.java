@@ -177,7 +177,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     private void report(Iterable<PartitionLog> which) {
         List<LogReport> reports = new ArrayList<>();
         for (PartitionLog log : which) {
-            LogOffsets now = log.checkpointedOffsets();
+            LogOffsets now = log.checkpointing().offsets();
             if (!now.equals(reported.put(log.partition(), now))) {
                 reports.add(new LogReport(log.partition(), now));
             }

@@ -285,7 +285,7 @@ public final class LogRecovery {
         if (log.logEndOffset < hints.heldUpTo()) {
             // The checkpoints must not cover records that are appended from now on.
             flushing++;
-            log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onFlushed);
+            log.context.checkpoints().checkpoint(log.partition, loaded.checkpointing().offsets(), this::onFlushed);
         }
         if (corruption.hasMarkers()) {
             // Restored batches may have corrected the epochs. Persist them now, because the batches are not rescanned
@@ -296,7 +296,7 @@ public final class LogRecovery {
         if ((changes.isTruncationMarked() || corruption.hasMarkers()) && log.inventory != null) {
             // Update the inventory, so that it does not describe truncated segments or outdated leader epochs.
             flushing++;
-            loaded.updateInventory(this::onFlushed);
+            loaded.checkpointing().updateInventory(this::onFlushed);
         }
         if (changes.isDirectoryChanged()) {
             flushing++;
@@ -334,7 +334,7 @@ public final class LogRecovery {
 
     private void finishFlushing() {
         if (flushing == 1) {
-            if (afterFlushing == State.READY && loaded.lowerCleanedOffset(this::onFlushed)) {
+            if (afterFlushing == State.READY && loaded.checkpointing().lowerCleanedOffset(this::onFlushed)) {
                 flushing++;
                 return;
             }

@@ -91,7 +91,7 @@ public final class MetadataLogReader {
                 throw new CorruptFileException(log.directory(), "the batch at offset " + next + " has the base offset "
                         + cursor.batch().baseOffset());
             }
-            int epoch = log.certainEpochOf(cursor.batch().lastOffset());
+            int epoch = log.lookup().certainEpochOf(cursor.batch().lastOffset());
             if (epoch >= 0 && epoch != cursor.batch().partitionLeaderEpoch()) {
                 throw new CorruptFileException(log.directory(), "the batch at offset " + next + " has the epoch "
                         + cursor.batch().partitionLeaderEpoch() + " instead of " + epoch);

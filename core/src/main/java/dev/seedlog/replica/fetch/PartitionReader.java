@@ -220,7 +220,8 @@ public final class PartitionReader {
      * batch checksum does not cover the epoch, so after a crash this may be the only sign of corruption.
      */
     private static void checkLastEpoch(FetchedPartition found, PartitionLog log, FetchRequest.FetchPartition wanted) {
-        int epoch = wanted.fetchOffset() > wanted.logStartOffset() ? log.certainEpochOf(wanted.fetchOffset() - 1) : -1;
+        int epoch = wanted.fetchOffset() > wanted.logStartOffset()
+                ? log.lookup().certainEpochOf(wanted.fetchOffset() - 1) : -1;
         if (epoch >= 0 && epoch < wanted.lastFetchedEpoch()) {
             found.fail(ErrorCode.NONE);
             found.diverge(log.endOffsetFor(epoch));
@@ -419,7 +420,7 @@ public final class PartitionReader {
     }
 
     private static List<AbortedTransaction> abortedTransactions(PartitionLog log, long offset, LogRead read) {
-        return read.region() == null ? List.of() : log.abortedTransactionsOfRead(offset, read.sizeBytes());
+        return read.region() == null ? List.of() : log.lookup().abortedTransactionsOfRead(offset, read.sizeBytes());
     }
 
     /**

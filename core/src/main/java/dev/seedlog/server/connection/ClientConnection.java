@@ -37,6 +37,32 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     /** The estimated memory of a request that waits, apart from its content. */
     private static final int REQUEST_BYTES = 1024;
 
+    /** The connection's lifecycle. The states follow each other in this order, but OPEN may be skipped. */
+    private enum State {
+        /** The connection limits have not admitted the connection yet, so nothing is read. */
+        AWAITING_ADMISSION,
+        OPEN,
+        CLOSED
+    }
+
+    /** What the client has sent so far. The states follow each other in this order. */
+    private enum Received {
+        /** The client's TLS certificate is not known yet. */
+        NOTHING,
+        /** The last state on a SASL listener, where {@link SaslServerAuthenticator} tracks further progress. */
+        FIRST_BYTES,
+        FIRST_REQUEST
+    }
+
+    /** Whether responses can be sent. Each waiting state is entered from READY and returns to READY. */
+    private enum Sending {
+        READY,
+        /** The send queue is full, until {@link ClientConnection#onWritable}. */
+        AWAITING_CLIENT,
+        /** The shard's memory budget is exhausted. */
+        AWAITING_MEMORY
+    }
+
     private final ConnectionManager host;
     private final Connection connection;
     private final ListenerMetrics metrics;
@@ -49,14 +75,13 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private final ArrayDeque<RequestContext> inFlight = new ArrayDeque<>();
 
     private ClientInfo client;
-    private boolean identified;
-    private boolean admitted;
-    private boolean hasSentRequest;
-    private boolean sendRejected;
-    private boolean waitsForMemory;
+    private State state = State.AWAITING_ADMISSION;
+    private Received received = Received.NOTHING;
+    private Sending sending = Sending.READY;
+    /** The last result of {@link #pauseOrResume}. */
     private boolean readsHeld;
+    /** Prevents {@link #drain} from being reentered. */
     private boolean draining;
-    private boolean closed;
     /** The reason to audit if the connection closes with a TLS failure. */
     private String tlsFailure = "the TLS handshake or session failed or timed out";
     private @Nullable Timer muted;
@@ -144,7 +169,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public boolean closed() {
-        return closed;
+        return state == State.CLOSED;
     }
 
     /** The number of the connection, unique on this shard. */
@@ -154,7 +179,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void close(CloseReason why) {
-        if (!closed) {
+        if (!closed()) {
             connection.close(why);
             ended();
         }
@@ -168,7 +193,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Closes the connection after the queued responses were sent. */
     void finish(CloseReason why) {
-        if (!closed) {
+        if (!closed()) {
             connection.closeAfterSends(why);
             ended();
         }
@@ -179,7 +204,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         lastActiveNanos = host.nanoTime();
         metrics.connections().traffic().read(length);
         try {
-            if (!identified) {
+            if (received == Received.NOTHING) {
                 identify();
             }
             frames.onBytes(buffer, offset, length);
@@ -194,7 +219,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Brings the account and the progress of input and output up to date. */
     void measure() {
-        if (closed) {
+        if (closed()) {
             return;
         }
         long nameChars = maxClientIdLength + software().name().length() + software().version().length();
@@ -235,7 +260,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         measure();
         long nowNanos = host.nanoTime();
         ConnectionTimeouts timeouts = host.limits().timeouts();
-        if (!admitted || host.holding()) {
+        if (state == State.AWAITING_ADMISSION || host.holding()) {
             servedSinceNanos = nowNanos;
         }
         if (isAuthenticating() && nowNanos - servedSinceNanos >= Nanos.ofMillis(timeouts.authenticationMs())) {
@@ -248,7 +273,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     private void timeOut(String why) {
-        if (!closed) {
+        if (!closed()) {
             host.logRejection("Closing a connection from " + remote().host() + ": " + why);
             close(CloseReason.STALLED);
         }
@@ -256,7 +281,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Derives the principal of a client without SASL from its certificate, which is known with the first bytes. */
     private void identify() {
-        identified = true;
+        received = Received.FIRST_BYTES;
         if (authentication == null) {
             Principal principal = host.certificates().of(client.listenerName(), connection.peerName());
             if (principal == null) {
@@ -274,7 +299,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void onWritable() {
-        sendRejected = false;
+        if (sending == Sending.AWAITING_CLIENT) {
+            sending = Sending.READY;
+        }
         drain();
     }
 
@@ -285,7 +312,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void onClosed(CloseReason why) {
-        if (!closed) {
+        if (!closed()) {
             if (why == CloseReason.TLS_FAILED) {
                 metrics.authentications().failed(false);
                 host.authenticationFailed(this, "", "TLS", tlsFailure);
@@ -313,12 +340,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void onResponse(RequestContext context) {
         host.requests().responded(context);
-        if (closed) {
+        if (closed()) {
             host.sender().discard(context);
             return;
         }
         drain();
-        if (!closed && context.heldBytes() > 0) {
+        if (!closed() && context.heldBytes() > 0) {
             // The response waits for earlier ones, or for the client.
             context.hold(ResponseMemory.of(context.response(), context.version(), maxRequestBytes()));
         }
@@ -326,16 +353,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** The connection was accepted: starts to read. */
     void admit() {
-        admitted = true;
+        state = State.OPEN;
     }
 
     /** Releases a connection that was not accepted. */
     void discard() {
         account.close();
-    }
-
-    boolean admitted() {
-        return admitted;
     }
 
     /** The time when the client last sent a request or received a response. */
@@ -361,7 +384,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
      * maximum of waiting requests it is not read, so it would not notice that the client is gone.
      */
     boolean quiet() {
-        return inFlight.isEmpty() || sendRejected || inFlight.size() >= host.limits().maxRequestsInFlight();
+        return inFlight.isEmpty() || sending == Sending.AWAITING_CLIENT
+                || inFlight.size() >= host.limits().maxRequestsInFlight();
     }
 
     private void drain() {
@@ -369,13 +393,14 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             return;
         }
         draining = true;
-        while (!closed && !sendRejected && !inFlight.isEmpty() && inFlight.peek().responded() && hasMemoryToSend()) {
+        while (!closed() && sending == Sending.READY && !inFlight.isEmpty() && inFlight.peek().responded()
+                && hasMemoryToSend()) {
             output.update(connection.queuedBytes(), host.nanoTime());
             // Removed first: if the response cannot be encoded, the connection is closed, which would find it again.
             RequestContext head = inFlight.poll();
             if (head.response() != null && !host.sender().send(connection, metrics.connections().traffic(), head)) {
                 inFlight.addFirst(head);
-                sendRejected = true;
+                sending = Sending.AWAITING_CLIENT;
             } else {
                 lastActiveNanos = host.nanoTime();
                 head.release();
@@ -393,14 +418,14 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** An exhausted budget delays responses until it has evicted accounts, because encoding them takes memory. */
     private boolean hasMemoryToSend() {
-        if (!waitsForMemory && account.isExhausted()) {
-            waitsForMemory = true;
+        if (account.isExhausted()) {
+            sending = Sending.AWAITING_MEMORY;
             account.await(0, () -> {
-                waitsForMemory = false;
+                sending = Sending.READY;
                 drain();
             });
         }
-        return !waitsForMemory;
+        return sending == Sending.READY;
     }
 
     /** Stops reading for a throttle time, which the response contains. */
@@ -435,14 +460,15 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
         host.budget().enforce();
         pauseOrResume();
-        return continueReading && !closed;
+        return continueReading && !closed();
     }
 
     /** Pauses or resumes reading. */
     void pauseOrResume() {
         // A connection with queued.max.requests requests in flight is not read.
-        boolean hold = sendRejected || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
-                || !admitted || muted != null || authentication != null && authentication.hasFailed()
+        boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT
+                || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
+                || muted != null || authentication != null && authentication.hasFailed()
                 || !inFlight.isEmpty() && !account.hasSpace(0);
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
@@ -453,7 +479,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     private void ended() {
-        closed = true;
+        boolean wasAdmitted = state == State.OPEN;
+        state = State.CLOSED;
         postponed = null;
         if (muted != null) {
             muted.stop();
@@ -463,7 +490,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
         frames.close();
         account.close();
-        host.forget(this);
+        host.forget(this, wasAdmitted);
         for (RequestContext waiting = inFlight.poll(); waiting != null; waiting = inFlight.poll()) {
             if (waiting.responded()) {
                 host.sender().discard(waiting);
@@ -479,7 +506,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         /** Clients without an identity are one user, so that they cannot outweigh others with many addresses. */
         @Override
         public String user() {
-            return !identified || client.principal() == null ? "unauthenticated clients" : client.user();
+            return received == Received.NOTHING || client.principal() == null ? "unauthenticated clients"
+                    : client.user();
         }
 
         @Override
@@ -507,10 +535,10 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             }
             if (authentication != null && authentication.expectsBareMessage()) {
                 authentication.onBareMessage(new BufferSlice(buffer, offset, lengthBytes));
-                return !closed;
+                return !closed();
             }
-            if (!hasSentRequest && authentication == null) {
-                hasSentRequest = true;
+            if (received == Received.FIRST_BYTES && authentication == null) {
+                received = Received.FIRST_REQUEST;
                 host.introduced(ClientConnection.this);
             }
             return serve(buffer, offset, lengthBytes);
@@ -521,7 +549,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             input.update(0, host.nanoTime());
             host.logDropped(remote().host(), frameBytes);
             host.pipeline().rejectDropped(ClientConnection.this, head);
-            return !closed;
+            return !closed();
         }
 
         @Override

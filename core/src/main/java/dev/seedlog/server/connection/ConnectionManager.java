@@ -358,13 +358,13 @@ public final class ConnectionManager {
         }
     }
 
-    void forget(ClientConnection connection) {
+    void forget(ClientConnection connection, boolean wasAdmitted) {
         strangers.remove(connection);
         aboveLimit.remove(connection);
         if (connections.remove(connection)) {
             connection.metrics().connections().closed();
         }
-        if (connection.admitted()) {
+        if (wasAdmitted) {
             admission.left(connection.listenerName(), connection.remote().host());
         }
     }

@@ -101,7 +101,7 @@ public final class CompactedLog {
         log = world.load();
         assertNotNull(log, () -> "recovery failed: " + world.recovery.failure());
         if (log.topicId().isZero()) {
-            log.rememberTopicId(LogWorld.TOPIC_ID);
+            log.checkpointing().rememberTopicId(LogWorld.TOPIC_ID);
         }
         log.highWatermark(log.logEndOffset());
         startCleaner();

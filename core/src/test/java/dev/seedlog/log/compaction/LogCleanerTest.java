@@ -241,7 +241,7 @@ class LogCleanerTest {
         compacted.clean();
         assertEquals(1, markers(), "the committed transaction still has a record");
         assertEquals("[0:a=1, 5:b=2, 7:d=1, 8:e=1]", entries());
-        assertEquals(List.of(), compacted.log.abortedTransactions(0, compacted.log.logEndOffset()));
+        assertEquals(List.of(), compacted.log.lookup().abortedTransactions(0, compacted.log.logEndOffset()));
     }
 
     private long markers() {
@@ -471,7 +471,7 @@ class LogCleanerTest {
         compacted.world.nowMs += 60_000;
         compacted.put("b=1");
         awaitCompaction();
-        assertTrue(compacted.log.applyRetention() > 0);
+        assertTrue(compacted.log.cleanup().applyRetention() > 0);
         assertTrue(compacted.log.logStartOffset() > 0);
         compacted.clean();
         assertEquals(compacted.log.logStartOffset(), LogInternals.segments(compacted.log).first().baseOffset());
@@ -517,7 +517,7 @@ class LogCleanerTest {
         compacted.world.nowMs += 60_001;
         compacted.world.stop();
         compacted.restart();
-        assertEquals(compacted.log.segmentCount(), compacted.log.applyRetention());
+        assertEquals(compacted.log.segmentCount(), compacted.log.cleanup().applyRetention());
     }
 
     /** Recovery would use them for the segment that was not replaced. */

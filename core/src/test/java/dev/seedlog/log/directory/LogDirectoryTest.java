@@ -95,7 +95,7 @@ class LogDirectoryTest {
             node.turn();
             for (int life = 0; life < 2; life++) {
                 log.highWatermark(2);
-                log.applyRetention();
+                log.cleanup().applyRetention();
                 node.turns(turns);
                 ownDisk.kill();
                 log = node.start().load();
@@ -276,7 +276,7 @@ class LogDirectoryTest {
         assertEquals(40, LogWorld.readAll(log, 0, 500).size());
         assertEquals(79, log.producers().entry(5).lastSequence());
         assertEquals(1, log.leaderEpochs().latestEpoch());
-        assertEquals(60, log.batchByTimestamp(1_031, 0).baseOffset());
+        assertEquals(60, log.lookup().batchByTimestamp(1_031, 0).baseOffset());
     }
 
     @Test

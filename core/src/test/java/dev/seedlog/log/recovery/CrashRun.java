@@ -187,7 +187,7 @@ final class CrashRun {
                             DeletionCause.DELETE_RECORDS);
                     totals.startsMoved++;
                 } else {
-                    log.applyRetention();
+                    log.cleanup().applyRetention();
                 }
             }
             case 3 -> {
@@ -329,7 +329,7 @@ final class CrashRun {
         world.beginRun();
         if (log.topicId().isZero()) {
             // A broker sets the id when it has the metadata of the topic.
-            log.rememberTopicId(LogWorld.TOPIC_ID);
+            log.checkpointing().rememberTopicId(LogWorld.TOPIC_ID);
         }
         List<Read> found = LogWorld.readAll(log, log.logStartOffset(), 1 + random.nextInt(2_000));
         if (found.isEmpty() && log.logStartOffset() == log.logEndOffset() && log.logEndOffset() >= durableEnd) {
@@ -403,12 +403,13 @@ final class CrashRun {
             if (read.lastOffset() < log.logStartOffset()) {
                 continue;
             }
-            BatchPosition at = log.batchAt(read.lastOffset());
+            BatchPosition at = log.lookup().batchAt(read.lastOffset());
             assertEquals(read.baseOffset(), at.baseOffset());
             assertEquals(read.maxTimestampMs(), at.maxTimestampMs());
             if (read.maxTimestampMs() > latest) {
                 latest = read.maxTimestampMs();
-                assertEquals(read.baseOffset(), log.batchByTimestamp(latest, 0).baseOffset(), "timestamp " + latest);
+                assertEquals(read.baseOffset(), log.lookup().batchByTimestamp(latest, 0).baseOffset(), "timestamp "
+                        + latest);
             }
             boolean deletedBefore = checkpoint.equals(LogFileNames.LOG_STARTS)
                     && read.lastOffset() < log.leaderEpochs().earliest().startOffset();

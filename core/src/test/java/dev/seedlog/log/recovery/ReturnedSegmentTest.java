@@ -42,7 +42,7 @@ class ReturnedSegmentTest {
         log.highWatermark(end);
         log.deleteRecordsBefore(start, DeletionCause.DELETE_RECORDS);
         boolean[] durable = new boolean[1];
-        world.directory.checkpoint(log.partition(), log.checkpointedOffsets(), failure -> durable[0] = true);
+        world.directory.checkpoint(log.partition(), log.checkpointing().offsets(), failure -> durable[0] = true);
         world.turns(10);
         assertEquals(true, durable[0]);
         disk.cutPower(new SeededRandom(1));

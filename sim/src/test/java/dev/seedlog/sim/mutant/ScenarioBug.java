@@ -109,7 +109,7 @@ enum ScenarioBug {
             "sim.tier.BadStoreTest", "aReadThatWasCorruptedInTransitIsRepeated"),
     /** A leader takes records that it cannot find for expired ones. */
     MISSING_RECORDS_SKIPPED(
-            Bug.in("tier.PartitionTier", "reliesOnStore/0", PlantedClusterBugs.Never.class),
+            Bug.in("tier.PartitionStores", "reliesOnStore/0", PlantedClusterBugs.Never.class),
             "sim.tier.WrongStoreTest", "onlyDeleteRecordsDiscardsTheRecordsThatAnAdoptedCopyIsMissing"),
     /** The object store's fencing tokens are not compared with the metadata. */
     ANY_STORE_MATCHES(

@@ -1,0 +1,61 @@
+package dev.seedlog.log;
+
+import dev.seedlog.log.segment.AbortedTransaction;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds batches by offset or timestamp, and aborted transactions by offset range.
+ *
+ * <p>Call {@link PartitionLog#lookup} for each use: the instance changes when the log moves to another log directory.
+ */
+public final class LogLookup {
+
+    private final LogStorage storage;
+    private final LogState log;
+
+    LogLookup(LogStorage storage) {
+        this.storage = storage;
+        this.log = storage.state;
+    }
+
+    /**
+     * The first batch that has a record with this timestamp or a later one. The search starts at {@code
+     * fromOffset}, or at the log start if that is higher. The caller searches the batch for the record. If the record
+     * is below the log start, the caller searches again after the batch.
+     */
+    public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
+        return log.search(
+                () -> storage.reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.offsets.start())));
+    }
+
+    /** The first batch that has the log's largest timestamp. */
+    public @Nullable BatchPosition batchOfMaxTimestamp() {
+        return log.search(storage.reader::batchOfMaxTimestamp);
+    }
+
+    /** The batch with this offset or, after a compaction, the next one; null if the log has none. */
+    public @Nullable BatchPosition batchAt(long offset) {
+        return log.search(() -> storage.reader.batchAt(offset));
+    }
+
+    /**
+     * The aborted transactions in the range of a read.
+     *
+     * @param fromOffset the start of the read
+     * @param sizeBytes the number of bytes that the read returned
+     */
+    public List<AbortedTransaction> abortedTransactionsOfRead(long fromOffset, int sizeBytes) {
+        return log.search(() -> storage.reader.abortedTransactions(fromOffset, sizeBytes, storage.lastStableOffset()));
+    }
+
+    /** The aborted transactions that have records between {@code fromOffset} and {@code upperBound}. */
+    public List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound) {
+        return log.search(() -> storage.reader.abortedTransactions(fromOffset, upperBound));
+    }
+
+    /** See {@link LogView#certainEpochOf}. */
+    public int certainEpochOf(long offset) {
+        return log.certainEpochOf(offset);
+    }
+}
