@@ -118,9 +118,9 @@ class BrokenRulesTest {
 
     @Test
     void aHandlerThatFindsAReplicaWithoutAGrantIsRejected() {
-        snippets.writeClass("dev.seedlog.replica.Replicas", "public Object find() { return null; }");
+        snippets.writeClass("dev.seedlog.replica.ReplicaManager", "public Object find() { return null; }");
         snippets.writeClass("dev.seedlog.server.partition.CarelessHandler",
-                "Object read(dev.seedlog.replica.Replicas replicas) { return replicas.find(); }");
+                "Object read(dev.seedlog.replica.ReplicaManager replicas) { return replicas.find(); }");
         assertRejected(HouseRules.replicasNeedAGrant(), "CarelessHandler");
     }
 

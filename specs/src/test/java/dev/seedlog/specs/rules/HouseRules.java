@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.seedlog.replica.ReplicaManager;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -71,7 +72,7 @@ final class HouseRules {
                 .and().haveNameNotMatching(".*\\.(DescribeLogDirs|AlterReplicaLogDirs|TxnOffsetCommit)Handler")
                 .and().doNotHaveFullyQualifiedName("dev.seedlog.server.group.EndOffsets")
                 .should().accessTargetWhere(DescribedPredicate.describe("a replica is found without a grant",
-                        access -> access.getTargetOwner().getName().equals("dev.seedlog.replica.Replicas")
+                        access -> access.getTargetOwner().isEquivalentTo(ReplicaManager.class)
                                 && access.getName().matches("find|all")))
                 .allowEmptyShould(true).because("a forgotten check must not expose a partition");
     }
