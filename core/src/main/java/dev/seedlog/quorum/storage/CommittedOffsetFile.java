@@ -71,10 +71,15 @@ public final class CommittedOffsetFile {
             return;
         }
         offset = committedOffset;
+        byte[] contents = encode(offset);
         if (file == null) {
             file = disk.open(path, OpenMode.CREATE);
+            if (file.size() > contents.length) {
+                // The tail of a corrupt file would invalidate every later write.
+                file.truncate(0);
+            }
         }
-        file.write(0, new BufferSlice[] {BufferSlice.of(encode(offset))}, 1);
+        file.write(0, new BufferSlice[] {BufferSlice.of(contents)}, 1);
     }
 
     public void close() {

@@ -37,6 +37,15 @@ class MetadataSidecarsTest {
     }
 
     @Test
+    void anOverlongCommittedOffsetFileIsReplaced() {
+        MemoryDisk disk = new MemoryDisk();
+        disk.createDirectories("/log");
+        disk.put("/log/" + CommittedOffsetFile.FILE, new byte[4_096]);
+        new CommittedOffsetFile(disk, "/log").advanceTo(7);
+        assertEquals(7, CommittedOffsetFile.read(disk, "/log", ""));
+    }
+
+    @Test
     void theRepairMarkerMatchesItsGoldenFileAndStaysPendingWhenCorrupt() {
         MemoryDisk disk = new MemoryDisk();
         disk.createDirectories("/log");
