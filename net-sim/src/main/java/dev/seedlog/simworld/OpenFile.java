@@ -114,6 +114,7 @@ final class OpenFile implements DiskFile {
         if (size < 0 || size > file.size()) {
             throw new IllegalArgumentException("cannot truncate " + path + " of " + file.size() + " bytes to " + size);
         }
+        disk.faults().beforeFileOperation("truncate", path);
         io.trace().note(Trace.Kind.TRUNCATE, size, file.size(), path);
         io.reportReplace(path);
         long cut = file.size() - size;

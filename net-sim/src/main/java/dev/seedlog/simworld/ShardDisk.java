@@ -86,6 +86,9 @@ final class ShardDisk implements Disk {
 
     @Override
     public void createDirectories(String directory) {
+        if (!exists(directory)) {
+            disk.faults().beforeFileOperation("create", directory);
+        }
         List<SimDisk.Made> made = new ArrayList<>();
         disk.makeDirectories(directory, made);
         for (SimDisk.Made each : made) {
@@ -106,6 +109,7 @@ final class ShardDisk implements Disk {
         if (replaced instanceof SimDirectory || replaced != null && moved instanceof SimDirectory) {
             throw new DiskException(Kind.ALREADY_EXISTS, to, "cannot rename " + from + " to it", null);
         }
+        disk.faults().beforeFileOperation("rename", from);
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
         source.change(operation, SimPaths.lastName(from), null);
@@ -132,6 +136,7 @@ final class ShardDisk implements Disk {
         if (gone instanceof SimDirectory directory && !directory.entries().isEmpty()) {
             throw new DiskException(Kind.IO_ERROR, path, "cannot delete: the directory is not empty", null);
         }
+        disk.faults().beforeFileOperation("delete", path);
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
         parent.change(operation, SimPaths.lastName(path), null);
@@ -206,6 +211,7 @@ final class ShardDisk implements Disk {
 
     private SimFile create(String path) {
         SimDirectory parent = disk.parent(path);
+        disk.faults().beforeFileOperation("create", path);
         SimFile file = new SimFile();
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);

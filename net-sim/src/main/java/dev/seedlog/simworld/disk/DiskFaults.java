@@ -17,6 +17,7 @@ public final class DiskFaults {
     private Predicate<String> where = path -> true;
     private int readPermille;
     private int writePermille;
+    private int fileOperationPermille;
     private int flushPermille;
     private int misdirectPermille;
     private int slowFactor = 1;
@@ -53,6 +54,12 @@ public final class DiskFaults {
     /** Makes writes fail with this probability, in thousandths. A random part of the bytes is written. */
     public DiskFaults failWrites(int permille) {
         writePermille = permille;
+        return this;
+    }
+
+    /** Makes creating, renaming, truncating and deleting files fail with this probability, in thousandths. */
+    public DiskFaults failFileOperations(int permille) {
+        fileOperationPermille = permille;
         return this;
     }
 
@@ -95,6 +102,7 @@ public final class DiskFaults {
         where = path -> true;
         readPermille = 0;
         writePermille = 0;
+        fileOperationPermille = 0;
         flushPermille = 0;
         misdirectPermille = 0;
         slowFactor = 1;
@@ -147,6 +155,13 @@ public final class DiskFaults {
     void beforeRead(String path) {
         if (fails(path, readPermille, Hits.Kind.FAILED_READ)) {
             throw new DiskException(DiskException.Kind.IO_ERROR, path, "cannot read", null);
+        }
+    }
+
+    /** Throws a {@link DiskException} if {@link #failFileOperations} selects this operation, such as "rename". */
+    public void beforeFileOperation(String operation, String path) {
+        if (fails(path, fileOperationPermille, Hits.Kind.FAILED_WRITE)) {
+            throw new DiskException(DiskException.Kind.IO_ERROR, path, "cannot " + operation, null);
         }
     }
 

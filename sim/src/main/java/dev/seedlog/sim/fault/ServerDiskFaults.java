@@ -59,7 +59,11 @@ final class ServerDiskFaults {
     }
 
     FaultOutcome failWrites(long nanos, RandomSource random) {
-        return begin(FaultKind.WRITE_ERROR, nanos, random, () -> disk().faults().failWrites(rate(random)));
+        return begin(FaultKind.WRITE_ERROR, nanos, random, () -> {
+            int permille = rate(random);
+            // Writes are far more frequent than file operations, and would otherwise use up all the errors.
+            disk().faults().failFileOperations(permille).failWrites(random.nextInt(3) == 0 ? 0 : permille);
+        });
     }
 
     FaultOutcome failFlushes(long nanos, RandomSource random) {
@@ -92,7 +96,8 @@ final class ServerDiskFaults {
         Predicate<String> where = place(random);
         DiskFaults faults = disk().faults().where(where).atMost(1 + random.nextInt(MAX_ERRORS));
         error = site.episodes().begin(kind, () -> {
-            faults.failReads(0).failWrites(0).failFlushes(0).where(path -> true).atMost(Long.MAX_VALUE);
+            faults.failReads(0).failWrites(0).failFileOperations(0).failFlushes(0).where(path -> true)
+                    .atMost(Long.MAX_VALUE);
             disk().vacate();
         });
         int looks = (int) (nanos / FaultSite.MILLI / LOOK_EVERY_MS) + 1;
