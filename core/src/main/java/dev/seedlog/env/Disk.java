@@ -1,5 +1,6 @@
 package dev.seedlog.env;
 
+import dev.seedlog.base.BufferSlice;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -81,4 +82,40 @@ public interface Disk {
      * @return the lock, or null if another process has it
      */
     @Nullable DiskLock tryLock(String path);
+
+    /**
+     * Gives a directory its own I/O queue on all shards. Asynchronous operations on its files then never wait for
+     * operations elsewhere. If isolated directories are nested, the innermost applies. Call before opening files there.
+     */
+    default void isolate(String directory) {
+    }
+
+    /** Whether a path is the given directory or lies below it. */
+    static boolean isWithin(String path, String directory) {
+        return path.startsWith(directory)
+                && (path.length() == directory.length() || path.charAt(directory.length()) == '/');
+    }
+
+    /**
+     * Deletes a file if it exists, creates it with the given content and flushes it, all without blocking the event
+     * loop. The default implementation is for disks that never block, and may throw instead of calling {@code done}.
+     */
+    default void writeInBackground(String path, byte[] content, DiskDone done) {
+        if (exists(path)) {
+            delete(path);
+        }
+        DiskFile file = open(path, OpenMode.CREATE_NEW);
+        try {
+            file.write(0, new BufferSlice[] {BufferSlice.of(content)}, 1);
+            file.flush((generation, end, failure) -> done.onDone(failure));
+        } finally {
+            file.close();
+        }
+    }
+
+    /** Like {@link #rename}, without blocking the event loop. The default is for disks that never block. */
+    default void renameInBackground(String from, String to, DiskDone done) {
+        rename(from, to);
+        done.onDone(null);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.env;
 
 import dev.seedlog.base.HeapBudget;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Message passing between the shards (event loop threads) of this node. Mailboxes are bounded, and are FIFO for each
@@ -15,7 +16,30 @@ public interface Shards {
     /** The number of this shard, from 0. */
     int self();
 
+    /** The number of shards, excluding the control loop. */
     int count();
+
+    /**
+     * The number of the control loop, if the program {@linkplain NodeProgram#hasControlLoop has one}. It is an event
+     * loop for work that must continue while a shard is blocked, and exchanges messages like a shard.
+     */
+    default int controlLoop() {
+        return count();
+    }
+
+    /**
+     * An event loop iteration in progress.
+     *
+     * @param iteration identifies the iteration among those of its shard
+     * @param file the path of the file operation that the shard is waiting for, or null
+     */
+    record Activity(long iteration, @Nullable String file) {
+    }
+
+    /** What another shard is doing right now, or null if it is idle. Works even if that shard is blocked. */
+    default @Nullable Activity activityOf(int shard) {
+        return null;
+    }
 
     /** The memory that the shards share: the maximum of the heap or of direct memory, whichever is smaller. */
     default long memoryBytes() {

@@ -10,7 +10,8 @@ import dev.seedlog.log.file.PartitionMetadata;
 /**
  * Provides and persists the facts about a log that recovery reads after a restart.
  *
- * <p>Call {@link PartitionLog#checkpointing} for each use: the instance changes when the log moves to another log directory.
+ * <p>Call {@link PartitionLog#checkpointing} for each use: the instance changes when the log moves to another log
+ * directory.
  */
 public final class LogCheckpointing {
 

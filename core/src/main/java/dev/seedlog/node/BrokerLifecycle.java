@@ -22,6 +22,7 @@ import dev.seedlog.node.shard.StorageReporter;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.LogSizesWantedField;
+import dev.seedlog.wire.extension.ShardStallField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
@@ -125,6 +126,8 @@ public final class BrokerLifecycle {
     private @Nullable List<Uuid> cordonedDirectories;
     /** The most recently flushed log directory epochs, sent in every heartbeat. */
     private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
+    /** How long a shard has been stalled, or 0. */
+    private long stalledMs;
     /** The most recent request error, for diagnostics. Reset to null by a successful registration. */
     private @Nullable String lastProblem;
 
@@ -185,6 +188,18 @@ public final class BrokerLifecycle {
         if (!cordoned.equals(before)) {
             LOG.info("Broker {}: cordoned log directories {} -> {}", brokerId, before, cordoned);
             sendNow();
+        }
+    }
+
+    /**
+     * Reports how long a shard has been stalled, or 0 once it has resumed. After the session timeout, heartbeats ask to
+     * be fenced, which a Kafka controller also understands.
+     */
+    void shardStalled(long durationMs) {
+        boolean isUrgent = durationMs == 0 || stalledMs < timing.sessionTimeoutMs();
+        stalledMs = durationMs;
+        if (isUrgent) {
+            sendHeartbeatNow();
         }
     }
 
@@ -317,11 +332,13 @@ public final class BrokerLifecycle {
                     });
         } else {
             BrokerHeartbeatRequest request = BrokerHeartbeatRequest.builder().brokerId(brokerId)
-                    .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong()).wantFence(!ready)
+                    .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong())
+                    .wantFence(!ready || stalledMs >= timing.sessionTimeoutMs())
                     .wantShutDown(state == State.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
                     .cordonedLogDirs(cordonedDirectories)
                     .unknownTaggedFields(
-                            Extension.fields(directoryEpochs.toField(), storage.diskUsage(), storage.takeSizes()))
+                            Extension.fields(directoryEpochs.toField(), storage.diskUsage(), storage.takeSizes(),
+                                    stalledMs == 0 ? null : new ShardStallField(stalledMs)))
                     .build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Receiver<BrokerHeartbeatResponse>() {

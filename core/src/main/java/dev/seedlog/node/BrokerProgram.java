@@ -10,11 +10,10 @@ import dev.seedlog.node.shard.WorkerShard;
 import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.server.shard.ApiRouting;
 
 /**
- * The entry point of a node that runs as a broker, a controller or both. Creates a {@link NodeShard} for the first
- * shard (event loop) and a {@link WorkerShard} for each additional shard.
+ * The entry point of a node that runs as a broker, a controller or both. Creates the {@link ControlLoop}, and a
+ * {@link WorkerShard} for each shard.
  */
 public final class BrokerProgram implements NodeProgram {
 
@@ -40,8 +39,13 @@ public final class BrokerProgram implements NodeProgram {
     @Override
     public ShardProgram createShard(ShardEnv given, NodeControl control) {
         ShardEnv env = ReclaimingDisk.addTo(given, NodeLimits.of(given, config).descriptors());
-        return env.shards().self() == ApiRouting.FIRST_SHARD
-                ? new NodeShard(config, codecs, observer, env, control)
+        return env.shards().self() == env.shards().controlLoop()
+                ? new ControlLoop(config, codecs, observer, env, control)
                 : new WorkerShard(config, codecs, env, control);
+    }
+
+    @Override
+    public boolean hasControlLoop() {
+        return true;
     }
 }

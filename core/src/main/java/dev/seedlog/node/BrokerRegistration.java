@@ -14,7 +14,6 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.storage.DirectoryEpochs;
 import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.node.startup.NodeLimits;
-import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.IntactSinceField;
@@ -71,7 +70,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      *
      * @param metadata the node's latest metadata image
      */
-    static BrokerRegistration of(NodeParts node, ReplicaManager replicas, MetadataImage metadata) {
+    static BrokerRegistration of(NodeParts node, MetadataImage metadata) {
         NodeConfig config = node.config();
         List<BrokerRegistrationRequest.Listener> endpoints = new ArrayList<>();
         node.listeners().advertised().forEach((name, at) -> {
@@ -87,7 +86,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 .map(each -> new DirectoryHistory(each.requireDirectoryId(), each.durability().earlierProcesses()))
                 .toList();
         return new BrokerRegistration(config.nodeId(), node.directories().requireClusterId(), endpoints,
-                config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
+                config.config().getString(BrokerConfigKeys.BROKER_RACK), 
+                online.stream().map(LogDirectory::requireDirectoryId).toList(),
                 previousEpoch,
                 new Evidence(histories, DirectoryEpochTimer.epochsOf(node.directories().data()),
                         UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId()),

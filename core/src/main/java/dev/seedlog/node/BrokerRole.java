@@ -7,18 +7,17 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.base.config.node.ProcessRole;
+import dev.seedlog.env.Listener;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.forwarding.ControllerChannels;
-import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.security.QuotaEntity;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.node.shard.AuthenticationFailures;
-import dev.seedlog.node.shard.DataPlane;
+import dev.seedlog.node.shard.ControlServing;
 import dev.seedlog.node.shard.NodeMetrics;
 import dev.seedlog.node.shard.ReplicaGateway;
 import dev.seedlog.node.shard.ShardControlMessage;
@@ -27,16 +26,16 @@ import dev.seedlog.node.shard.StorageReporter;
 import dev.seedlog.node.startup.NodeListeners;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.storage.QuorumObserver;
+import dev.seedlog.replica.LogDirectories;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.AdminService;
 import dev.seedlog.server.admission.ConnectionRateLimits;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
+import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.service.ClusterIdentity;
-import dev.seedlog.server.service.CoordinatorTopic;
-import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.wire.frame.PeerVersions;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the broker side of a node: partition replicas, client connections and registration with the controller.
  *
- * <p>Once the metadata is loaded, {@link NodeShard} starts the broker in four steps:
+ * <p>Once the metadata is loaded, {@link ControlLoop} starts the broker in four steps:
  * <ul>
  * <li>{@link #recover} recovers the partition logs on all shards.
  * <li>{@link #register} opens the listeners and registers with the controller.
@@ -68,14 +67,15 @@ final class BrokerRole {
     private final MetadataQuorum quorum;
     private final ControllerChannels channels;
     private final ReplicaGateway gateway;
-    private final CompletionCounter loading;
-    private final DataPlane data;
+    private final LogDirectories directories;
     private final StorageReporter storage;
     private final CatchUp catchUp = new CatchUp();
-    /** Handles client requests on this shard. Null until the logs are recovered. */
-    private @Nullable ShardServing serving;
+    /** Handles metadata and admin requests. Null until the logs are recovered. */
+    private @Nullable ControlServing serving;
     /** Sends the registration and heartbeats. Null until the logs are recovered. */
     private @Nullable BrokerLifecycle lifecycle;
+    /** Null until the shards have started their replicas. */
+    private @Nullable StallHandler stalls;
     /** The configuration from which the current connection limits were computed. */
     private @Nullable Config limited;
     /** The quotas from which the current connection rate limits were computed. */
@@ -91,14 +91,7 @@ final class BrokerRole {
     /** Whether shutdown has started. */
     private boolean stopping;
 
-    /**
-     * Prepares the partitions.
-     *
-     * @param onRecovered called when the logs of all shards are recovered
-     */
-    BrokerRole(NodeParts node, MetadataQuorum quorum, ControllerChannels channels,
-            AuthenticationFailures authenticationFailures,
-            Runnable onRecovered) {
+    BrokerRole(NodeParts node, MetadataQuorum quorum, ControllerChannels channels) {
         this.node = node;
         this.config = node.config();
         this.env = node.env();
@@ -106,26 +99,20 @@ final class BrokerRole {
         this.quorum = quorum;
         this.channels = channels;
         this.gateway = new ReplicaGateway(channels.partitions(), node.mailbox());
-        this.loading = new CompletionCounter(2, onRecovered);
-        this.data = new DataPlane(env, config, node.directories().data(), quorum::image, node.codecs(), gateway,
-                authenticationFailures, loading::oneDone);
-        this.storage = new StorageReporter(data.replicas(), node.mailbox());
+        this.directories = new LogDirectories(node.directories().data());
+        this.storage = new StorageReporter(node.mailbox());
     }
 
     /** Recovers the logs of all shards. */
-    void recover() {
-        node.workers().load(quorum.image(), quorum.appliedOffset(), loading::oneDone);
-        data.recovery().start(data.owners());
+    void recover(Runnable done) {
+        node.workers().load(quorum.image(), quorum.appliedOffset(), done);
     }
 
     /** Opens the listeners without serving clients yet, and registers with the controller. */
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
-        serving = new ShardServing(env, config, data, quorum::image,
-                new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox(),
-                node.directories().requireClusterId());
-        serving.add(adminService(serving.internalTopics()));
-        serving.begin(node.admission(), node.workers().gate());
-        node.listeners().open(serving.clients(), false);
+        serving = new ControlServing(env, config, quorum::image, node.mailbox(), node.workers().gate(),
+                this::adminService);
+        node.listeners().openForBroker();
         BrokerRegistration first = registration();
         lifecycle = new BrokerLifecycle(env, config.nodeId(), channels.lifecycle(), quorum::appliedOffset,
                 () -> first.again(registration()), storage, BrokerTiming.of(config.config()), listener);
@@ -152,15 +139,16 @@ final class BrokerRole {
 
     /** Starts the leader and follower replicas on all shards, then asks the controller to unfence the broker. */
     void follow() {
-        data.start(quorum.image(), node.directories().requireClusterId());
         reportCordonedDirectories();
         limitConnections(quorum.image());
         following = true;
         new DirectoryEpochTimer(env.timers(), node.directories().data(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS),
                 requireLifecycle()::directoryEpochsFlushed).start();
-        node.workers().follow(quorum, node.listeners().ofClients(), requireServing().localApis(),
-                requireLifecycle()::readyToUnfence);
+        node.workers().follow(quorum, node.listeners().ofClients(), requireServing().apis(), () -> {
+            stalls = new StallHandler(node, requireLifecycle());
+            requireLifecycle().readyToUnfence();
+        });
         channels.whenVersionsKnown(this::onControllerVersions);
     }
 
@@ -171,7 +159,6 @@ final class BrokerRole {
     private void onControllerVersions(PeerVersions versions) {
         if (versions != controllerVersions && !stopping) {
             controllerVersions = versions;
-            requireServing().onControllerVersions(versions);
             node.mailbox().sendToOthers(new ShardControlMessage.ControllerVersions(versions));
         }
     }
@@ -182,10 +169,11 @@ final class BrokerRole {
             return;
         }
         requireLifecycle().onMetadata(image);
-        data.onMetadata(image, delta);
         reportCordonedDirectories();
-        requireServing().onMetadata(delta);
         node.workers().onMetadata(image, delta, quorum.appliedOffset());
+        if (stalls != null) {
+            stalls.onMetadata(delta);
+        }
         if (delta.mayHaveUnfenced(config.nodeId())) {
             catchUp.restart();
         }
@@ -196,7 +184,8 @@ final class BrokerRole {
     }
 
     private void reportCordonedDirectories() {
-        requireLifecycle().directoriesCordoned(data.replicas().directories().cordonedIds());
+        directories.configure(configs.of(quorum.image().configs()));
+        requireLifecycle().directoriesCordoned(directories.cordonedIds());
     }
 
     private void noteFencing(boolean isFenced) {
@@ -222,13 +211,7 @@ final class BrokerRole {
     /** Serves clients on all shards. */
     void serve() {
         serves = true;
-        requireServing().clients().serve();
         node.workers().serve();
-    }
-
-    /** A log directory of this node is offline. */
-    void onDirectoryOffline(LogDirectory directory) {
-        data.replicas().directoryOffline(directory);
     }
 
     /** Tells the controller which log directories are offline. */
@@ -244,28 +227,17 @@ final class BrokerRole {
             gateway.onMail(from, asked);
         } else if (message instanceof ShardControlMessage.LogsMeasured measured) {
             storage.onSizes(measured.sizes());
+        } else if (message instanceof ShardControlMessage.DiskUsage measured) {
+            storage.onUsage(measured.usage());
         } else {
             Invariant.check(serving != null && serving.onMessage(from, message), "broker-shard-mail",
                     "request to a shard that is not ready");
         }
     }
 
-    /** Writes the records appended in this event loop iteration, and completes the requests waiting for them. */
-    void writeRecords() {
-        data.endTurn();
-    }
-
-    /** Sends the responses produced in this event loop iteration. */
-    void sendResponses() {
+    void endTurn() {
         if (serving != null) {
             serving.endTurn();
-        }
-    }
-
-    /** Called after this event loop iteration's messages to other shards have been sent or queued. */
-    void mailLeft() {
-        if (serving != null) {
-            serving.mailLeft();
         }
     }
 
@@ -290,28 +262,26 @@ final class BrokerRole {
         }
     }
 
-    /** Closes client connections and stops the replicas. The caller closes the logs afterwards. */
+    /** Stops accepting connections and handling requests. */
     void close() {
         if (serving != null) {
             serving.close();
         }
-        data.stop();
+        node.listeners().brokerListeners().forEach(Listener::close);
     }
 
-    /** Reports this shard's partition and request metrics. */
     void report(MetricReport report) {
-        data.report(report);
-        NodeMetrics.reportCordons(data.replicas().directories(), report);
+        NodeMetrics.reportCordons(directories, report);
         node.admission().report(report);
-        if (serving != null) {
-            serving.report(report);
+        if (stalls != null) {
+            stalls.report(report);
         }
     }
 
-    /** Whether the broker serves its clients, is not fenced, and has rejoined its ISRs. */
+    /** Whether the broker serves its clients, is neither fenced nor stalled, and has rejoined its ISRs. */
     boolean isReady() {
         BrokerImage self = registered();
-        return serves && !stopping && self != null && self.isActive()
+        return serves && !stopping && self != null && self.isActive() && stalls != null && !stalls.isStalled()
                 && catchUp.isComplete(quorum.image(), self, !node.directories().offline().isEmpty());
     }
 
@@ -323,21 +293,21 @@ final class BrokerRole {
     /** The reason why recovery or registration is not complete. */
     String waitingFor() {
         return lifecycle == null ? "logs to be loaded, which requires reading all data that a crash may have"
-                + " corrupted: " + data.recovery().progress() + "; other shards still loading: " + node.workers().left()
+                + " corrupted: " + node.workers().loadProgress()
                 : lifecycle.waitingFor() + "; " + quorum.controllerReport();
     }
 
-    private AdminService adminService(List<CoordinatorTopic> internalTopics) {
+    private AdminService adminService(TurnBudget turns, AuditLog audit) {
         ClusterIdentity cluster = new ClusterIdentity(node.directories().requireClusterId(), config.nodeId());
         ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env, quorum::image);
         AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
-                new BrokerLoggers(node.logLevels(), config.nodeId()), data.turnBudget());
-        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), internalTopics,
-                requireNonNull(serving).audit());
+                new BrokerLoggers(node.logLevels(), config.nodeId()), turns);
+        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), 
+                ShardServing.internalTopics(config.config()), audit);
     }
 
     private BrokerRegistration registration() {
-        return BrokerRegistration.of(node, data.replicas(), quorum.image());
+        return BrokerRegistration.of(node, quorum.image());
     }
 
     /** This broker in the committed metadata; null if it is not registered. */
@@ -350,8 +320,8 @@ final class BrokerRole {
         return requireNonNull(lifecycle);
     }
 
-    /** Returns this shard's request handling. {@link #register} must have been called. */
-    private ShardServing requireServing() {
+    /** Returns the request handling. {@link #register} must have been called. */
+    private ControlServing requireServing() {
         return requireNonNull(serving);
     }
 }

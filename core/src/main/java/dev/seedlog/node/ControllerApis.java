@@ -46,7 +46,7 @@ final class ControllerApis {
         Authorizer authorizer =
                 StandardAuthorizer.of(node, quorum::image, audit, quorum.probes(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
-                quorum::image, RequestStage.NONE, RequestStage.NONE, audit);
+                quorum::image, RequestStage.NONE, audit);
         ApiTable ofBrokers = new ApiTable();
         admin.apply(controller).register(ofBrokers);
         ApiTable forwarded = new ApiTable(apis.dialect());

@@ -107,7 +107,7 @@ final class ControllerRole {
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> committed), CertificatePrincipals.of(config));
         connections.hold();
-        listeners.open(connections, true);
+        listeners.openForController(connections);
     }
 
     /** The controller listener addresses to advertise to the other voters. */

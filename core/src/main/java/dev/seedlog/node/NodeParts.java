@@ -11,7 +11,7 @@ import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.shard.ShardMailbox;
 
 /**
- * The components that the broker and controller roles share on a node's first shard.
+ * The components that the broker and controller roles share on a node's control loop.
  *
  * @param config the configuration of the node
  * @param env the shard's environment

@@ -14,6 +14,7 @@ import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.shard.AuthenticationFailures;
+import dev.seedlog.node.shard.ShardControlMessage;
 import dev.seedlog.node.startup.StartupChecks;
 import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataListener;
@@ -58,6 +59,8 @@ final class NodeQuorum {
         this.onMetadata = onMetadata;
         this.onFatal = onFatal;
         this.authenticationFailures = new AuthenticationFailures(env.clock());
+        authenticationFailures.listen(
+                (address, failure) -> node.mailbox().send(0, new ShardControlMessage.Authenticated(address, failure)));
     }
 
     /**
@@ -134,11 +137,6 @@ final class NodeQuorum {
             toControllers = authenticationFailures.observe(PeerNetwork.toControllers(env, config));
         }
         return toControllers;
-    }
-
-    /** The first shard's outgoing authentication failures. The broker role adds inter-broker failures here too. */
-    AuthenticationFailures authenticationFailures() {
-        return authenticationFailures;
     }
 
     /** The quorum; null before it has started. */

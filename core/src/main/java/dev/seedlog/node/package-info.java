@@ -2,8 +2,8 @@
  * Assembles a Seedlog node from its components, and manages startup and shutdown of the broker and controller roles.
  *
  * <p>A node runs one or more <i>shards</i>: single-threaded event loops that each have their own partitions and
- * connections. The code calls one event loop iteration a <i>turn</i>. {@code BrokerProgram} starts a {@code NodeShard}
- * on the first shard and a {@code WorkerShard} on each additional shard.
+ * connections. The code calls one event loop iteration a <i>turn</i>. {@code BrokerProgram} starts a {@code
+ * ControlLoop} on the first shard and a {@code WorkerShard} on each additional shard.
  *
  * <p><b>Startup.</b> {@code BootState} lists the steps: determine the cluster id, open the log directories, load the
  * metadata, recover the logs, open the listeners and register, wait to be unfenced, and serve clients. If a step takes

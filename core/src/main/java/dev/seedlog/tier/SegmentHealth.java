@@ -3,7 +3,9 @@ package dev.seedlog.tier;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.tier.bucket.RemoteSegment;
 
-/** Collects the results of checking a partition's remote segments, so that a broken segment is reported and replaced. */
+/**
+ * Collects the results of checking a partition's remote segments, so that a broken segment is reported and replaced.
+ */
 interface SegmentHealth {
 
     /** Called when a segment in the manifest has a missing or corrupt object. */

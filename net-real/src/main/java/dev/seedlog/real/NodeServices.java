@@ -1,6 +1,6 @@
 package dev.seedlog.real;
 
-import dev.seedlog.real.disk.DiskLanes;
+import dev.seedlog.real.disk.DiskQueues;
 import dev.seedlog.real.disk.OpenFiles;
 import dev.seedlog.real.network.NetworkServices;
 
@@ -11,7 +11,7 @@ import dev.seedlog.real.network.NetworkServices;
  * @param openFiles the open files
  * @param network the services for DNS lookups, reading URLs, listeners, TLS certificates and object stores
  */
-record NodeServices(DiskLanes lanes, OpenFiles openFiles, NetworkServices network) {
+record NodeServices(DiskQueues lanes, OpenFiles openFiles, NetworkServices network) {
 
     /** Stops the threads after their tasks, up to the timeout, and closes all files. */
     void stop(long timeoutMs) {

@@ -8,7 +8,7 @@ import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.real.base.Parking;
-import dev.seedlog.real.disk.DiskLanes;
+import dev.seedlog.real.disk.DiskQueues;
 import dev.seedlog.real.disk.OpenFiles;
 import dev.seedlog.real.network.NetworkServices;
 import java.io.IOException;
@@ -59,25 +59,26 @@ public final class RealNode implements AutoCloseable {
     private final AtomicReference<NodePause> pause = new AtomicReference<>();
     private volatile boolean abandoned;
 
-    private RealNode(RealNodeOptions options, NodeListener listener) throws IOException {
+    private RealNode(RealNodeOptions options, int loopCount, NodeListener listener) throws IOException {
         this.options = options;
         this.listener = listener;
-        this.services = new NodeServices(new DiskLanes(options.name(), options.flushThreads()), new OpenFiles(),
+        this.services = new NodeServices(new DiskQueues(options.name(), options.flushThreads()), new OpenFiles(),
                 new NetworkServices(options.name(), options.fileAccess()));
-        this.loops = new ShardLoop[options.shards()];
-        this.threads = new Thread[options.shards()];
-        this.running = new CountDownLatch(options.shards());
-        Selector[] selectors = new Selector[options.shards()];
-        Parking[] parkings = new Parking[options.shards()];
+        this.loops = new ShardLoop[loopCount];
+        this.threads = new Thread[loopCount];
+        this.running = new CountDownLatch(loopCount);
+        Selector[] selectors = new Selector[loopCount];
+        Parking[] parkings = new Parking[loopCount];
         for (int i = 0; i < loops.length; i++) {
             selectors[i] = Selector.open();
             parkings[i] = new Parking(selectors[i]);
         }
         OneToOneConcurrentArrayQueue<Object>[][] mailboxes =
-                RealShards.mailboxes(options.shards(), options.mailboxSlots());
+                RealShards.mailboxes(loopCount, options.mailboxSlots());
         AtomicLongArray totals = new AtomicLongArray(NodeTotal.values().length);
         for (int i = 0; i < loops.length; i++) {
-            RealShards shards = new RealShards(i, options.mailboxSlots(), mailboxes, parkings, totals);
+            RealShards shards = new RealShards(i, options.shards(), other -> loops[other].activity(),
+                    options.mailboxSlots(), mailboxes, parkings, totals);
             loops[i] = new ShardLoop(selectors[i], parkings[i], shards, options, services);
         }
     }
@@ -89,7 +90,7 @@ public final class RealNode implements AutoCloseable {
      */
     public static RealNode start(RealNodeOptions options, NodeProgram program, NodeListener listener) {
         try {
-            RealNode node = new RealNode(options, listener);
+            RealNode node = new RealNode(options, options.shards() + (program.hasControlLoop() ? 1 : 0), listener);
             node.startThreads(program, new SystemRandom());
             return node;
         } catch (IOException e) {
@@ -101,7 +102,8 @@ public final class RealNode implements AutoCloseable {
         for (int i = 0; i < threads.length; i++) {
             int shard = i;
             RandomSource own = random.fork("shard-" + shard);
-            threads[i] = new Thread(() -> runShard(shard, program, own), options.name() + "-shard-" + shard);
+            threads[i] = new Thread(() -> runShard(shard, program, own),
+                    options.name() + (shard < options.shards() ? "-shard-" + shard : "-control"));
         }
         for (Thread thread : threads) {
             thread.start();
@@ -159,8 +161,8 @@ public final class RealNode implements AutoCloseable {
     }
 
     /**
-     * Collects the metrics of all shards. Call from any thread outside the event loops. A slow shard is not omitted,
-     * because counters would then appear to decrease.
+     * Collects the metrics of all shards. Call from any thread outside the event loops. A stalled shard contributes its
+     * previous metrics, because counters would appear to decrease without them.
      *
      * @param timeoutMs the longest time to wait, as a shard may be in a long turn
      * @return null if a shard does not respond in time
@@ -172,7 +174,12 @@ public final class RealNode implements AutoCloseable {
         }
         MetricReport all = new MetricReport();
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        for (CompletableFuture<MetricReport> response : responses) {
+        long stalledNanos = Math.min(deadlineNanos, System.nanoTime() + 2 * ShardLoop.STALLED_NANOS);
+        for (int i = 0; i < loops.length; i++) {
+            CompletableFuture<MetricReport> response = responses.get(i);
+            if (!response.isDone() && await(response, stalledNanos) == null && loops[i].isStalled()) {
+                response = loops[i].report();
+            }
             MetricReport report = await(response, deadlineNanos);
             if (report != null) {
                 all.addAll(report);
@@ -187,10 +194,10 @@ public final class RealNode implements AutoCloseable {
     /**
      * Whether the node serves and has caught up; from any other thread.
      *
-     * @param timeoutMs the longest time to wait for the first shard; then it is false
+     * @param timeoutMs the longest time to wait for the control loop; then it is false
      */
     public boolean isReady(long timeoutMs) {
-        return Boolean.TRUE.equals(await(loops[0].isReady(),
+        return Boolean.TRUE.equals(await(loops[loops.length - 1].isReady(),
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
     }
 

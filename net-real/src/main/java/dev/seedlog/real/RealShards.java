@@ -7,7 +7,9 @@ import dev.seedlog.env.Shards;
 import dev.seedlog.real.base.Parking;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntFunction;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes messages between one shard (event loop) and the node's other shards. Each ordered pair of shards has a single
@@ -23,6 +25,8 @@ final class RealShards implements Shards {
     }
 
     private final int self;
+    private final int count;
+    private final IntFunction<@Nullable Activity> activities;
     private final int slots;
     private final Route[] routes;
     private final AtomicLongArray totals;
@@ -31,8 +35,10 @@ final class RealShards implements Shards {
      * @param queues all mailboxes of the node, {@code [from][to]}
      * @param owners wake the receivers
      */
-    RealShards(int self, int slots, OneToOneConcurrentArrayQueue<Object>[][] queues, Parking[] owners,
-            AtomicLongArray totals) {
+    RealShards(int self, int count, IntFunction<@Nullable Activity> activities, int slots,
+            OneToOneConcurrentArrayQueue<Object>[][] queues, Parking[] owners, AtomicLongArray totals) {
+        this.count = count;
+        this.activities = activities;
         this.totals = totals;
         this.self = self;
         this.slots = slots;
@@ -62,7 +68,12 @@ final class RealShards implements Shards {
 
     @Override
     public int count() {
-        return routes.length;
+        return count;
+    }
+
+    @Override
+    public @Nullable Activity activityOf(int shard) {
+        return activities.apply(shard);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
@@ -16,12 +17,15 @@ import dev.seedlog.metric.MetricValue;
 import dev.seedlog.real.base.Inbox;
 import dev.seedlog.real.base.Parking;
 import dev.seedlog.real.disk.DiskTasks;
+import dev.seedlog.real.disk.FileInUse;
 import dev.seedlog.real.disk.RealDisk;
 import dev.seedlog.real.network.NetworkBuffers;
 import dev.seedlog.real.network.RealNetwork;
 import dev.seedlog.real.network.ShardSockets;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.channels.Selector;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +43,8 @@ final class ShardLoop {
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long NANOS_PER_MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long LONGEST_SLEEP_MS = TimeUnit.HOURS.toMillis(1);
+    /** A shard whose turn takes longer than this is not asked for metrics. */
+    static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long NO_WAIT = 0;
     private static final long ASLEEP = Long.MIN_VALUE;
     private static final MetricName IDLE =
@@ -53,10 +59,13 @@ final class ShardLoop {
     private final RealShards shards;
 
     private final Inbox questions;
+    private final FileInUse fileInUse = new FileInUse();
     private final IdleRatio idle = new IdleRatio(clock.nanoTime());
     /** The time of {@link System#nanoTime()} when the current turn began; {@link #ASLEEP} between turns. */
     private final AtomicLong awakeSince = new AtomicLong(ASLEEP);
 
+    /** Soft, because a report can be large and is needed only during a stall. */
+    private volatile SoftReference<MetricReport> lastReport = new SoftReference<>(new MetricReport());
     /** A clean shutdown was requested. */
     private volatile boolean stopAsked;
     /** The loop must end after the current turn. */
@@ -79,7 +88,7 @@ final class ShardLoop {
         var buffers = new NetworkBuffers(options.receiveSlabBytes(), shards.partOf(HeapBudget.POOLS) / 3);
         this.sockets = new ShardSockets(selector, new Inbox(parking), timers, options.sockets(),
                 options.sendLimitBytes(), buffers, services.network());
-        this.diskTasks = new DiskTasks(services.lanes(), new Inbox(parking));
+        this.diskTasks = new DiskTasks(new Inbox(parking));
         this.disk = new RealDisk(services.lanes(), diskTasks, services.openFiles(), options.fileAccess());
     }
 
@@ -106,9 +115,21 @@ final class ShardLoop {
         questions.post(task);
     }
 
-    /** Asks for the metrics of this shard; from any thread. */
+    /** Asks for the metrics of this shard, or returns its previous metrics if it is stalled; from any thread. */
     CompletableFuture<MetricReport> report() {
-        return ask(this::ownReport);
+        if (isStalled()) {
+            return CompletableFuture.completedFuture(Objects.requireNonNullElseGet(lastReport.get(),
+                    MetricReport::new));
+        }
+        return ask(() -> {
+            MetricReport report = ownReport();
+            lastReport = new SoftReference<>(report);
+            return report;
+        });
+    }
+
+    boolean isStalled() {
+        return turnNanos() > STALLED_NANOS;
     }
 
     /** Asks whether the node serves and has caught up; from any thread. */
@@ -133,6 +154,9 @@ final class ShardLoop {
     private MetricReport ownReport() {
         MetricReport report = new MetricReport();
         program.report(report);
+        if (shards.self() == shards.controlLoop()) {
+            return report;
+        }
         report.gauge(IDLE, idle.report(clock.nanoTime()), MetricValue.Merge.AVERAGE);
         report.gauge(MetricName.of("kafka.network", "Processor", "IdlePercent", "networkProcessor",
                 String.valueOf(shards.self())), idle.report(clock.nanoTime()), MetricValue.Merge.AVERAGE);
@@ -145,6 +169,12 @@ final class ShardLoop {
         return since == ASLEEP ? 0 : System.nanoTime() - since;
     }
 
+    /** See {@link Shards#activityOf}; from any thread. */
+    Shards.@Nullable Activity activity() {
+        long since = awakeSince.get();
+        return since == ASLEEP ? null : new Shards.Activity(since, fileInUse.path());
+    }
+
     /** The program has shut down. The current turn is the last. */
     void programStopped() {
         stopped = true;
@@ -155,8 +185,9 @@ final class ShardLoop {
         try {
             clock.sample();
             awakeSince.lazySet(clock.nanoTime());
-            program = node.createShard(new ShardEnv(clock, timers, random, new RealNetwork(sockets), disk, shards,
-                    Faults.NONE, Probes.NONE), control);
+            fileInUse.attach();
+            program = node.createShard(new ShardEnv(clock, timers, random, new RealNetwork(sockets, shards.self()),
+                    disk, shards, Faults.NONE, Probes.NONE), control);
             program.start();
             endTurn();
             while (!stopped && !abandoned) {

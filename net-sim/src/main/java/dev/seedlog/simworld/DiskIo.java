@@ -1,5 +1,6 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.simworld.disk.SimDisk;
@@ -22,6 +23,8 @@ final class DiskIo {
     private final InputQueue input;
     private final TurnJournal journal = new TurnJournal();
     private final List<Runnable> beginning = new ArrayList<>();
+    /** The first frozen file that the current turn has accessed, or null. */
+    private @Nullable String stalledOn;
 
     /** An asynchronous disk operation. Returns a callback that delivers the result. */
     @FunctionalInterface
@@ -75,8 +78,8 @@ final class DiskIo {
     }
 
     /** Starts an operation at the end of the turn. It takes a random time, and its result arrives in a later turn. */
-    void whenReleased(Operation operation) {
-        beginning.add(() -> disk.later(() -> {
+    void whenReleased(String path, Operation operation) {
+        beginning.add(() -> disk.later(() -> disk.devices().complete(path, () -> {
             if (process.alive()) {
                 Runnable news = operation.end();
                 input.add(() -> {
@@ -84,16 +87,43 @@ final class DiskIo {
                     news.run();
                 });
             }
-        }));
+        })));
+    }
+
+    /** Models synchronous operations on a helper thread: they wait in the I/O queue, and never stall the shard. */
+    void inBackground(String path, Runnable operations, DiskDone onFailure) {
+        whenReleased(path, () -> () -> {
+            String before = stalledOn;
+            try {
+                operations.run();
+                stalledOn = before;
+            } catch (DiskException e) {
+                stalledOn = before;
+                onFailure.onDone(e);
+            }
+        });
+    }
+
+    /** Called before a synchronous operation. If the file is frozen, the turn does not end until the file thaws. */
+    void access(String path) {
+        if (stalledOn == null && disk.devices().isFrozen(path)) {
+            stalledOn = path;
+        }
+    }
+
+    /** The frozen file that the shard is waiting for, or null. */
+    @Nullable String stalledOn() {
+        return stalledOn != null && disk.devices().isFrozen(stalledOn) ? stalledOn : null;
     }
 
     /** Whether the turn has written nothing, and nothing waits for its end. */
     boolean isIdle() {
-        return journal.isEmpty() && beginning.isEmpty();
+        return journal.isEmpty() && beginning.isEmpty() && stalledOn == null;
     }
 
     /** Starts the waiting operations. Those in the journal cannot be undone anymore. */
     void release() {
+        stalledOn = null;
         journal.clear();
         beginning.forEach(Runnable::run);
         beginning.clear();

@@ -30,4 +30,7 @@ interface Endpoint {
 
     /** The process was killed by a power failure. The peer gets no notice. */
     void powerLost(RandomSource chance);
+
+    /** Resets both ends if this end has the given local port. */
+    void disconnectIfAt(int port);
 }

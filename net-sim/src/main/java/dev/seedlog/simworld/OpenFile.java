@@ -54,6 +54,7 @@ final class OpenFile implements DiskFile {
             throw new IllegalArgumentException("cannot read " + length + " bytes at " + position + " of " + path);
         }
         io.trace().note(Trace.Kind.READ, position, length, path);
+        io.access(path);
         disk.checkReadable(file, path, position, length);
         disk.reading(file, position, length);
         return file.read(position, target, offset, length);
@@ -145,7 +146,7 @@ final class OpenFile implements DiskFile {
         io.trace().note(Trace.Kind.FLUSH, end, generation, path);
         long beganNanos = io.nowNanos();
         holders++;
-        io.whenReleased(() -> {
+        io.whenReleased(path, () -> {
             release();
             DiskException failure = io.failureOfFlush(path);
             if (failure == null) {
@@ -201,7 +202,7 @@ final class OpenFile implements DiskFile {
     public void prefetch(FileRegion region, DiskDone done) {
         checkOpen();
         region.retain();
-        io.whenReleased(() -> {
+        io.whenReleased(path, () -> {
             region.release();
             DiskException failure = ((SimRegion) region).failureOfRead(0, region.sizeBytes());
             return () -> done.onDone(failure);
@@ -223,6 +224,7 @@ final class OpenFile implements DiskFile {
     }
 
     private void checkWritable() {
+        io.access(path);
         checkOpen();
         if (!writable) {
             throw new DiskException(Kind.ACCESS_DENIED, path, "it was opened for reading", null);

@@ -19,7 +19,7 @@ final class ProcessShards {
         this.context = context;
         this.process = process;
         List<SimShardMessaging> mailboxes = new ArrayList<>();
-        for (int i = 0; i < process.shardCount(); i++) {
+        for (int i = 0; i < process.loopCount(); i++) {
             SimShard shard = new SimShard(context, process, i, mailboxes);
             shards.add(shard);
             mailboxes.add(shard.mail());
@@ -63,5 +63,9 @@ final class ProcessShards {
     void die(SimProcess.Death how) {
         TurnJournal.cut(process.random(), shards.stream().map(SimShard::journal).toList());
         process.die(how);
+    }
+
+    boolean isAnyStalled() {
+        return process.machine().disk().devices().isAnyFrozen() && shards.stream().anyMatch(SimShard::isStalled);
     }
 }

@@ -46,6 +46,7 @@ final class ShardDisk implements Disk {
     }
 
     private void requireDescriptor(String path) {
+        io.access(path);
         DiskException failure = disk.descriptors().failureOfOpen(path, io.process().descriptors());
         if (failure != null) {
             throw failure;
@@ -81,6 +82,7 @@ final class ShardDisk implements Disk {
 
     @Override
     public boolean exists(String path) {
+        io.access(path);
         return disk.find(path) != null;
     }
 
@@ -99,6 +101,7 @@ final class ShardDisk implements Disk {
 
     @Override
     public void rename(String from, String to) {
+        io.access(from);
         SimDirectory source = disk.parent(from);
         Inode moved = source.entries().get(SimPaths.lastName(from));
         if (moved == null) {
@@ -128,6 +131,7 @@ final class ShardDisk implements Disk {
 
     @Override
     public void delete(String path) {
+        io.access(path);
         SimDirectory parent = disk.parent(path);
         Inode gone = parent.entries().get(SimPaths.lastName(path));
         if (gone == null) {
@@ -161,7 +165,7 @@ final class ShardDisk implements Disk {
             });
         }
         io.trace().note(Trace.Kind.FLUSH, upTo, 0, path);
-        io.whenReleased(() -> {
+        io.whenReleased(path, () -> {
             DiskException shortage = disk.descriptors().failureOfOpen(path, io.process().descriptors());
             DiskException failure = shortage != null ? shortage : io.failureOfFlush(path);
             if (failure == null) {
@@ -172,6 +176,21 @@ final class ShardDisk implements Disk {
             }
             return () -> done.onDone(failure);
         });
+    }
+
+    @Override
+    public void isolate(String directory) {
+        disk.devices().isolate(directory);
+    }
+
+    @Override
+    public void writeInBackground(String path, byte[] content, DiskDone done) {
+        io.inBackground(path, () -> Disk.super.writeInBackground(path, content, done), done);
+    }
+
+    @Override
+    public void renameInBackground(String from, String to, DiskDone done) {
+        io.inBackground(from, () -> Disk.super.renameInBackground(from, to, done), done);
     }
 
     @Override

@@ -17,6 +17,10 @@ final class ShardTrace {
         this.shard = shard;
     }
 
+    int shard() {
+        return shard;
+    }
+
     void note(Trace.Kind kind, long first, long second) {
         note(kind, first, second, null);
     }

@@ -270,7 +270,14 @@ final class SimConnection implements Connection, Endpoint {
             network.link(remoteMachine, process.machine()).carry(this, 0, () -> closedByOthers(why));
             return;
         }
+        if (bound.defers(() -> requestArrived(attempts))) {
+            return;
+        }
         SimListener listener = bound.next();
+        if (listener == null) {
+            network.link(remoteMachine, process.machine()).carry(this, 0, () -> closedByOthers(CloseReason.RESET));
+            return;
+        }
         SimConnection accepted = new SimConnection(network, listener.io(), process.machine(),
                 new HostPort(remoteMachine.host(), remote.port()), local, State.OPEN);
         accepted.peer = this;
@@ -522,6 +529,15 @@ final class SimConnection implements Connection, Endpoint {
         }
         incomingLost = true;
         closedByOthers(CloseReason.RESET);
+    }
+
+    @Override
+    public void disconnectIfAt(int port) {
+        if (local.port() == port) {
+            incomingLost = true;
+            closedByOthers(CloseReason.RESET);
+            sendEnd(true);
+        }
     }
 
     @Override

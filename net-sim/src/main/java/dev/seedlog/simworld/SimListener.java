@@ -7,6 +7,8 @@ import dev.seedlog.env.Listener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A shard's simulated listening socket. Other shards can register to accept some of the connections. */
@@ -18,6 +20,9 @@ final class SimListener implements Listener {
     private final @Nullable TlsConfig tls;
     private final Consumer<SimListener> onClose;
     private final List<SimListener> shares = new ArrayList<>();
+    private Predicate<Integer> isTarget = shard -> true;
+    /** The connection attempts that wait while the listener is on hold; otherwise null. */
+    private @Nullable List<Runnable> backlog;
     private int next;
 
     /** A listener of a shard, without TLS if {@code tls} is null. */
@@ -54,10 +59,23 @@ final class SimListener implements Listener {
         return share;
     }
 
-    /** The shard that accepts the next connection. */
-    SimListener next() {
-        next = (next + 1) % (shares.size() + 1);
-        return next == 0 ? this : shares.get(next - 1);
+    /** If the listener is on hold, schedules the attempt to be repeated afterwards and returns true. */
+    boolean defers(Runnable attempt) {
+        return backlog != null && backlog.add(attempt);
+    }
+
+    private void endHold() {
+        List<Runnable> attempts = backlog == null ? List.of() : backlog;
+        backlog = null;
+        attempts.forEach(Runnable::run);
+    }
+
+    /** The shard that accepts the next connection, or null if the connection must be closed. */
+    @Nullable SimListener next() {
+        List<SimListener> targets = Stream.concat(Stream.of(this), shares.stream())
+                .filter(share -> isTarget.test(share.io.trace().shard())).toList();
+        next = (next + 1) % Math.max(1, targets.size());
+        return targets.isEmpty() ? null : targets.get(next);
     }
 
     @Override
@@ -66,7 +84,24 @@ final class SimListener implements Listener {
     }
 
     @Override
+    public void hold() {
+        backlog = backlog == null ? new ArrayList<>() : backlog;
+    }
+
+    @Override
+    public void distributeTo(List<Integer> shards) {
+        isTarget = shards::contains;
+        endHold();
+    }
+
+    @Override
+    public void disconnectAll() {
+        io.addOutput(() -> process().disconnectAll(address.port()));
+    }
+
+    @Override
     public void close() {
         onClose.accept(this);
+        endHold();
     }
 }

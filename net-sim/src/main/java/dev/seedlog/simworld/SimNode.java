@@ -93,7 +93,8 @@ public final class SimNode {
         machine.powerOn();
         incarnation++;
         isStopRequested = false;
-        process = new SimProcess(context, machine, name, index, incarnation, shardCount);
+        process = new SimProcess(context, machine, name, index, incarnation, shardCount,
+                program.hasControlLoop());
         shards = new ProcessShards(context, process);
         shards.start(program, network, probes);
     }
@@ -263,5 +264,10 @@ public final class SimNode {
     /** The process, while this node runs. */
     private SimProcess requireProcess() {
         return requireNonNull(process);
+    }
+
+    /** Whether one of the event loops is waiting for a frozen device. */
+    public boolean hasStalledShard() {
+        return running() && shards.isAnyStalled();
     }
 }

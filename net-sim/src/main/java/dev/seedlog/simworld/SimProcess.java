@@ -42,6 +42,7 @@ final class SimProcess {
     private final int node;
     private final int incarnation;
     private final int shardCount;
+    private final int loopCount;
     private final RandomSource random;
     private final Set<Endpoint> connections = new LinkedHashSet<>();
     private final List<Runnable> atEnd = new ArrayList<>();
@@ -57,13 +58,15 @@ final class SimProcess {
     private long turns;
     private int openFiles;
 
-    SimProcess(SimContext context, SimHost machine, String name, int node, int incarnation, int shardCount) {
+    SimProcess(SimContext context, SimHost machine, String name, int node, int incarnation, int shardCount,
+            boolean hasControlLoop) {
         this.context = context;
         this.machine = machine;
         this.name = name;
         this.node = node;
         this.incarnation = incarnation;
         this.shardCount = shardCount;
+        this.loopCount = shardCount + (hasControlLoop ? 1 : 0);
         this.random = context.stream("process/" + name + "/" + incarnation);
     }
 
@@ -114,6 +117,16 @@ final class SimProcess {
 
     int shardCount() {
         return shardCount;
+    }
+
+    /** The number of event loops: the shards and, if there is one, the control loop. */
+    int loopCount() {
+        return loopCount;
+    }
+
+    /** Resets the connections that were accepted at a port. */
+    void disconnectAll(int port) {
+        List.copyOf(connections).forEach(connection -> connection.disconnectIfAt(port));
     }
 
     boolean alive() {
@@ -201,7 +214,7 @@ final class SimProcess {
 
     void shardStopped() {
         stoppedShards++;
-        if (stoppedShards == shardCount) {
+        if (stoppedShards == loopCount) {
             exit();
         }
     }

@@ -8,6 +8,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.simworld.disk.TurnJournal;
 import dev.seedlog.simworld.engine.RandomValues;
@@ -17,6 +18,7 @@ import dev.seedlog.simworld.engine.SimOptions;
 import dev.seedlog.simworld.engine.Trace;
 import dev.seedlog.simworld.engine.TurnProbes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates a shard's event loop. Each iteration (turn) processes its input at the start, and sends its output after a
@@ -65,7 +67,7 @@ final class SimShard implements NodeControl {
         this.timers = new TimerQueue(clock);
         this.network = new NetworkIo(process, trace, clock, networkInput, this::wake);
         this.disk = new DiskIo(process, trace, diskInput);
-        this.mail = new SimShardMessaging(context, process, trace, mailInput, index, mailboxes);
+        this.mail = new SimShardMessaging(context, process, trace, mailInput, index, mailboxes, this::activity);
     }
 
     void create(NodeProgram source, TcpNetwork tcp, Probes ofNode) {
@@ -176,16 +178,28 @@ final class SimShard implements NodeControl {
             scheduleNext();
             return;
         }
-        context.queue().at(context.nowNanos() + duration, () -> {
-            if (!process.alive()) {
-                return;
-            }
-            if (process.paused()) {
-                releaseHeld = true;
-            } else {
-                release();
-            }
-        });
+        context.queue().at(context.nowNanos() + duration, this::finishTurn);
+    }
+
+    boolean isStalled() {
+        return disk.stalledOn() != null;
+    }
+
+    private void finishTurn() {
+        if (!process.alive()) {
+            return;
+        }
+        if (isStalled()) {
+            disk.disk().devices().awaitThaw(this::finishTurn);
+        } else if (process.paused()) {
+            releaseHeld = true;
+        } else {
+            release();
+        }
+    }
+
+    private Shards.@Nullable Activity activity() {
+        return inTurn ? new Shards.Activity(turnVersion, disk.stalledOn()) : null;
     }
 
     private boolean leavesNothing() {

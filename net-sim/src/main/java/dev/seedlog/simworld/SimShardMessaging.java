@@ -12,6 +12,8 @@ import dev.seedlog.simworld.engine.SimOptions;
 import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates message passing between shards. Each message has a random delay, but messages from one shard to another
@@ -27,6 +29,7 @@ final class SimShardMessaging implements Shards {
     private final InputQueue input;
     private final int self;
     private final List<SimShardMessaging> mailboxes;
+    private final Supplier<@Nullable Activity> activity;
     private final RandomSource random;
     private final int[] outstanding;
     private final int[] owed;
@@ -41,14 +44,15 @@ final class SimShardMessaging implements Shards {
 
     /** The mailbox of the shard {@code self}. {@code mailboxes} are those of all shards, including later ones. */
     SimShardMessaging(SimContext context, SimProcess process, ShardTrace trace, InputQueue input, int self,
-            List<SimShardMessaging> mailboxes) {
-        int shards = process.shardCount();
+            List<SimShardMessaging> mailboxes, Supplier<@Nullable Activity> activity) {
+        int shards = process.loopCount();
         this.context = context;
         this.process = process;
         this.trace = trace;
         this.input = input;
         this.self = self;
         this.mailboxes = mailboxes;
+        this.activity = activity;
         this.random = process.random().fork("mail/" + self);
         this.outstanding = new int[shards];
         this.owed = new int[shards];
@@ -68,6 +72,11 @@ final class SimShardMessaging implements Shards {
     @Override
     public int count() {
         return process.shardCount();
+    }
+
+    @Override
+    public @Nullable Activity activityOf(int shard) {
+        return mailboxes.get(shard).activity.get();
     }
 
     @Override

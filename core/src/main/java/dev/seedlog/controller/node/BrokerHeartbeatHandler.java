@@ -1,6 +1,7 @@
 package dev.seedlog.controller.node;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
@@ -21,15 +22,20 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.extension.DirectoryEpochsField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.LogSizesWantedField;
+import dev.seedlog.wire.extension.ShardStallField;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Handles BrokerHeartbeat, versions 0 to 2 (KIP-631): extends the broker's session, fences and unfences it, and
  * completes its controlled shutdown. A heartbeat that changes nothing gets an immediate response.
+ *
+ * <p>A broker that reports a stalled shard leaves every ISR that has enough healthy replicas without it. After its
+ * session timeout the broker asks to be fenced, which happens only if another broker is healthy.
  */
 public final class BrokerHeartbeatHandler {
 
@@ -51,6 +57,11 @@ public final class BrokerHeartbeatHandler {
     private static final short CORDONS_VERSION = 2;
     private static final int FENCE = 1;
     private static final int UNFENCE = -1;
+    /**
+     * A stall must last this long, and other brokers must have been healthy for as long. This exceeds the time to
+     * detect a stall, so brokers that stall or resume together never replace each other.
+     */
+    private static final long STALL_WINDOW_MS = 2_500;
 
     private final MetadataImage image;
     private final BrokerSessions sessions;
@@ -74,7 +85,13 @@ public final class BrokerHeartbeatHandler {
         BrokerSession session = sessions.of(broker.id(), at.nowNanos());
         BrokerState current = state(broker, session);
         boolean caughtUp = request.currentMetadataOffset() >= registrationOffset;
-        BrokerState next = next(current, request, broker, session, caughtUp);
+        ShardStallField stall = ShardStallField.in(request);
+        session.recordStall(stall != null, at.nowNanos());
+        IntPredicate isHealthy = id -> image.cluster().isActive(id)
+                && sessions.isHealthySince(id, at.nowNanos() - Nanos.ofMillis(STALL_WINDOW_MS));
+        boolean wantsFence = request.wantFence() && (stall == null || broker.fenced()
+                || image.cluster().brokers().keySet().stream().anyMatch(isHealthy::test));
+        BrokerState next = next(current, request, wantsFence, broker, session, caughtUp);
         List<Uuid> lost = lostDirectories(request, broker);
         if (next == BrokerState.UNFENCED && current != next && !lost.isEmpty()) {
             // Removes the offline directory first, so that no replica in it is elected.
@@ -92,6 +109,9 @@ public final class BrokerHeartbeatHandler {
         }
         if (!lost.isEmpty()) {
             loseDirectories(broker, lost, next == current);
+        }
+        if (stall != null && stall.durationMs() >= STALL_WINDOW_MS && records.isEmpty()) {
+            records.addAll(changes.brokerStalled(broker.id(), isHealthy));
         }
         cordonDirectories(request, broker);
         storeDirectoryEpochs(request, broker);
@@ -134,17 +154,17 @@ public final class BrokerHeartbeatHandler {
         return session.isShuttingDown() ? BrokerState.CONTROLLED_SHUTDOWN : BrokerState.UNFENCED;
     }
 
-    private BrokerState next(BrokerState current, BrokerHeartbeatRequest request, BrokerImage broker,
-            BrokerSession session, boolean caughtUp) {
+    private BrokerState next(BrokerState current, BrokerHeartbeatRequest request, boolean wantsFence,
+            BrokerImage broker, BrokerSession session, boolean caughtUp) {
         return switch (current) {
             case FENCED -> {
                 // A broker in controlled shutdown can only serve again after a new registration.
-                boolean mayServe = !request.wantFence() && caughtUp && !broker.inControlledShutdown();
+                boolean mayServe = !wantsFence && caughtUp && !broker.inControlledShutdown();
                 yield request.wantShutDown() ? BrokerState.SHUTDOWN_NOW
                         : mayServe ? BrokerState.UNFENCED : BrokerState.FENCED;
             }
             case UNFENCED -> {
-                if (request.wantFence()) {
+                if (wantsFence) {
                     yield request.wantShutDown() ? BrokerState.SHUTDOWN_NOW : BrokerState.FENCED;
                 }
                 if (!request.wantShutDown()) {

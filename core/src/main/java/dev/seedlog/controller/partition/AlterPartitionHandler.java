@@ -7,6 +7,7 @@ import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.controller.session.BrokerEpochs;
+import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.LeaderRecoveryState;
@@ -40,7 +41,8 @@ public final class AlterPartitionHandler {
     public static final ControllerCall<AlterPartitionRequest, AlterPartitionResponse> CALL =
             new SimpleControllerCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
                     (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema(),
-                            call.controller().supported().hasExtensions()).decide(request),
+                            call.controller().sessions(),
+                                    call.controller().supported().hasExtensions()).decide(request),
                     rejection -> AlterPartitionResponse.ofError(rejection.error()),
                     AlterPartitionResponse::errorCode);
 
@@ -48,12 +50,15 @@ public final class AlterPartitionHandler {
 
     private final boolean acceptsResignations;
     private final MetadataImage image;
+    private final BrokerSessions sessions;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();
     /** Whether a leader proposed its current ISR, to confirm that it still is the leader. */
     private boolean wantsProof;
 
-    AlterPartitionHandler(MetadataImage image, ConfigSchema schema, boolean acceptsResignations) {
+    AlterPartitionHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions,
+            boolean acceptsResignations) {
+        this.sessions = sessions;
         this.acceptsResignations = acceptsResignations;
         this.image = image;
         this.changes = new LeadershipChanges(image, schema);
@@ -175,7 +180,7 @@ public final class AlterPartitionHandler {
             BrokerImage registered = image.cluster().broker(member.brokerId());
             boolean sameEpoch = registered != null
                     && (member.brokerEpoch() == ANY_EPOCH || member.brokerEpoch() == registered.epoch());
-            if (!sameEpoch || !requireNonNull(registered).isActive()) {
+            if (!sameEpoch || !requireNonNull(registered).isActive() || sessions.isStalled(member.brokerId())) {
                 return ErrorCode.INELIGIBLE_REPLICA;
             }
         }

@@ -75,6 +75,21 @@ public final class LeadershipChanges {
         return false;
     }
 
+    /** Removes a stalled broker from each ISR that has {@code min.insync.replicas} healthy members without it. */
+    public List<MetadataRecord> brokerStalled(int broker, IntPredicate isHealthy) {
+        List<MetadataRecord> records = new ArrayList<>();
+        for (TopicImage topic : image.topics().byId().values()) {
+            topic.partitions().forEach((number, partition) -> {
+                if (partition.isr().containsInt(broker) && partition.isr().stream()
+                        .filter(inOnlineDirectory(partition, isHealthy)::test).count() >= minIsr(topic.name())) {
+                    add(records, changer(topic, partition, isHealthy.or(id -> id != broker && id == partition.leader()))
+                            .isr(without(partition.isr(), broker)).change(topic.id(), number));
+                }
+            });
+        }
+        return records;
+    }
+
     /** Removes an unregistered broker from all ISRs and ELRs. */
     public List<MetadataRecord> brokerUnregistered(int broker) {
         return uncleanShutdown(broker);

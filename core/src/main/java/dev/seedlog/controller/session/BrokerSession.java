@@ -4,6 +4,7 @@ import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The active controller's heartbeat state for one broker. It is kept only in memory. */
@@ -18,6 +19,9 @@ public final class BrokerSession {
     private long shutdownOffset = NONE;
     private long changeEndOffset;
     private boolean givenUp;
+    private boolean isStalled;
+    /** When the broker last reported a stall or the end of a stall. Empty if it never has. */
+    private OptionalLong lastStallNanos = OptionalLong.empty();
 
     /** The log end of a replica, and the time when the broker first reported it. */
     public record ReportedLogEnd(ReplicaLogEnd logEnd, long sinceNanos) {
@@ -33,6 +37,22 @@ public final class BrokerSession {
         lastContactNanos = nowNanos;
         heard = true;
         metadataOffset = readOffset;
+    }
+
+    /** Records whether a heartbeat has reported a stalled shard. */
+    public void recordStall(boolean isReported, long nowNanos) {
+        if (isReported || isStalled) {
+            lastStallNanos = OptionalLong.of(nowNanos);
+        }
+        isStalled = isReported;
+    }
+
+    boolean isStalled() {
+        return isStalled;
+    }
+
+    boolean wasStalledSince(long nanos) {
+        return isStalled || lastStallNanos.isPresent() && lastStallNanos.getAsLong() - nanos > 0;
     }
 
     /** Records the log end of a replica. A repetition keeps the time of the first report. */

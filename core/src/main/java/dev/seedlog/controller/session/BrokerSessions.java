@@ -1,5 +1,7 @@
 package dev.seedlog.controller.session;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.machine.ReplicatedStateMachine;
@@ -106,6 +108,17 @@ public final class BrokerSessions {
     public boolean heardSince(int brokerId, long nanos) {
         BrokerSession session = heard(brokerId);
         return session != null && session.lastContactNanos() > nanos;
+    }
+
+    /** Whether a broker's last heartbeat reported a stalled shard. */
+    public boolean isStalled(int brokerId) {
+        BrokerSession session = heard(brokerId);
+        return session != null && session.isStalled();
+    }
+
+    /** Whether a broker has sent a heartbeat after a time, and has had no stalled shard since that time. */
+    public boolean isHealthySince(int brokerId, long nanos) {
+        return heardSince(brokerId, nanos) && !requireNonNull(heard(brokerId)).wasStalledSince(nanos);
     }
 
     /** Whether no broker was fenced early within the last session timeout. */

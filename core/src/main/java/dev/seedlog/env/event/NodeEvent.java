@@ -109,11 +109,29 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
+    /** A shard is stuck in one event loop iteration. {@code file} is empty unless it is waiting for a file. */
+    record ShardStalled(int shard, long durationMs, String file) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Shard {} has been stalled for {} ms{}. Other brokers take over its partitions where they can",
+                    shard, durationMs, file.isEmpty() ? "; take a thread dump to find the cause"
+                            : ", waiting for " + file + "; check that disk");
+        }
+    }
+
+    /** A stalled shard is running again. */
+    record ShardResumed(int shard, long durationMs) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Shard {} resumed after a stall of about {} ms", shard, durationMs);
+        }
+    }
+
     /** A running broker has learned that it is fenced. */
     record NoticedFencing() implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.warn("The controller has fenced this broker, because it received no heartbeat in time");
+            to.warn("The controller has fenced this broker, because its heartbeat was late or a shard is stalled");
         }
     }
 

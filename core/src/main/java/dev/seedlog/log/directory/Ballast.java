@@ -60,6 +60,7 @@ final class Ballast {
 
     /** Grows the file to its target size in the background. */
     void start() {
+        space.measure();
         if (space.reserveBytes() > 0) {
             timer.startIn(WAIT_NANOS);
         }

@@ -66,7 +66,8 @@ public final class DirectoryEpoch {
         }
         byte[] bytes = encode(value + 1);
         try {
-            writing = FileReplacement.start(disk, health.directory(), LogFileNames.DIRECTORY_EPOCH, bytes, failure -> {
+            writing = FileReplacement.inBackground(disk, health.directory(), LogFileNames.DIRECTORY_EPOCH, bytes,
+                    failure -> {
                 if (failure != null) {
                     health.fail(WRITING, failure);
                 } else {

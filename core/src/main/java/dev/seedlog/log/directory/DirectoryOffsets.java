@@ -73,11 +73,12 @@ final class DirectoryOffsets {
     DirectoryOffsets(Disk disk, String directory) {
         this.disk = disk;
         this.directory = directory;
-        this.recoveryPoints = new CheckpointFile(disk, directory, LogFileNames.RECOVERY_POINTS, this::encodePoints);
-        this.logStarts = new CheckpointFile(disk, directory, LogFileNames.LOG_STARTS, this::encodeStarts);
-        this.highWatermarks = new CheckpointFile(disk, directory, LogFileNames.HIGH_WATERMARKS,
+        this.recoveryPoints = CheckpointFile.inBackground(disk, directory, LogFileNames.RECOVERY_POINTS,
+                this::encodePoints);
+        this.logStarts = CheckpointFile.inBackground(disk, directory, LogFileNames.LOG_STARTS, this::encodeStarts);
+        this.highWatermarks = CheckpointFile.inBackground(disk, directory, LogFileNames.HIGH_WATERMARKS,
                 () -> OffsetCheckpoint.encode(offsets(LogOffsets::highWatermark)));
-        this.cleaned = new CheckpointFile(disk, directory, LogFileNames.CLEANER_OFFSETS,
+        this.cleaned = CheckpointFile.inBackground(disk, directory, LogFileNames.CLEANER_OFFSETS,
                 () -> OffsetCheckpoint.encodeForCleaner(compacted, directory));
     }
 

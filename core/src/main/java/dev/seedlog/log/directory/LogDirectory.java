@@ -256,7 +256,6 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             }
             state = State.OPEN;
             periodicCheckpoints.start();
-            ballast.start();
             listener.onOpen(this);
         }
     }
@@ -482,6 +481,13 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         env.probes().hit("log.directory.offline");
         periodicCheckpoints.stop();
         listener.onOffline(this, reason);
+    }
+
+    /**
+     * Starts filling the ballast file, which blocks on the disk. A data directory leaves this to one of its proxies.
+     */
+    public void fillBallast() {
+        ballast.start();
     }
 
     /** The current state. */

@@ -223,6 +223,11 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
         return List.copyOf(unloaded.keySet());
     }
 
+    /** Starts filling the directory's ballast file. Only one shard may call this. */
+    public void fillBallast() {
+        new Ballast(context, () -> !closing && health.isOnline()).start();
+    }
+
     /** Measures the flushes of this shard's logs. */
     public MetricTimer flushes() {
         return context.flushes();

@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckpointFile {
 
-    private final DiskQueue queue;
-    private final String directory;
-    private final String name;
-    private final Supplier<byte[]> content;
+    private final Function<DiskDone, FileReplacement> writer;
     private List<DiskDone> waiting = new ArrayList<>(0);
     private List<DiskDone> served = new ArrayList<>(0);
     private boolean writing;
@@ -31,10 +29,16 @@ public final class CheckpointFile {
 
     /** Creates a checkpoint file whose writes are subject to the queue's concurrency limit. */
     public CheckpointFile(DiskQueue queue, String directory, String name, Supplier<byte[]> content) {
-        this.queue = queue;
-        this.directory = directory;
-        this.name = name;
-        this.content = content;
+        this(done -> FileReplacement.start(queue, directory, name, content.get(), done));
+    }
+
+    private CheckpointFile(Function<DiskDone, FileReplacement> writer) {
+        this.writer = writer;
+    }
+
+    /** Creates a checkpoint file that is written with {@link FileReplacement#inBackground}. */
+    public static CheckpointFile inBackground(Disk disk, String directory, String name, Supplier<byte[]> content) {
+        return new CheckpointFile(done -> FileReplacement.inBackground(disk, directory, name, content.get(), done));
     }
 
     /**
@@ -55,7 +59,7 @@ public final class CheckpointFile {
     }
 
     private void begin() {
-        replacement = FileReplacement.start(queue, directory, name, content.get(), this::onReplaced);
+        replacement = writer.apply(this::onReplaced);
         writing = true;
         List<DiskDone> taken = waiting;
         waiting = served;

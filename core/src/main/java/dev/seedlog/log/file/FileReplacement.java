@@ -60,6 +60,19 @@ public final class FileReplacement {
         return replacement;
     }
 
+    /**
+     * Starts a replacement that never blocks the event loop. The directory must not be renamed, because {@link
+     * #abandon} cannot stop a step that is in progress.
+     */
+    public static FileReplacement inBackground(Disk disk, String directory, String name, byte[] content,
+            DiskDone done) {
+        FileReplacement replacement = new FileReplacement(disk, directory, directory + "/" + name, done);
+        String temporary = replacement.path + LogFileNames.TEMPORARY;
+        disk.writeInBackground(temporary, content, replacement.then(() -> disk.renameInBackground(temporary,
+                replacement.path, replacement.then(replacement::flushDirectory))));
+        return replacement;
+    }
+
     private void write(DiskQueue queue, byte[] content) {
         if (state != State.ABANDONED) {
             file = SmallFiles.writeTemporary(disk, path, content);
@@ -78,23 +91,35 @@ public final class FileReplacement {
     }
 
     private void onFileFlushed(@Nullable DiskException failure) {
-        if (state == State.ABANDONED) {
-            file.close();
-            return;
-        }
-        Invariant.check(state == State.FLUSHING_FILE, "log-replacement-state", "a file flush completed twice");
         file.close();
-        if (failure != null) {
-            end(State.FAILED, failure);
-            return;
-        }
-        try {
+        then(() -> {
             disk.rename(path + LogFileNames.TEMPORARY, path);
-            state = State.FLUSHING_DIRECTORY;
-            disk.flushDirectory(directory, this::onDirectoryFlushed);
-        } catch (DiskException e) {
-            end(State.FAILED, e);
-        }
+            flushDirectory();
+        }).onDone(failure);
+    }
+
+    /** Returns a callback that runs the next step, unless the replacement has failed or was abandoned. */
+    private DiskDone then(Runnable step) {
+        return failure -> {
+            if (state == State.ABANDONED) {
+                return;
+            }
+            Invariant.check(state == State.FLUSHING_FILE, "log-replacement-state", "a file flush completed twice");
+            if (failure != null) {
+                end(State.FAILED, failure);
+                return;
+            }
+            try {
+                step.run();
+            } catch (DiskException e) {
+                end(State.FAILED, e);
+            }
+        };
+    }
+
+    private void flushDirectory() {
+        state = State.FLUSHING_DIRECTORY;
+        disk.flushDirectory(directory, this::onDirectoryFlushed);
     }
 
     private void onDirectoryFlushed(@Nullable DiskException failure) {

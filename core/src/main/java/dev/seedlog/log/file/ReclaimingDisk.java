@@ -10,6 +10,7 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.ShardEnv;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,19 +80,39 @@ public final class ReclaimingDisk implements Disk {
 
     @Override
     public void flushDirectory(String directory, DiskDone done) {
-        disk.flushDirectory(directory, failure -> {
+        untilOpened(attempt -> disk.flushDirectory(directory, attempt), done);
+    }
+
+    @Override
+    public void writeInBackground(String path, byte[] content, DiskDone done) {
+        untilOpened(attempt -> disk.writeInBackground(path, content, attempt), done);
+    }
+
+    @Override
+    public void renameInBackground(String from, String to, DiskDone done) {
+        disk.renameInBackground(from, to, done);
+    }
+
+    @Override
+    public void isolate(String directory) {
+        disk.isolate(directory);
+    }
+
+    /** Repeats an asynchronous operation until a file descriptor is available. */
+    private void untilOpened(Consumer<DiskDone> operation, DiskDone done) {
+        operation.accept(failure -> {
             if (failure != null && failure.kind() == DiskException.Kind.TOO_MANY_OPEN_FILES) {
                 reserve.closeFiles();
-                retryLater(() -> flushAgain(directory, done));
+                retryLater(() -> tryAgain(operation, done));
             } else {
                 done.onDone(failure);
             }
         });
     }
 
-    private void flushAgain(String directory, DiskDone done) {
+    private void tryAgain(Consumer<DiskDone> operation, DiskDone done) {
         try {
-            flushDirectory(directory, done);
+            untilOpened(operation, done);
         } catch (DiskException e) {
             done.onDone(e);
         }

@@ -12,7 +12,9 @@ import dev.seedlog.env.ShardEnv;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the nodes with which this shard's most recent SASL authentication or TLS handshake failed, so that the
@@ -25,6 +27,8 @@ public final class AuthenticationFailures {
 
     private final Clock clock;
     private final Map<String, Rejection> byAddress = new TreeMap<>();
+
+    private BiConsumer<String, @Nullable String> listener = (address, failure) -> {};
 
     private record Rejection(String reason, long atNanos) {
     }
@@ -44,6 +48,22 @@ public final class AuthenticationFailures {
         SortedMap<String, String> reasons = new TreeMap<>();
         byAddress.forEach((address, rejection) -> reasons.put(address, rejection.reason()));
         return reasons;
+    }
+
+    /** Sets the listener for changes, which gets the arguments of {@link #record}. */
+    public void listen(BiConsumer<String, @Nullable String> onChange) {
+        listener = onChange;
+    }
+
+    /** Records the reason for a failure, or a success if {@code failure} is null. */
+    void record(String address, @Nullable String failure) {
+        if (failure != null) {
+            expire();
+            byAddress.put(address, new Rejection(failure, clock.nanoTime()));
+            listener.accept(address, failure);
+        } else if (byAddress.remove(address) != null) {
+            listener.accept(address, null);
+        }
     }
 
     private void expire() {
@@ -83,7 +103,7 @@ public final class AuthenticationFailures {
 
         @Override
         public void onConnected() {
-            byAddress.remove(address);
+            record(address, null);
             owner.onConnected();
         }
 
@@ -99,8 +119,7 @@ public final class AuthenticationFailures {
 
         @Override
         public void onRejected(String reason) {
-            expire();
-            byAddress.put(address, new Rejection(reason, clock.nanoTime()));
+            record(address, reason);
             owner.onRejected(reason);
         }
 

@@ -20,6 +20,9 @@ public final class MemoryBudgets {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryBudgets.class);
 
+    /** The control loop gets as much memory as a shard, but at most this fraction of the client memory. */
+    private static final int CONTROL_LOOP_PART = 4;
+
     private MemoryBudgets() {
     }
 
@@ -41,6 +44,15 @@ public final class MemoryBudgets {
                             ConnectionManager.maxFrameBytes(new HeapReservation(env.shards()).maxBytes())));
         }
         return new MemoryBudget(limitBytes, env.timers(), env.probes());
+    }
+
+    /** The budget for requests that shards have forwarded to the control loop. The shards also charge for them. */
+    static MemoryBudget ofControlLoop(ShardEnv env) {
+        long limitBytes = HeapBudget.maxClientBytes(env.shards().memoryBytes())
+                / Math.max(CONTROL_LOOP_PART, env.shards().count());
+        MemoryBudget budget = new MemoryBudget(limitBytes, env.timers(), env.probes());
+        new UnusedHeap(budget, env.shards(), env.timers());
+        return budget;
     }
 
     /** The budget for the controller listeners. */

@@ -25,13 +25,13 @@ public final class NodeMetrics {
     private NodeMetrics() {
     }
 
-    public static void report(BootState state, NodeDirectories directories, Disk disk, MetricReport report) {
+    public static void report(BootState state, NodeDirectories directories, MetricReport report) {
         report.gauge(MetricName.of(SERVER, "KafkaServer", "BrokerState"), stateOf(state));
         if (directories.clusterId() != null) {
             report.text(MetricName.of(SERVER, "KafkaServer", "ClusterId"), directories.clusterId());
         }
         if (directories.areKnown()) {
-            reportDirectories(directories, disk, report);
+            reportDirectories(directories, report);
         }
     }
 
@@ -48,21 +48,25 @@ public final class NodeMetrics {
                 directories.all().stream().filter(directories::isCordoned).count());
     }
 
-    private static void reportDirectories(NodeDirectories directories, Disk disk, MetricReport report) {
+    private static void reportDirectories(NodeDirectories directories, MetricReport report) {
         directories.all().forEach(directory -> reportFlushes(directory.context().flushes(), report));
         int offline = 0;
         for (LogDirectory directory : directories.data()) {
             boolean isOnline = directory.health().isOnline();
             offline += isOnline ? 0 : 1;
             report.gauge(ofDirectory("LogDirectoryOffline", directory), isOnline ? 0 : 1);
-            if (isOnline) {
-                reportSpace(directory, disk, report);
-            }
         }
         report.gauge(MetricName.of(LOG_DOMAIN, LOG_MANAGER, "OfflineLogDirectoryCount"), offline);
     }
 
-    private static void reportSpace(LogDirectory directory, Disk disk, MetricReport report) {
+    /** Reports the size and free space of each online log directory. May block on the disk. */
+    static void reportSpace(LogDirectories directories, MetricReport report) {
+        directories.all().stream().filter(each -> each.health().isOnline()).forEach(each -> reportSpace(each, report));
+    }
+
+    /** Reports a directory's size and free space. May block on the disk. */
+    public static void reportSpace(LogStore directory, MetricReport report) {
+        Disk disk = directory.disk();
         try {
             report.gauge(ofDirectory("UsableBytes", directory), disk.usableBytes(directory.path()));
             report.gauge(ofDirectory("TotalBytes", directory), disk.totalBytes(directory.path()));

@@ -18,9 +18,9 @@ import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
 
 /**
  * Sends AlterPartition, AssignReplicasToDirs and AllocateProducerIds requests to the active controller on behalf of all
- * shards. Runs on the first shard.
+ * shards. Runs on the control loop.
  */
-public final class ReplicaGateway implements ShardControllerRequests {
+public final class ReplicaGateway {
 
     private static final long TIMEOUT_MS = 30_000;
 
@@ -32,20 +32,17 @@ public final class ReplicaGateway implements ShardControllerRequests {
         this.mailbox = mailbox;
     }
 
-    @Override
-    public void alterPartition(AlterPartitionRequest request, Reply<AlterPartitionResponse> reply) {
+    private void alterPartition(AlterPartitionRequest request, Reply<AlterPartitionResponse> reply) {
         controller.submit(AlterPartitionHandler.CALL, Api.ALTER_PARTITION.highestVersion(), request,
                 TIMEOUT_MS, reply);
     }
 
-    @Override
-    public void assignDirectories(AssignReplicasToDirsRequest request, Reply<AssignReplicasToDirsResponse> reply) {
+    private void assignDirectories(AssignReplicasToDirsRequest request, Reply<AssignReplicasToDirsResponse> reply) {
         controller.submit(AssignReplicasToDirsHandler.CALL, Api.ASSIGN_REPLICAS_TO_DIRS.highestVersion(),
                 request, TIMEOUT_MS, reply);
     }
 
-    @Override
-    public void allocateProducerIds(AllocateProducerIdsRequest request, Reply<AllocateProducerIdsResponse> reply) {
+    private void allocateProducerIds(AllocateProducerIdsRequest request, Reply<AllocateProducerIdsResponse> reply) {
         controller.submit(AllocateProducerIdsHandler.CALL, request, TIMEOUT_MS, reply);
     }
 

@@ -85,8 +85,8 @@ final class ServiceHost implements BrokerShard {
     }
 
     /** The request stages that use this shard's quotas, authorizer and audit log. */
-    RequestStage[] stages(RequestStage routing, RequestStage metadataGate) {
-        return RequestStages.inOrder(quotas, env.clock(), authorizer, metadata, routing, metadataGate, audit);
+    RequestStage[] stages(RequestStage routing) {
+        return RequestStages.inOrder(quotas, env.clock(), authorizer, metadata, routing, audit);
     }
 
     AuditLog audit() {

@@ -14,6 +14,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.DiskUsageField;
 import dev.seedlog.wire.extension.LogSizesField;
 import dev.seedlog.wire.frame.PeerVersions;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Control messages between a node's first shard, which manages the log directories and the metadata, and the worker
+ * Control messages between a node's control loop, which manages the log directories and the metadata, and the worker
  * shards. Messages cross threads, so their contents are either immutable or handed over to the receiver.
  */
 public sealed interface ShardControlMessage extends ShardMessage {
@@ -40,7 +41,11 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Load(MetadataImage image, long offset, List<Directory> directories) implements ShardControlMessage {
     }
 
-    /** To the first shard: the logs are recovered. */
+    /** To the control loop: describes how far log recovery has progressed. */
+    record LoadProgress(String description) implements ShardControlMessage {
+    }
+
+    /** To the control loop: the logs are recovered. */
     record Loaded() implements ShardControlMessage {
     }
 
@@ -49,13 +54,13 @@ public sealed interface ShardControlMessage extends ShardMessage {
      *
      * @param kraftVersion the kraft.version at startup; workers are not told of later changes
      * @param listeners the bound addresses by name
-     * @param offers the APIs that the node supports
+     * @param offers the APIs that the control loop handles
      */
     record Follow(String clusterId, MetadataImage image, long offset, int kraftVersion, Map<String, HostPort> listeners,
             List<ApiDefinition<?>> offers) implements ShardControlMessage {
     }
 
-    /** To the first shard: the metadata is applied. */
+    /** To the control loop: the metadata is applied. */
     record Following() implements ShardControlMessage {
     }
 
@@ -63,7 +68,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Changed(MetadataImage image, MetadataDelta delta, long offset, long number) implements ShardControlMessage {
     }
 
-    /** To the first shard: send this request to the controller. */
+    /** To the control loop: send this request to the controller. */
     record AskController(long number, WireMessage request) implements ShardControlMessage {
     }
 
@@ -77,7 +82,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
             @Nullable Rejection rejection) implements ShardControlMessage {
     }
 
-    /** To the first shard: the metadata change is applied. */
+    /** To the control loop: the metadata change is applied. */
     record Applied(long number) implements ShardControlMessage {
     }
 
@@ -89,8 +94,16 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record MeasureLogs() implements ShardControlMessage {
     }
 
-    /** To the first shard: the sizes of a shard's logs. */
+    /** To the control loop: the sizes of a shard's logs. */
     record LogsMeasured(LogSizesField sizes) implements ShardControlMessage {
+    }
+
+    /** To the control loop: the usage of the log directories' file systems has changed. */
+    record DiskUsage(DiskUsageField usage) implements ShardControlMessage {
+    }
+
+    /** To shard 0, for the broker's status: why authenticating with a controller failed, or null after a success. */
+    record Authenticated(String address, @Nullable String failure) implements ShardControlMessage {
     }
 
     /** To a worker: serve clients. */
@@ -101,7 +114,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Close() implements ShardControlMessage {
     }
 
-    /** To the first shard: connections and logs are closed. All checkpoints were reported before. */
+    /** To the control loop: connections and logs are closed. All checkpoints were reported before. */
     record Closed() implements ShardControlMessage {
     }
 
@@ -109,7 +122,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record FlushResponses() implements ShardControlMessage {
     }
 
-    /** To the first shard: all responses are sent. */
+    /** To the control loop: all responses are sent. */
     record ResponsesFlushed() implements ShardControlMessage {
     }
 
@@ -121,19 +134,19 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Flushed() implements ShardControlMessage {
     }
 
-    /** To the first shard: updated log offsets for a directory's checkpoint files. */
+    /** To the control loop: updated log offsets for a directory's checkpoint files. */
     record Reports(String path, List<LogReport> reports) implements ShardControlMessage {
     }
 
-    /** To the first shard: write the new checkpoints and confirm it. */
+    /** To the control loop: write the new checkpoints and confirm it. */
     record Checkpoint(long number, String path, LogReport report) implements ShardControlMessage {
     }
 
-    /** To the first shard: a log was compacted up to this offset; write the checkpoint and confirm it. */
+    /** To the control loop: a log was compacted up to this offset; write the checkpoint and confirm it. */
     record Cleaned(long number, String path, TopicPartition partition, long offset) implements ShardControlMessage {
     }
 
-    /** To the first shard: durably record that a log in this directory has lost records, then acknowledge. */
+    /** To the control loop: durably record that a log in this directory has lost records, then acknowledge. */
     record RecordsLost(long number, String path) implements ShardControlMessage {
     }
 
@@ -141,7 +154,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Checkpointed(long number, @Nullable DiskException failure) implements ShardControlMessage {
     }
 
-    /** To the first shard: a log was deleted. */
+    /** To the control loop: a log was deleted. */
     record Forgotten(String path, TopicPartition partition) implements ShardControlMessage {
     }
 
@@ -149,7 +162,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Offline(String path, LogDirectoryOffline reason) implements ShardControlMessage {
     }
 
-    /** To the first shard: a client connected to this listener. */
+    /** To the control loop: a client connected to this listener. */
     record Arrived(long number, String listener, String address) implements ShardControlMessage {
     }
 
@@ -157,7 +170,7 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Admitted(long number, ConnectionAdmission.Decision decision) implements ShardControlMessage {
     }
 
-    /** To the first shard: an accepted client has disconnected. */
+    /** To the control loop: an accepted client has disconnected. */
     record Left(String listener, String address) implements ShardControlMessage {
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.node.shard;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
@@ -16,10 +17,8 @@ import dev.seedlog.server.partition.PartitionService;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
-import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.server.quota.UsageReport;
 import dev.seedlog.server.sasl.SaslListeners;
-import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.BrokerService;
@@ -30,8 +29,6 @@ import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.CrossShardRequests;
-import dev.seedlog.server.shard.MetadataGate;
-import dev.seedlog.server.shard.MetadataGateStage;
 import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.RequestOwnership;
 import dev.seedlog.server.shard.ShardMailbox;
@@ -71,7 +68,7 @@ public final class ShardServing {
         authentications = data.authentications().listeners();
         ShareStateClient shareStates = new ShareStateClient(shard);
         GroupService groups = new GroupService(shard,
-                (context, api, request, then) -> requireNonNull(requests).askFirstShard(context, api, request, then),
+                (context, api, request, then) -> requireNonNull(requests).askControlLoop(context, api, request, then),
                 shareStates);
         PartitionService partitions = new PartitionService(shard);
         add(partitions);
@@ -87,39 +84,21 @@ public final class ShardServing {
         SaslHandlers.register(localApis);
     }
 
-    /** Adds a service and registers its API handlers. Must be called before {@code begin}. */
-    public void add(BrokerService service) {
+    private void add(BrokerService service) {
         services.add(service);
         service.register(localApis);
     }
 
-    /** The APIs that this shard handles itself; on the first shard, these are all APIs of the node. */
-    public List<ApiDefinition<?>> localApis() {
-        return localApis.definitions();
-    }
-
-    public AuditLog audit() {
-        return shard.audit();
-    }
-
     /** The internal topics of all services. */
-    public List<CoordinatorTopic> internalTopics() {
-        return services.stream().flatMap(service -> service.internalTopics().stream()).toList();
+    public static List<CoordinatorTopic> internalTopics(Config config) {
+        return List.of(GroupService.internalTopic(config), ShareCoordinators.internalTopic(config),
+                TransactionService.internalTopic(config));
     }
 
-    /** Builds the request pipeline on the first shard. */
-    public void begin(ConnectionAdmission admission, MetadataGate gate) {
-        ApiTable ungated = new ApiTable();
-        begin(localApis(), admission, ungated.resumingAfter(
-                new MetadataGateStage(gate, new RequestPipeline(ungated, shard.failures()), shard.memory())));
-    }
-
-    /** Builds the request pipeline on a worker shard, given all APIs that the node supports. */
-    void begin(List<ApiDefinition<?>> apis, ConnectionAdmission admission) {
-        begin(apis, admission, RequestStage.NONE);
-    }
-
-    private void begin(List<ApiDefinition<?>> apis, ConnectionAdmission admission, RequestStage metadataGate) {
+    /** Builds the request pipeline, given the APIs that the control loop handles. */
+    void begin(List<ApiDefinition<?>> controlApis, ConnectionAdmission admission) {
+        List<ApiDefinition<?>> apis = new ArrayList<>(localApis.definitions());
+        apis.addAll(controlApis);
         ShardEnv env = shard.env();
         NodeConfig config = shard.node();
         MetadataView metadata = shard.metadata();
@@ -130,7 +109,7 @@ public final class ShardServing {
         RequestOwnership ownership =
                 new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);
         forClients.addAll(apis, localApis,
-                shard.stages(routed.resumingAfter(new ApiRouting(requests, ownership, pipeline)), metadataGate));
+                shard.stages(routed.resumingAfter(new ApiRouting(requests, ownership, pipeline))));
         clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
                 admission, authentications, CertificatePrincipals.of(config));
         clients.hold();

@@ -9,7 +9,6 @@ import dev.seedlog.log.directory.LogDirectoryProxy;
 import dev.seedlog.log.directory.LogReport;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.DirectoryLimits;
-import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * A worker shard's view of the node's log directories. The worker manages its own logs, but sends checkpoint updates to
- * the first shard, which writes each directory's checkpoint files.
+ * the control loop, which writes each directory's checkpoint files.
  */
 final class SharedDirectories {
 
@@ -46,7 +45,7 @@ final class SharedDirectories {
         return all;
     }
 
-    /** Handles a message from the first shard. */
+    /** Handles a message from the control loop. */
     void onMail(ShardControlMessage mail) {
         if (mail instanceof ShardControlMessage.Checkpointed done) {
             waiting.remove(done.number()).onDone(done.failure());
@@ -71,7 +70,7 @@ final class SharedDirectories {
         oneClosed.run();
     }
 
-    /** Sends a directory's checkpoints to the first shard. */
+    /** Sends a directory's checkpoints to the control loop. */
     private final class Owner implements DirectoryOwner {
         private final String path;
 
@@ -113,7 +112,7 @@ final class SharedDirectories {
         }
 
         private void send(ShardControlMessage mail) {
-            mailbox.send(ApiRouting.FIRST_SHARD, mail);
+            mailbox.send(mailbox.controlLoop(), mail);
         }
     }
 }

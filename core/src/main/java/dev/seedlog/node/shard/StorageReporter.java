@@ -19,16 +19,14 @@ import org.jspecify.annotations.Nullable;
  * collected from all shards only when the controller requests them.
  */
 public final class StorageReporter {
-    private final ReplicaManager replicas;
     private final ShardMailbox mailbox;
     private final List<LogSizesField> parts = new ArrayList<>();
     /** The completion callback of the log size collection in progress, or null if there is none. */
     private @Nullable Runnable whenCollected;
     private @Nullable LogSizesField collected;
+    private DiskUsageField usage = new DiskUsageField(0, 0);
 
-    /** @param replicas the first shard's replicas */
-    public StorageReporter(ReplicaManager replicas, ShardMailbox mailbox) {
-        this.replicas = replicas;
+    public StorageReporter(ShardMailbox mailbox) {
         this.mailbox = mailbox;
     }
 
@@ -46,8 +44,7 @@ public final class StorageReporter {
      * Returns the combined usage of the file systems that can accept new replicas. If every directory is cordoned, the
      * cordoned directories are counted instead. Directories that are offline or cannot be measured are omitted.
      */
-    public DiskUsageField diskUsage() {
-        LogDirectories directories = replicas.directories();
+    static DiskUsageField usageOf(LogDirectories directories) {
         List<LogStore> online = directories.all().stream()
                 .filter(each -> each.health().isOnline() && each.space().totalBytes() > 0).toList();
         List<LogStore> open = online.stream().filter(each -> !directories.isCordoned(each)).toList();
@@ -63,12 +60,20 @@ public final class StorageReporter {
         return new DiskUsageField(totalBytes, usedBytes);
     }
 
+    public void onUsage(DiskUsageField measured) {
+        usage = measured;
+    }
+
+    /** The usage that shard 0 has most recently reported. */
+    public DiskUsageField diskUsage() {
+        return usage;
+    }
+
     /** Requests the log sizes from all shards, unless a collection is already in progress. */
     public void collectSizes(Runnable done) {
         if (whenCollected == null) {
             whenCollected = done;
             mailbox.sendToOthers(new ShardControlMessage.MeasureLogs());
-            onSizes(sizesOf(replicas));
         }
     }
 

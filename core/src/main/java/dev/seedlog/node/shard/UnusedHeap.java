@@ -46,9 +46,14 @@ final class UnusedHeap implements NodeHeap {
     }
 
     private void lend() {
-        long before = stateBytes;
-        stateBytes = states.stream().mapToLong(LongSupplier::getAsLong).sum();
-        shards.addTo(NodeTotal.STATE, stateBytes - before);
+        if (shards.self() == shards.controlLoop()) {
+            // The control loop has no such state, and its budget shrinks like that of an average shard.
+            stateBytes = shards.addTo(NodeTotal.STATE, 0) / shards.count();
+        } else {
+            long before = stateBytes;
+            stateBytes = states.stream().mapToLong(LongSupplier::getAsLong).sum();
+            shards.addTo(NodeTotal.STATE, stateBytes - before);
+        }
         onUsageChanged();
         timer.startIn(INTERVAL_NANOS);
     }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
-import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a worker shard's controller requests via the first shard, which holds the controller connections. */
+/** Sends a worker shard's controller requests via the control loop, which holds the controller connections. */
 final class WorkerReplicaRequests implements ShardControllerRequests {
 
     /** A pending reply with the type of its response. */
@@ -58,7 +57,7 @@ final class WorkerReplicaRequests implements ShardControllerRequests {
 
     private void ask(WireMessage request, Asked<?> waiting) {
         asked.put(++lastNumber, waiting);
-        mailbox.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.AskController(lastNumber, request));
+        mailbox.send(mailbox.controlLoop(), new ShardControlMessage.AskController(lastNumber, request));
     }
 
     void onMail(ShardControlMessage.ControllerResponse said) {

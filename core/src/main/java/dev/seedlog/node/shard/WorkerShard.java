@@ -3,6 +3,7 @@ package dev.seedlog.node.shard;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.NodeControl;
@@ -15,19 +16,18 @@ import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.server.service.FeatureFacts;
-import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one of a node's additional shards (single-threaded event loops). Each worker hosts a subset of the broker's
+ * Runs one of a node's shards (single-threaded event loops). Each worker hosts a subset of the broker's
  * partitions, coordinators and client connections.
  *
- * <p>Node-wide state stays on the first shard ({@code NodeShard}), which sends {@link ShardControlMessage}s to deliver
- * metadata and to move the worker through its lifecycle ({@link WorkerState}). The worker in turn relies on the first
- * shard to contact the controller, write checkpoints and enforce connection limits.
+ * <p>Node-wide state stays on the control loop ({@code ControlLoop}), which sends {@link ShardControlMessage}s to
+ * deliver metadata and to move the worker through its lifecycle ({@link WorkerState}). The worker in turn relies on the
+ * first shard to contact the controller, write checkpoints and enforce connection limits.
  */
 public final class WorkerShard implements ShardProgram {
 
@@ -40,8 +40,9 @@ public final class WorkerShard implements ShardProgram {
     private final ShardMailbox mailbox;
     private final WorkerAdmission admission;
     private final WorkerReplicaRequests controller;
+    private final AuthenticationFailures authenticationFailures;
     private WorkerState state = WorkerState.NEW;
-    /** The latest metadata image received from the first shard. */
+    /** The latest metadata image received from the control loop. */
     private MetadataImage image = MetadataImage.EMPTY;
     /** The last metadata offset reflected in {@link #image}, or -1. */
     private long metadataOffset = -1;
@@ -51,6 +52,8 @@ public final class WorkerShard implements ShardProgram {
     private @Nullable DataPlane data;
     /** Handles client requests. Null before the FOLLOWING state. */
     private @Nullable ShardServing serving;
+    /** Null before the FOLLOWING state, and on all shards except shard 0. */
+    private @Nullable DirectoryUpkeep upkeep;
     /** The number of shards that have not yet replied to this shard's Flush message. */
     private int unflushed;
 
@@ -62,11 +65,12 @@ public final class WorkerShard implements ShardProgram {
         this.mailbox = new ShardMailbox(env.shards(), this::onMessage);
         this.admission = new WorkerAdmission(mailbox);
         this.controller = new WorkerReplicaRequests(mailbox);
+        this.authenticationFailures = new AuthenticationFailures(env.clock());
     }
 
     @Override
     public void start() {
-        // Nothing to do until the first shard sends Load.
+        // Nothing to do until the control loop sends Load.
     }
 
     @Override
@@ -104,11 +108,11 @@ public final class WorkerShard implements ShardProgram {
             metadataOffset = changed.offset();
             requireData().onMetadata(changed.image(), changed.delta());
             requireServing().onMetadata(changed.delta());
-            sendToFirstShard(new ShardControlMessage.Applied(changed.number()));
+            sendToControlLoop(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.ControllerVersions active) {
             requireServing().onControllerVersions(active.versions());
         } else if (mail instanceof ShardControlMessage.MeasureLogs) {
-            sendToFirstShard(new ShardControlMessage.LogsMeasured(StorageReporter.sizesOf(requireData().replicas())));
+            sendToControlLoop(new ShardControlMessage.LogsMeasured(StorageReporter.sizesOf(requireData().replicas())));
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerState.SERVING);
             requireServing().clients().serve();
@@ -116,6 +120,8 @@ public final class WorkerShard implements ShardProgram {
             admission.onMail(admitted);
         } else if (mail instanceof ShardControlMessage.ControllerResponse said) {
             controller.onMail(said);
+        } else if (mail instanceof ShardControlMessage.Authenticated result) {
+            authenticationFailures.record(result.address(), result.failure());
         } else if (directories != null) {
             directories.onMail(mail);
         }
@@ -132,14 +138,22 @@ public final class WorkerShard implements ShardProgram {
                     }
                 });
         data = new DataPlane(env, config, directories.all(), () -> image, codecs, controller,
-                new AuthenticationFailures(env.clock()), this::loaded);
+                authenticationFailures, this::loaded);
         data.recovery().start(data.owners());
+        reportProgress();
+    }
+
+    private void reportProgress() {
+        if (state == WorkerState.LOADING) {
+            sendToControlLoop(new ShardControlMessage.LoadProgress(requireData().recovery().progress()));
+            env.timers().create("load progress", this::reportProgress).startIn(Nanos.ofSeconds(1));
+        }
     }
 
     private void loaded() {
         if (state == WorkerState.LOADING) {
             become(WorkerState.LOADED);
-            sendToFirstShard(new ShardControlMessage.Loaded());
+            sendToControlLoop(new ShardControlMessage.Loaded());
         }
     }
 
@@ -152,27 +166,32 @@ public final class WorkerShard implements ShardProgram {
         serving.begin(follow.offers(), admission);
         shareListeners(follow);
         requireData().start(image, follow.clusterId());
-        sendToFirstShard(new ShardControlMessage.Following());
+        if (mailbox.self() == 0) {
+            upkeep = new DirectoryUpkeep(env.timers(), requireNonNull(directories).all(),
+                    requireData().replicas().directories(), mailbox);
+        }
+        sendToControlLoop(new ShardControlMessage.Following());
     }
 
     private void shareListeners(ShardControlMessage.Follow follow) {
         try {
             follow.listeners().forEach(requireServing().clients()::share);
         } catch (NetworkException e) {
-            // The first shard has already closed the listeners because the node is shutting down.
+            // The control loop has already closed the listeners because the node is shutting down.
             LOG.debug("{}", e.getMessage());
         }
     }
 
     /** Asks the other shards to confirm that they have sent the client responses that this shard passed to them. */
     private void flushResponses() {
-        unflushed = mailbox.count() - 1;
+        unflushed = mailbox.count();
         mailbox.sendToOthers(new ShardControlMessage.Flush());
+        oneFlushed();
     }
 
     private void oneFlushed() {
         if (--unflushed == 0) {
-            sendToFirstShard(new ShardControlMessage.ResponsesFlushed());
+            sendToControlLoop(new ShardControlMessage.ResponsesFlushed());
         }
     }
 
@@ -191,13 +210,13 @@ public final class WorkerShard implements ShardProgram {
 
     private void closed() {
         become(WorkerState.CLOSED);
-        sendToFirstShard(new ShardControlMessage.Closed());
+        sendToControlLoop(new ShardControlMessage.Closed());
         codecs.close();
         control.stopped();
     }
 
-    private void sendToFirstShard(ShardControlMessage mail) {
-        mailbox.send(ApiRouting.FIRST_SHARD, mail);
+    private void sendToControlLoop(ShardControlMessage mail) {
+        mailbox.send(mailbox.controlLoop(), mail);
     }
 
     @Override
@@ -222,6 +241,9 @@ public final class WorkerShard implements ShardProgram {
         if (data != null) {
             data.report(report);
         }
+        if (upkeep != null) {
+            upkeep.report(report);
+        }
         if (serving != null) {
             serving.report(report);
         }
@@ -229,7 +251,7 @@ public final class WorkerShard implements ShardProgram {
 
     @Override
     public void stop() {
-        // Wait for Close, which the first shard sends after transferring partition leadership.
+        // Wait for Close, which the control loop sends after transferring partition leadership.
     }
 
     private void become(WorkerState next) {

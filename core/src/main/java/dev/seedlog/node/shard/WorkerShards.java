@@ -21,11 +21,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates a node's worker shards from the first shard. Each startup or shutdown step is sent to all workers, and
+ * Coordinates a node's worker shards from the control loop. Each startup or shutdown step is sent to all workers, and
  * completes when every worker has acknowledged it. A shutdown or fatal error cancels the step in progress. This class
  * also handles the workers' checkpoint and connection admission requests.
  */
@@ -35,6 +36,8 @@ public final class WorkerShards {
     private final NodeDirectories directories;
     private final ConnectionAdmission admission;
     private final MetadataGate gate;
+    /** The progress of each worker that is still recovering logs. */
+    private final Map<Integer, String> loading = new TreeMap<>();
     /** The number of workers that have not yet acknowledged the current step. */
     private int waitingFor;
     /** The completion callback of the current step, or null if no step is in progress. */
@@ -56,7 +59,7 @@ public final class WorkerShards {
     /** Tells the workers to recover their logs. */
     public void load(MetadataImage image, long offset, Runnable done) {
         begin(done);
-        for (int shard = 1; shard < mailbox.count(); shard++) {
+        for (int shard = 0; shard < mailbox.count(); shard++) {
             PartitionOwners owners = new PartitionOwners(shard, mailbox.count());
             List<ShardControlMessage.Directory> shares = new ArrayList<>();
             for (LogDirectory directory : directories.data()) {
@@ -80,9 +83,9 @@ public final class WorkerShards {
         return new ShardControlMessage.Directory(directory.path(), directory.directoryId(), null, logs);
     }
 
-    /** The number of shards that have not completed the current step. */
-    public int left() {
-        return whenAllDid == null ? 0 : waitingFor;
+    /** Describes the progress of log recovery. */
+    public String loadProgress() {
+        return String.join("; ", loading.values());
     }
 
     /** Tells the workers to apply the metadata and to accept connections on the node's listeners. */
@@ -99,7 +102,8 @@ public final class WorkerShards {
     /** Sends a metadata change to the workers. */
     public void onMetadata(MetadataImage image, MetadataDelta delta, long offset) {
         if (following) {
-            mailbox.sendToOthers(new ShardControlMessage.Changed(image, delta, offset, gate.changed()));
+            long change = gate.changed(!delta.removedTopics().isEmpty());
+            mailbox.sendToOthers(new ShardControlMessage.Changed(image, delta, offset, change));
         }
     }
 
@@ -148,7 +152,7 @@ public final class WorkerShards {
     }
 
     private void begin(Runnable done) {
-        waitingFor = mailbox.count() - 1;
+        waitingFor = mailbox.count();
         whenAllDid = done;
     }
 
@@ -171,13 +175,14 @@ public final class WorkerShards {
     /** Handles a message from a worker. */
     public void onMail(int from, ShardControlMessage mail) {
         if (mail instanceof ShardControlMessage.Loaded || mail instanceof ShardControlMessage.Following) {
+            loading.remove(from);
             oneDid(!closing && !failing);
+        } else if (mail instanceof ShardControlMessage.LoadProgress progress) {
+            loading.put(from, "shard " + from + " has " + progress.description());
         } else if (mail instanceof ShardControlMessage.Closed) {
             oneDid(!failing);
         } else if (mail instanceof ShardControlMessage.ResponsesFlushed) {
             oneDid(true);
-        } else if (mail instanceof ShardControlMessage.Flush) {
-            mailbox.send(from, new ShardControlMessage.Flushed());
         } else if (mail instanceof ShardControlMessage.Applied applied) {
             gate.seen(from, applied.number());
         } else if (mail instanceof ShardControlMessage.Arrived client) {

@@ -3,7 +3,7 @@ package dev.seedlog.node.shard;
 /** The lifecycle states of a worker shard, in order. CLOSING can be entered from any earlier state. */
 enum WorkerState {
 
-    /** Waits for the first shard. */
+    /** Waits for the control loop. */
     NEW,
     /** Recovers its logs. */
     LOADING,

@@ -8,6 +8,8 @@ import dev.seedlog.base.config.HostLimits;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.base.config.node.ProcessRole;
+import dev.seedlog.env.Acceptor;
+import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -28,6 +30,8 @@ public final class NodeListeners {
     private final Network network;
     private final Map<String, HostPort> advertised = new LinkedHashMap<>();
     private final Map<String, HostPort> ofClients = new LinkedHashMap<>();
+
+    private final List<Listener> forClients = new ArrayList<>();
 
     public NodeListeners(NodeConfig config, Network network) {
         this.config = config;
@@ -78,23 +82,47 @@ public final class NodeListeners {
     }
 
     /**
-     * Opens either the controller listeners or the broker listeners.
+     * Opens the controller listeners.
      *
      * @throws dev.seedlog.env.NetworkException if an address cannot be bound
      */
-    public void open(ConnectionManager host, boolean controller) {
+    public void openForController(ConnectionManager host) {
         for (ListenerConfig listener : config.listeners()) {
-            if (listener.controller() == controller) {
-                HostPort wanted = listener.bind();
-                HostPort bound = host.listen(listener.name(),
-                        new HostPort(wanted.host().isEmpty() ? ANY_ADDRESS : wanted.host(), wanted.port()),
-                        listener.protocol().hasTls());
-                if (!controller) {
-                    ofClients.put(listener.name(), bound);
-                }
+            if (listener.controller()) {
+                HostPort bound = host.listen(listener.name(), bindAddress(listener), listener.protocol().hasTls());
                 advertised.put(listener.name(), advertised(listener, bound, network));
             }
         }
+    }
+
+    /**
+     * Opens the broker listeners. Their connections wait until they are {@linkplain Listener#distributeTo distributed}.
+     *
+     * @throws dev.seedlog.env.NetworkException if an address cannot be bound
+     */
+    public void openForBroker() {
+        for (ListenerConfig listener : config.listeners()) {
+            if (!listener.controller()) {
+                Acceptor none = connection -> null;
+                HostPort at = bindAddress(listener);
+                Listener opened = listener.protocol().hasTls() ? network.listen(at, listener.name(), none)
+                        : network.listen(at, none);
+                opened.hold();
+                forClients.add(opened);
+                ofClients.put(listener.name(), opened.boundTo());
+                advertised.put(listener.name(), advertised(listener, opened.boundTo(), network));
+            }
+        }
+    }
+
+    private static HostPort bindAddress(ListenerConfig listener) {
+        HostPort wanted = listener.bind();
+        return new HostPort(wanted.host().isEmpty() ? ANY_ADDRESS : wanted.host(), wanted.port());
+    }
+
+    /** The open broker listeners. */
+    public List<Listener> brokerListeners() {
+        return forClients;
     }
 
     /** The advertised addresses of the open listeners, by name. */

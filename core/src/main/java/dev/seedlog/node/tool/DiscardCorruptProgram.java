@@ -15,7 +15,6 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SidecarFormatCheck;
 import dev.seedlog.log.file.UnsupportedFormatException;
 import dev.seedlog.log.recovery.CorruptBatchDiscarder;
-import dev.seedlog.server.shard.ApiRouting;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -40,7 +39,7 @@ public record DiscardCorruptProgram(NodeConfig config, String partitionName, boo
 
     @Override
     public ShardProgram createShard(ShardEnv env, NodeControl control) {
-        return new ToolShard(env.shards().self() == ApiRouting.FIRST_SHARD ? () -> run(env, control)
+        return new ToolShard(env.shards().self() == 0 ? () -> run(env, control)
                 : control::stopped);
     }
 

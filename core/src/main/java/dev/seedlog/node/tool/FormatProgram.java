@@ -9,7 +9,6 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.quorum.storage.QuorumSettings;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.server.shard.ApiRouting;
 
 /**
  * Implements {@code seedlog format}, which prepares a node's directories before its first startup. Only static voters
@@ -50,7 +49,7 @@ public final class FormatProgram implements NodeProgram {
 
     @Override
     public ShardProgram createShard(ShardEnv env, NodeControl control) {
-        return env.shards().self() == ApiRouting.FIRST_SHARD
+        return env.shards().self() == 0
                 ? new FormatShard(config, codecs, options, env, control)
                 : new ToolShard(control::stopped);
     }

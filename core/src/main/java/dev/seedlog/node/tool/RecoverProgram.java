@@ -23,7 +23,6 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.server.shard.ApiRouting;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -51,7 +50,7 @@ public final class RecoverProgram implements NodeProgram {
 
     @Override
     public ShardProgram createShard(ShardEnv env, NodeControl control) {
-        return new ToolShard(env.shards().self() == ApiRouting.FIRST_SHARD ? () -> run(env, control)
+        return new ToolShard(env.shards().self() == 0 ? () -> run(env, control)
                 : control::stopped);
     }
 

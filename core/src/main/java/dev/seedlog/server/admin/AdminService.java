@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Serves the APIs that read metadata or forward changes to the controller, on a broker's first shard (event loop
+ * Serves the APIs that read metadata or forward changes to the controller, on a broker's control loop (event loop
  * thread).
  */
 public final class AdminService implements BrokerService {

@@ -88,8 +88,7 @@ public final class GroupService implements BrokerService {
         new StreamsGroupHandlers(coordinators, groupEnv.settings(), nested).register(apis);
     }
 
-    @Override
-    public List<CoordinatorTopic> internalTopics() {
+    public static CoordinatorTopic internalTopic(Config config) {
         Map<String, String> configs = new LinkedHashMap<>();
         configs.put("cleanup.policy", "compact");
         configs.put("compression.type", "producer");
@@ -98,7 +97,7 @@ public final class GroupService implements BrokerService {
         configs.put("segment.bytes", String.valueOf(config.getInt(BrokerConfigKeys.OFFSETS_TOPIC_SEGMENT_BYTES)));
         NewTopicSettings settings = NewTopicSettings.of(config, BrokerConfigKeys.OFFSETS_TOPIC_NUM_PARTITIONS,
                 BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR, configs);
-        return List.of(new CoordinatorTopic(TOPIC, KEY_TYPE, settings, List.of()));
+        return new CoordinatorTopic(TOPIC, KEY_TYPE, settings, List.of());
     }
 
     @Override

@@ -36,11 +36,11 @@ public record ApiDefinition<Q extends WireMessage>(Api api, short lowestVersion,
 
     /** Whether a broker passes requests on to the active controller. */
     public boolean isForwarded() {
-        return owner instanceof RequestOwner.FirstShard<Q> first && first.isForwarded();
+        return owner instanceof RequestOwner.OnControlLoop<Q> first && first.isForwarded();
     }
 
     /** Whether every shard has a handler, and not only the first. */
     public boolean isOnEveryShard() {
-        return !(owner instanceof RequestOwner.FirstShard);
+        return !(owner instanceof RequestOwner.OnControlLoop);
     }
 }

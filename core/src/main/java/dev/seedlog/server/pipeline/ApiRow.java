@@ -34,7 +34,7 @@ public final class ApiRow<Q extends WireMessage> {
     private boolean isOpen;
     private short lowestVersion;
     private short highestVersion;
-    private RequestOwner<Q> owner = new RequestOwner.FirstShard<>(false);
+    private RequestOwner<Q> owner = new RequestOwner.OnControlLoop<>(false);
     private QuotaClass quota = QuotaClass.REQUEST_TIME;
     private Predicate<Q> exempt = request -> false;
     private FailureResponse<Q> failure = (request, version, error) -> null;
@@ -61,7 +61,7 @@ public final class ApiRow<Q extends WireMessage> {
 
     /** The active controller decides requests, so clients are offered only versions that it has. */
     public ApiRow<Q> forwarded() {
-        owner = new RequestOwner.FirstShard<>(true);
+        owner = new RequestOwner.OnControlLoop<>(true);
         return this;
     }
 

@@ -18,12 +18,12 @@ public sealed interface RequestOwner<Q extends WireMessage> {
     }
 
     /**
-     * Requests are handled by the first shard, which runs the controller and is the first to receive metadata updates.
+     * Requests are handled by the control loop, which runs the controller and is the first to receive metadata updates.
      *
      * @param isForwarded whether a broker passes requests on to the active controller
      * @param <Q> the request's type
      */
-    record FirstShard<Q extends WireMessage>(boolean isForwarded) implements RequestOwner<Q> {
+    record OnControlLoop<Q extends WireMessage>(boolean isForwarded) implements RequestOwner<Q> {
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.security.AuditLog;
+import java.util.stream.Stream;
 
 /**
  * Defines the order in which a decoded request passes through the processing stages before reaching its handler, on
@@ -20,15 +21,23 @@ public final class RequestStages {
      * the request, the others on the shard of the client's connection.
      *
      * @param routing sends a request, or its parts, to the shards that own them
-     * @param metadataGate delays responses until all shards have the metadata that they show
      */
     public static RequestStage[] inOrder(ClientQuotas quotas, Clock clock, Authorizer authorizer, MetadataView metadata,
-            RequestStage routing, RequestStage metadataGate, AuditLog audit) {
+            RequestStage routing, AuditLog audit) {
+        return Stream.concat(
+                Stream.of(new QuotaStage(quotas, clock), new AuthorizationStage(authorizer, metadata),
+                        new NodeRequestStage(), routing),
+                Stream.of(afterRouting(authorizer, metadata, RequestStage.NONE, audit))).toArray(RequestStage[]::new);
+    }
+
+    /**
+     * The stages that run where the request is handled.
+     *
+     * @param metadataGate delays responses until all shards have the metadata that they show
+     */
+    public static RequestStage[] afterRouting(Authorizer authorizer, MetadataView metadata, RequestStage metadataGate,
+            AuditLog audit) {
         return new RequestStage[] {
-            new QuotaStage(quotas, clock),
-            new AuthorizationStage(authorizer, metadata),
-            new NodeRequestStage(),
-            routing,
             metadataGate,
             new AccessStage(authorizer, metadata),
             new AuditStage(audit, authorizer, metadata),

@@ -4,7 +4,6 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.server.pipeline.ApiTable;
-import java.util.List;
 
 /**
  * A set of related APIs and their state on one broker shard, such as the group APIs and their coordinators. A service
@@ -14,11 +13,6 @@ public interface BrokerService {
 
     /** Adds the rows of this service's APIs. */
     void register(ApiTable apis);
-
-    /** The internal topics of this service's coordinators. The broker creates them on first use. */
-    default List<CoordinatorTopic> internalTopics() {
-        return List.of();
-    }
 
     /** Applies committed metadata, after the shard's replicas have applied it. */
     default void onMetadata(MetadataDelta delta) {

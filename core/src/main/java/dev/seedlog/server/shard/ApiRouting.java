@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiRouting implements RequestStage {
 
-    /** The shard with the controller and the quorum. */
-    public static final int FIRST_SHARD = 0;
-
     private final CrossShardRequests requests;
     private final ShardOwnership shards;
     private final RequestPipeline clients;
@@ -41,14 +38,16 @@ public final class ApiRouting implements RequestStage {
     public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
             @Nullable RequestHandler<Q> here) {
         RequestOwner<Q> owner = api.owner();
-        if (shards.shards() == 1 || owner instanceof RequestOwner.AnyShard) {
+        if (!api.isOnEveryShard()) {
+            return new ForwardHandler<>(requests, clients, request -> requests.controlLoop(), null);
+        } else if (shards.shards() == 1) {
             return here;
         } else if (owner instanceof RequestOwner.SeveralShards<Q> several) {
             return split(several.splitter(), here);
         } else if (owner instanceof RequestOwner.OneShard<Q> one) {
             return new ForwardHandler<>(requests, clients, request -> one.resolver().shardOf(request, shards), here);
         }
-        return new ForwardHandler<>(requests, clients, request -> FIRST_SHARD, here);
+        return here;
     }
 
     private <Q extends WireMessage, A extends WireMessage> RequestHandler<Q> split(Splitter<Q, A> splitter,

@@ -6,6 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
@@ -58,7 +59,7 @@ public final class CrossShardRequests {
         this.mailbox = mailbox;
         this.own = own;
         this.clock = clock;
-        for (int i = 0; i < mailbox.count(); i++) {
+        for (int i = 0; i <= mailbox.controlLoop(); i++) {
             served.add(new Long2ObjectHashMap<>());
             borrowed.add(new ArrayList<>());
         }
@@ -82,6 +83,10 @@ public final class CrossShardRequests {
     /** The number of this shard. */
     int self() {
         return mailbox.self();
+    }
+
+    int controlLoop() {
+        return mailbox.controlLoop();
     }
 
     /** The number of shards. */
@@ -111,9 +116,9 @@ public final class CrossShardRequests {
         return number;
     }
 
-    /** Handles a request of another API on the first shard, as a part of a client's request. */
-    public void askFirstShard(RequestContext context, Api api, WireMessage request, Consumer<WireMessage> then) {
-        askPart(ApiRouting.FIRST_SHARD, context,
+    /** Handles a request of another API on the control loop, as a part of a client's request. */
+    public void askControlLoop(RequestContext context, Api api, WireMessage request, Consumer<WireMessage> then) {
+        askPart(controlLoop(), context,
                 context.header().toBuilder().requestApiKey(api.id()).requestApiVersion(api.highestVersion()).build(),
                 request, then);
     }
@@ -167,7 +172,15 @@ public final class CrossShardRequests {
         return lastNumber;
     }
 
-    /** Handles a message. */
+    /** Handles a message. Returns false if it is not about a request. */
+    public boolean onMessage(int from, ShardMessage message) {
+        if (message instanceof RequestMessage mail) {
+            onMail(from, mail);
+            return true;
+        }
+        return false;
+    }
+
     void onMail(int from, RequestMessage mail) {
         if (mail instanceof RequestMessage.Part part) {
             borrowed.get(from).addAll(part.retainedFrames());

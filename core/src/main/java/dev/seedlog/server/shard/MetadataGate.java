@@ -1,6 +1,8 @@
 package dev.seedlog.server.shard;
 
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Holds responses that may reveal new metadata until every shard has applied that metadata. Otherwise, a client could
@@ -10,16 +12,19 @@ public final class MetadataGate {
 
     private final long[] seen;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
+    private IntPredicate isHealthy = shard -> true;
     private long shown;
+    /** The latest change that removed a topic. */
+    private long lastRemoval;
     private boolean open;
 
     /** An action that waits until all shards have applied a change. */
     private record Held(long change, Runnable then) {
     }
 
-    /** Creates the gate on the first shard. */
+    /** Creates the gate on the control loop. */
     public MetadataGate(int shards) {
-        this.seen = new long[shards - 1];
+        this.seen = new long[shards];
     }
 
     /**
@@ -27,13 +32,21 @@ public final class MetadataGate {
      *
      * @return its number, which the other shards confirm
      */
-    public long changed() {
-        return ++shown;
+    public long changed(boolean removesTopic) {
+        shown++;
+        lastRemoval = removesTopic ? shown : lastRemoval;
+        return shown;
+    }
+
+    /** Stops waiting for the other shards, which are stalled, unless they have missed the removal of a topic. */
+    public void waitOnlyFor(List<Integer> healthyShards) {
+        isHealthy = healthyShards::contains;
+        passHeld();
     }
 
     /** Another shard has applied this change and all earlier ones. */
     public void seen(int shard, long change) {
-        seen[shard - 1] = change;
+        seen[shard] = change;
         passHeld();
     }
 
@@ -61,8 +74,10 @@ public final class MetadataGate {
 
     private long seenByAll() {
         long all = shown;
-        for (long each : seen) {
-            all = Math.min(all, each);
+        for (int shard = 0; shard < seen.length; shard++) {
+            if (isHealthy.test(shard) || seen[shard] < lastRemoval) {
+                all = Math.min(all, seen[shard]);
+            }
         }
         return all;
     }

@@ -13,8 +13,8 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes responses through the {@link MetadataGate} for APIs that only the first shard handles, because those responses
- * may contain metadata that other shards have not applied yet.
+ * Passes responses through the {@link MetadataGate} for APIs that only the control loop handles, because those
+ * responses may contain metadata that other shards have not applied yet.
  */
 public final class MetadataGateStage implements RequestStage {
 
@@ -34,7 +34,7 @@ public final class MetadataGateStage implements RequestStage {
     @Override
     public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
             @Nullable RequestHandler<Q> next) {
-        return api.isOnEveryShard() ? next : this::handle;
+        return this::handle;
     }
 
     private void handle(RequestContext context, WireMessage request) {

@@ -40,7 +40,7 @@ public final class ShardMailbox {
         this.shards = shards;
         this.recipient = recipient;
         this.maxOwed = Math.max(1, shards.capacity() / 2);
-        this.routes = new Route[shards.count()];
+        this.routes = new Route[shards.controlLoop() + 1];
         for (int i = 0; i < routes.length; i++) {
             routes[i] = new Route();
         }
@@ -53,7 +53,12 @@ public final class ShardMailbox {
 
     /** The number of shards. */
     public int count() {
-        return routes.length;
+        return shards.count();
+    }
+
+    /** See {@link Shards#controlLoop}. */
+    public int controlLoop() {
+        return shards.controlLoop();
     }
 
     /** Sends a message at the end of the event loop iteration, or later if the other shard is congested. */
@@ -72,9 +77,9 @@ public final class ShardMailbox {
         routes[shard].urgent |= !routes[shard].outgoing.isEmpty();
     }
 
-    /** Sends a message to all other shards. */
+    /** Sends a message to all other shards, but not to the control loop. */
     public void sendToOthers(ShardMessage message) {
-        for (int shard = 0; shard < routes.length; shard++) {
+        for (int shard = 0; shard < count(); shard++) {
             if (shard != shards.self()) {
                 send(shard, message);
             }

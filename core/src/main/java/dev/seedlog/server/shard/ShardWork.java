@@ -26,11 +26,7 @@ public final class ShardWork {
      * @return false if it is about something else
      */
     public boolean onMessage(int from, ShardMessage message) {
-        if (message instanceof RequestMessage mail) {
-            requests.onMail(from, mail);
-            return true;
-        }
-        return false;
+        return requests.onMessage(from, message);
     }
 
     /** Releases other shards' receive buffers, once this event loop iteration's writes have completed. */

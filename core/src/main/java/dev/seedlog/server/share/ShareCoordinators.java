@@ -96,8 +96,7 @@ public final class ShareCoordinators implements BrokerService {
      * share.coordinator.state.topic.num.partitions} and {@code share.coordinator.state.topic.segment.bytes} apply only
      * when the topic is created.
      */
-    @Override
-    public List<CoordinatorTopic> internalTopics() {
+    public static CoordinatorTopic internalTopic(Config config) {
         ConfigKey own = BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
         ConfigKey ofOffsets = BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
         ConfigKey replicas = config.isSet(own) || config.getInt(own) <= config.getInt(ofOffsets) ? own : ofOffsets;
@@ -112,8 +111,8 @@ public final class ShareCoordinators implements BrokerService {
         configs.put("retention.ms", "-1");
         // A broker's log.retention.bytes would delete the snapshots of idle share partitions.
         configs.put("retention.bytes", "-1");
-        return List.of(new CoordinatorTopic(TOPIC, ShareStateClient.KEY_TYPE, NewTopicSettings.of(config,
-                BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS, replicas, configs), List.of()));
+        return new CoordinatorTopic(TOPIC, ShareStateClient.KEY_TYPE, NewTopicSettings.of(config,
+                BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS, replicas, configs), List.of());
     }
 
     @Override

@@ -78,8 +78,7 @@ public final class TransactionService implements BrokerService {
         TransactionApis.register(apis, shard, coordinators, groups, producerIds);
     }
 
-    @Override
-    public List<CoordinatorTopic> internalTopics() {
+    public static CoordinatorTopic internalTopic(Config config) {
         Map<String, String> configs = new LinkedHashMap<>();
         configs.put("cleanup.policy", "compact");
         configs.put("compression.type", "uncompressed");
@@ -93,7 +92,7 @@ public final class TransactionService implements BrokerService {
         NewTopicSettings settings = NewTopicSettings.of(config, BrokerConfigKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS,
                 BrokerConfigKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR, configs);
         // A producer can add a group's partition to a transaction before it looks for the group's coordinator.
-        return List.of(new CoordinatorTopic(TOPIC, KEY_TYPE, settings, List.of(InternalTopics.CONSUMER_OFFSETS)));
+        return new CoordinatorTopic(TOPIC, KEY_TYPE, settings, List.of(InternalTopics.CONSUMER_OFFSETS));
     }
 
     @Override

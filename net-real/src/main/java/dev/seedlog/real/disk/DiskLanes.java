@@ -3,6 +3,7 @@ package dev.seedlog.real.disk;
 import dev.seedlog.real.base.HelperThreads;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The threads start on first use. They are never interrupted, because that would close the file.
  */
-public final class DiskLanes {
+final class DiskLanes {
 
     private final ThreadPoolExecutor[] flushes;
     private final ThreadPoolExecutor[] prefetches;
@@ -20,7 +21,7 @@ public final class DiskLanes {
     private int nextLane;
 
     /** Creates {@code count} threads of each kind. */
-    public DiskLanes(String nodeName, int count) {
+    DiskLanes(String nodeName, int count) {
         closer = HelperThreads.single(nodeName + "-unlink");
         flushes = new ThreadPoolExecutor[count];
         prefetches = new ThreadPoolExecutor[count];
@@ -30,36 +31,31 @@ public final class DiskLanes {
         }
     }
 
-    /** The thread number for a new file; from any shard. */
-    synchronized int assign() {
+    /** The threads that flush and prefetch one file. */
+    record Lane(Executor flushes, Executor prefetches) {
+    }
+
+    /** The lane for a new file; from any shard. */
+    synchronized Lane assign() {
         nextLane = (nextLane + 1) % flushes.length;
-        return nextLane;
+        return new Lane(flushes[nextLane], prefetches[nextLane]);
     }
 
-    /** The thread number for a directory. */
-    int assign(String directory) {
-        return Math.floorMod(directory.hashCode(), flushes.length);
-    }
-
-    void flush(int lane, Runnable work) {
-        flushes[lane].execute(work);
-    }
-
-    void prefetch(int lane, Runnable work) {
-        prefetches[lane].execute(work);
+    /** The flush thread for operations on a path that is not open. */
+    Executor flushesOf(String path) {
+        return flushes[Math.floorMod(path.hashCode(), flushes.length)];
     }
 
     Unlinks unlinks() {
         return new Unlinks(closer);
     }
 
-    /** Waits for the pending tasks, up to the timeout. */
-    public void stop(long timeoutMs) {
+    /** Waits for the pending tasks, up to the deadline. */
+    void stop(long deadlineNanos) {
         List<ThreadPoolExecutor> lanes = new ArrayList<>(List.of(flushes));
         lanes.addAll(List.of(prefetches));
         lanes.add(closer);
         lanes.forEach(ThreadPoolExecutor::shutdown);
-        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try {
             for (ThreadPoolExecutor lane : lanes) {
                 lane.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);

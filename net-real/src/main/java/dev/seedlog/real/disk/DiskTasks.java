@@ -3,6 +3,7 @@ package dev.seedlog.real.disk;
 import dev.seedlog.real.base.Inbox;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * Runs a shard's flushes and prefetches on helper threads, and delivers the results in the disk phase of the shard's
@@ -10,26 +11,19 @@ import java.util.List;
  */
 public final class DiskTasks {
 
-    private final DiskLanes lanes;
     private final Inbox inbox;
     private final List<Runnable> staged = new ArrayList<>();
 
     /**
      * @param inbox the results, for the disk phase
      */
-    public DiskTasks(DiskLanes lanes, Inbox inbox) {
-        this.lanes = lanes;
+    public DiskTasks(Inbox inbox) {
         this.inbox = inbox;
     }
 
-    /** Schedules a flush after the end of the turn, so that it never completes within it. */
-    void flush(int lane, Runnable work) {
-        staged.add(() -> lanes.flush(lane, work));
-    }
-
-    /** Schedules a prefetch after the end of the turn. */
-    void prefetch(int lane, Runnable work) {
-        staged.add(() -> lanes.prefetch(lane, work));
+    /** Schedules work after the end of the turn, so that it never completes within it. */
+    void submit(Executor thread, Runnable work) {
+        staged.add(() -> thread.execute(work));
     }
 
     /** Adds the result of a helper thread for the next disk phase. */

@@ -14,6 +14,7 @@ import dev.seedlog.env.SpareDescriptor;
 import dev.seedlog.real.base.NioViews;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** Gives one shard (event loop) access to the real file system. */
 public final class RealDisk implements Disk {
 
-    private final DiskLanes lanes;
+    private final DiskQueues queues;
     private final DiskTasks tasks;
     private final OpenFiles openFiles;
     private final FileAccess access;
@@ -45,8 +46,8 @@ public final class RealDisk implements Disk {
     /** The pending flush of each directory. */
     private final Map<String, DirectoryFlush> directoryFlushes = new HashMap<>();
 
-    public RealDisk(DiskLanes lanes, DiskTasks tasks, OpenFiles openFiles, FileAccess access) {
-        this.lanes = lanes;
+    public RealDisk(DiskQueues queues, DiskTasks tasks, OpenFiles openFiles, FileAccess access) {
+        this.queues = queues;
         this.tasks = tasks;
         this.openFiles = openFiles;
         this.access = access;
@@ -80,16 +81,19 @@ public final class RealDisk implements Disk {
         if (mode == OpenMode.READ && Files.isDirectory(at)) {
             throw new DiskException(Kind.IO_ERROR, path, "opening failed, it is a directory", null);
         }
+        FileInUse.begin(path);
         try {
             return opened(path, access.open(at, optionsOf(mode)));
         } catch (IOException e) {
             throw DiskErrors.of(path, "opening", e);
+        } finally {
+            FileInUse.end();
         }
     }
 
     /** The file of an open channel. */
     DiskFile opened(String path, FileChannel channel) {
-        return new RealDiskFile(new SharedFile(path, channel, openFiles), tasks, lanes.assign(), views);
+        return new RealDiskFile(new SharedFile(path, channel, openFiles), tasks, queues.of(path).assign(), views);
     }
 
     private static Set<OpenOption> optionsOf(OpenMode mode) {
@@ -104,6 +108,7 @@ public final class RealDisk implements Disk {
     @Override
     public List<DirectoryEntry> list(String directory) {
         List<DirectoryEntry> entries = new ArrayList<>();
+        FileInUse.begin(directory);
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(pathOf(directory))) {
             for (Path entry : stream) {
                 entries.add(new DirectoryEntry(entry.getFileName().toString(), Files.isDirectory(entry)));
@@ -112,6 +117,8 @@ public final class RealDisk implements Disk {
             throw DiskErrors.of(directory, "listing", requireNonNull(e.getCause()));
         } catch (IOException e) {
             throw DiskErrors.of(directory, "listing", e);
+        } finally {
+            FileInUse.end();
         }
         entries.sort(Comparator.comparing(DirectoryEntry::name));
         return entries;
@@ -119,33 +126,46 @@ public final class RealDisk implements Disk {
 
     @Override
     public boolean exists(String path) {
-        return Files.exists(pathOf(path));
+        Path at = pathOf(path);
+        FileInUse.begin(path);
+        boolean exists = Files.exists(at);
+        FileInUse.end();
+        return exists;
     }
 
     @Override
     public void createDirectories(String directory) {
+        FileInUse.begin(directory);
         try {
             access.createDirectories(pathOf(directory));
         } catch (IOException e) {
             throw DiskErrors.of(directory, "creating the directory", e);
+        } finally {
+            FileInUse.end();
         }
     }
 
     @Override
     public void rename(String from, String to) {
+        FileInUse.begin(from);
         try {
             Files.move(pathOf(from), pathOf(to), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw DiskErrors.of(from, "renaming to " + to, e);
+        } finally {
+            FileInUse.end();
         }
     }
 
     @Override
     public void delete(String path) {
+        FileInUse.begin(path);
         try {
-            lanes.unlinks().delete(pathOf(path));
+            queues.of(path).unlinks().delete(pathOf(path));
         } catch (IOException e) {
             throw DiskErrors.of(path, "deleting", e);
+        } finally {
+            FileInUse.end();
         }
     }
 
@@ -155,7 +175,7 @@ public final class RealDisk implements Disk {
         if (under == null || !under.join(done)) {
             DirectoryFlush flush = new DirectoryFlush(pathOf(directory), directory, done);
             directoryFlushes.put(directory, flush);
-            tasks.flush(lanes.assign(directory), () -> {
+            tasks.submit(queues.of(directory).flushesOf(directory), () -> {
                 DiskException failure = flush.run();
                 tasks.completed(() -> {
                     directoryFlushes.remove(directory, flush);
@@ -163,6 +183,50 @@ public final class RealDisk implements Disk {
                 });
             });
         }
+    }
+
+    @Override
+    public void isolate(String directory) {
+        queues.isolate(directory);
+    }
+
+    @Override
+    public void writeInBackground(String path, byte[] content, DiskDone done) {
+        inBackground(path, () -> writeAndFlush(path, content), done);
+    }
+
+    private void writeAndFlush(String path, byte[] content) {
+        if (exists(path)) {
+            delete(path);
+        }
+        try (FileChannel channel = access.open(pathOf(path), optionsOf(OpenMode.CREATE_NEW))) {
+            for (ByteBuffer bytes = ByteBuffer.wrap(content); bytes.hasRemaining();) {
+                channel.write(bytes);
+            }
+            try {
+                channel.force(false);
+            } catch (IOException e) {
+                throw DiskErrors.ofFlush(path, e);
+            }
+        } catch (IOException e) {
+            throw DiskErrors.ofWrite(path, content.length, e);
+        }
+    }
+
+    @Override
+    public void renameInBackground(String from, String to, DiskDone done) {
+        inBackground(from, () -> rename(from, to), done);
+    }
+
+    private void inBackground(String path, Runnable operation, DiskDone done) {
+        tasks.submit(queues.of(path).flushesOf(path), () -> {
+            try {
+                operation.run();
+                tasks.completed(() -> done.onDone(null));
+            } catch (DiskException e) {
+                tasks.completed(() -> done.onDone(e));
+            }
+        });
     }
 
     @Override
@@ -184,16 +248,21 @@ public final class RealDisk implements Disk {
     @Override
     public String fileSystemId(String directory) {
         Path path = pathOf(directory).toAbsolutePath();
+        FileInUse.begin(directory);
         try {
             return String.valueOf(Files.getAttribute(path, "unix:dev"));
         } catch (IOException | UnsupportedOperationException e) {
             return String.valueOf(path.getRoot());
+        } finally {
+            FileInUse.end();
         }
     }
 
     private long space(String directory, ToLongFunction<File> kind) {
         File at = pathOf(directory).toFile();
+        FileInUse.begin(directory);
         long bytes = kind.applyAsLong(at);
+        FileInUse.end();
         if (bytes == 0 && !at.exists()) {
             throw new DiskException(Kind.NOT_FOUND, directory, "reading the file system's size failed", null);
         }

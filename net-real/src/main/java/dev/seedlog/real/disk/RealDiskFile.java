@@ -18,7 +18,7 @@ final class RealDiskFile implements DiskFile {
     private final SharedFile file;
     private final FileChannel channel;
     private final DiskTasks tasks;
-    private final int lane;
+    private final DiskLanes.Lane lane;
     private final NioViews views;
     private boolean truncatedSinceFlush;
     private boolean closed;
@@ -31,7 +31,7 @@ final class RealDiskFile implements DiskFile {
      * @param lane the thread for its flushes and prefetches
      * @param views the views of the shard
      */
-    RealDiskFile(SharedFile file, DiskTasks tasks, int lane, NioViews views) {
+    RealDiskFile(SharedFile file, DiskTasks tasks, DiskLanes.Lane lane, NioViews views) {
         this.file = file;
         this.channel = file.channel();
         this.tasks = tasks;
@@ -47,11 +47,14 @@ final class RealDiskFile implements DiskFile {
     @Override
     public long size() {
         requireOpen();
+        FileInUse.begin(path());
         try {
             knownSize = channel.size();
             return knownSize;
         } catch (IOException e) {
             throw DiskErrors.of(path(), "reading the size", e);
+        } finally {
+            FileInUse.end();
         }
     }
 
@@ -73,6 +76,7 @@ final class RealDiskFile implements DiskFile {
                 sizeBytes = Math.addExact(sizeBytes, part.lengthBytes());
             }
         }
+        FileInUse.begin(path());
         try {
             if (used > 0) {
                 writeAll(position, views.array(), used, sizeBytes);
@@ -81,6 +85,7 @@ final class RealDiskFile implements DiskFile {
             channelPosition = -1;
             throw DiskErrors.ofWrite(path(), sizeBytes, e);
         } finally {
+            FileInUse.end();
             views.forgetLarge(used);
         }
         knownSize = Math.max(knownSize, position + sizeBytes);
@@ -131,7 +136,7 @@ final class RealDiskFile implements DiskFile {
         boolean withMetadata = truncatedSinceFlush;
         truncatedSinceFlush = false;
         file.retain();
-        tasks.flush(lane, () -> {
+        tasks.submit(lane.flushes(), () -> {
             DiskException failure = file.flush(withMetadata);
             file.release();
             tasks.completed(() -> done.onFlushed(askedGeneration, end, failure));
@@ -168,7 +173,7 @@ final class RealDiskFile implements DiskFile {
             throw new IllegalArgumentException("the region does not belong to " + path());
         }
         own.retain();
-        tasks.prefetch(lane, () -> {
+        tasks.submit(lane.prefetches(), () -> {
             DiskException failure = null;
             try {
                 own.touch(PageWarmer.ofThread());

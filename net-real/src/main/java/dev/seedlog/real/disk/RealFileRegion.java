@@ -89,6 +89,7 @@ public final class RealFileRegion implements FileRegion {
     public long transferTo(WritableByteChannel target, int from, int limitBytes) throws IOException {
         requireHeld();
         long stamp = file.fenceTruncation();
+        FileInUse.begin(file.path());
         try {
             if (!valid()) {
                 return TRUNCATED;
@@ -102,6 +103,7 @@ public final class RealFileRegion implements FileRegion {
             }
             throw e;
         } finally {
+            FileInUse.end();
             file.unfence(stamp);
         }
     }

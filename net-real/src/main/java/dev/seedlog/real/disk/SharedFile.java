@@ -53,6 +53,7 @@ final class SharedFile implements OpenFiles.Entry {
     /** Reads from {@code position} on, until the view is full or the file ends. */
     int read(ByteBuffer view, long position) {
         int total = 0;
+        FileInUse.begin(path);
         try {
             while (view.hasRemaining()) {
                 int read = channel.read(view, position + total);
@@ -64,12 +65,15 @@ final class SharedFile implements OpenFiles.Entry {
             return total;
         } catch (IOException e) {
             throw DiskErrors.of(path, "reading at " + position, e);
+        } finally {
+            FileInUse.end();
         }
     }
 
     /** Truncates the file when no region is being sent. */
     void truncate(long sizeBytes) {
         long stamp = truncations.writeLock();
+        FileInUse.begin(path);
         try {
             // The generation changes before the truncation, even if that fails: a reader with the old generation has
             // valid bytes.
@@ -78,6 +82,7 @@ final class SharedFile implements OpenFiles.Entry {
         } catch (IOException e) {
             throw DiskErrors.of(path, "truncating to " + sizeBytes, e);
         } finally {
+            FileInUse.end();
             truncations.unlockWrite(stamp);
         }
     }
@@ -132,10 +137,13 @@ final class SharedFile implements OpenFiles.Entry {
     @Override
     public void closeNow() {
         openFiles.remove(this);
+        FileInUse.begin(path);
         try {
             channel.close();
         } catch (IOException e) {
             LOG.warn("Failed to close {}", path, e);
+        } finally {
+            FileInUse.end();
         }
     }
 }

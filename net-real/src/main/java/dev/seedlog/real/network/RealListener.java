@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +74,25 @@ final class RealListener implements Listener, Selectable {
         if (channel.isOpen()) {
             key.interestOps(SelectionKey.OP_ACCEPT);
         }
+    }
+
+    @Override
+    public void hold() {
+        pause.stop();
+        if (channel.isOpen()) {
+            key.interestOps(0);
+        }
+    }
+
+    @Override
+    public void distributeTo(List<Integer> shards) {
+        shared.distributeTo(shards);
+        acceptAgain();
+    }
+
+    @Override
+    public void disconnectAll() {
+        shared.disconnectAll();
     }
 
     @Override

@@ -35,9 +35,11 @@ public final class RealNetwork implements Network {
     private final Documents documents;
     private final SharedListeners listeners;
     private final TlsContexts tls;
+    private final int shard;
     private long lastId;
 
-    public RealNetwork(ShardSockets sockets) {
+    public RealNetwork(ShardSockets sockets, int shard) {
+        this.shard = shard;
         this.sockets = sockets;
         this.settings = sockets.settings();
         this.documents = sockets.services().documents();
@@ -69,7 +71,7 @@ public final class RealNetwork implements Network {
             // The kernel queues up to socket.listen.backlog.size connections.
             channel.bind(addressToListenAt(at), settings.backlog());
             int port = ((InetSocketAddress) channel.getLocalAddress()).getPort();
-            SharedListener shared = new SharedListener(new HostPort(at.host(), port), context,
+            SharedListener shared = new SharedListener(new HostPort(at.host(), port), context, shard,
                     accepted -> accepted(accepted, context, acceptor));
             return new RealListener(sockets, channel, shared, listeners);
         } catch (IOException e) {
@@ -99,7 +101,7 @@ public final class RealNetwork implements Network {
         if (shared == null) {
             throw new NetworkException("no shard of this node listens at " + at, null);
         }
-        return new ShardAcceptor(shared, listeners, sockets.inbox(),
+        return new ShardAcceptor(shard, shared, listeners, sockets.inbox(),
                 accepted -> accepted(accepted, shared.tls(), acceptor));
     }
 

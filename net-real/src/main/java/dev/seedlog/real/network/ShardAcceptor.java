@@ -23,12 +23,13 @@ final class ShardAcceptor implements Listener, SharedListener.Share {
      * @param inbox the callbacks for the shard's network phase
      * @param accept serves a connection, on the shard
      */
-    ShardAcceptor(SharedListener shared, SharedListeners listeners, Inbox inbox, Consumer<SocketChannel> accept) {
+    ShardAcceptor(int shard, SharedListener shared, SharedListeners listeners, Inbox inbox,
+            Consumer<SocketChannel> accept) {
         this.shared = shared;
         this.listeners = listeners;
         this.inbox = inbox;
         this.accept = accept;
-        shared.add(this);
+        shared.add(shard, this);
     }
 
     @Override

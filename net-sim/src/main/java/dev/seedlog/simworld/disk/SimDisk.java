@@ -58,6 +58,7 @@ public final class SimDisk {
     private final DiskFaults faults;
     private final DiskLosses losses = new DiskLosses();
     private final SimDescriptors descriptors = new SimDescriptors();
+    private final SimDevices devices;
     private final List<Runnable> stuck = new ArrayList<>();
     private final List<SimFile> cut = new ArrayList<>();
     private long capacityBytes;
@@ -74,12 +75,18 @@ public final class SimDisk {
         this.random = context.stream("disk/" + host);
         this.faults = new DiskFaults(random.fork("faults"), context.hits(),
                 effect -> context.observer().onEvent(host, new HostEvent.DiskFault(effect)));
+        this.devices = new SimDevices(context.hits());
         this.faults.onUnstuck(this::unstick);
         this.capacityBytes = context.options().disk().capacityBytes();
     }
 
     public DiskFaults faults() {
         return faults;
+    }
+
+    /** Freezes and thaws directories. */
+    public SimDevices devices() {
+        return devices;
     }
 
     /** Bit rot, bad sectors, and lost or misdirected writes. */

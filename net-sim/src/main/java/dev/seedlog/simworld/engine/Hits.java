@@ -38,6 +38,8 @@ public final class Hits {
         SLOW_FLUSH,
         /** A flush or prefetch was blocked. */
         STUCK_FLUSH,
+        /** An operation waited for a frozen device. */
+        FROZEN,
         /** A read failed. */
         FAILED_READ,
         /** A write failed. */

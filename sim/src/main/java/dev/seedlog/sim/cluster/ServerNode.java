@@ -270,11 +270,12 @@ public final class ServerNode {
             NodeProgram program = factory.create(current, metadata);
             imitatesKafka = dialects.nextInt(100) < kafkaPercent;
             shards.clear();
-            node.start(Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1")), (env, control) -> {
+            int shardCount = Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1"));
+            node.start(shardCount, program.wrappedBy((env, control) -> {
                 ShardProgram shard = program.createShard(imitatesKafka ? KafkaImitation.in(env) : env, control);
                 shards.add(shard);
                 return shard;
-            });
+            }));
         }
     }
 

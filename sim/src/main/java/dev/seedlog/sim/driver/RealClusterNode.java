@@ -155,8 +155,8 @@ public final class RealClusterNode implements ClusterNode {
         checkExit();
         NodeConfig config = nodeConfig();
         NodeProgram node = new BrokerProgram(config, CodecInstances.fastest(), cluster.observer());
-        launch(config, config.shards().orElse(1), (env, control) -> node.createShard(
-                PartitionedNetwork.wrap(env, address -> cluster.isCutOff(id(), address)), control));
+        launch(config, config.shards().orElse(1), node.wrappedBy((env, control) -> node.createShard(
+                PartitionedNetwork.wrap(env, address -> cluster.isCutOff(id(), address)), control)));
         isWatched = true;
         return this;
     }

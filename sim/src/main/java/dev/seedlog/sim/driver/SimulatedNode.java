@@ -416,6 +416,7 @@ public final class SimulatedNode implements ClusterNode {
 
     /** Repairs the host, as an operator would. A node with disk errors needs a restart to use its directories. */
     void endFaults() {
+        disk().devices().thaw();
         SimOptions options = cluster.world().options();
         for (SimulatedNode other : others()) {
             network()

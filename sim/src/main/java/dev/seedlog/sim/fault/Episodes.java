@@ -111,6 +111,7 @@ public final class Episodes {
             case RESET -> "no connection to its peers was open";
             case REFUSE -> "no peer tried to connect";
             case SLOW_DISK, STUCK_DISK -> "the node flushed nothing";
+            case FROZEN_DISK -> "the node did not use the directory";
             case READ_ERROR, WRITE_ERROR, FLUSH_ERROR, FULL_DISK -> "no disk operation failed";
             case BIT_ROT, MISDIRECTED_WRITE -> "the node did not read the corrupt bytes";
             case STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, WRONG_STORE -> "no object store request was affected";

@@ -176,6 +176,7 @@ public final class Nemesis {
             case SLOW_LINK -> network.slow(machine, nanos, random);
             case SLOW_DISK -> node(machine).disk().slow(nanos, random);
             case STUCK_DISK -> node(machine).disk().stick(nanos);
+            case FROZEN_DISK -> node(machine).disk().freeze(nanos, random);
             case READ_ERROR -> node(machine).disk().failReads(nanos, random);
             case WRITE_ERROR -> node(machine).disk().failWrites(nanos, random);
             case FLUSH_ERROR -> node(machine).disk().failFlushes(nanos, random);

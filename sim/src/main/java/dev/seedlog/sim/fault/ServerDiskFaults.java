@@ -46,6 +46,11 @@ final class ServerDiskFaults {
                 () -> disk().faults().unstick());
     }
 
+    FaultOutcome freeze(long nanos, RandomSource random) {
+        disk().devices().freeze(server.directories().get(random.nextInt(server.directories().size())));
+        return site.episodes().begin(FaultKind.FROZEN_DISK, nanos, () -> disk().devices().thaw());
+    }
+
     FaultOutcome failReads(long nanos, RandomSource random) {
         return begin(FaultKind.READ_ERROR, nanos, random, () -> {
             int permille = rate(random);

@@ -87,7 +87,9 @@ public enum FaultKind {
     /** Deletes or corrupts either a manifest or an object whose records the leader still has locally. */
     CORRUPT_OBJECT("corrupt-object", null, Scope.BROKER, 12_000),
     /** One or all brokers restart with an empty object store or an outdated copy of it. */
-    WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000);
+    WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000),
+    /** All operations in one log directory block for a while, which stalls the shards that use the directory. */
+    FROZEN_DISK("frozen-disk", Hits.Kind.FROZEN, Scope.NODE, 15_000);
 
     /** The set of targets from which the generator chooses for a fault kind. */
     enum Scope {
@@ -142,7 +144,7 @@ public enum FaultKind {
     /** Whether it has random details besides its target, time and duration. */
     boolean hasVariants() {
         return switch (this) {
-            case KILL, POWER_CUT, CLEAN_RESTART, PAUSE, CLIENT_PAUSE, CLIENT_KILL, STUCK_DISK -> false;
+            case KILL, POWER_CUT, CLEAN_RESTART, PAUSE, CLIENT_PAUSE, CLIENT_KILL, STUCK_DISK, FROZEN_DISK -> false;
             default -> true;
         };
     }

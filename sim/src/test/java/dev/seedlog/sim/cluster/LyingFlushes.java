@@ -34,6 +34,11 @@ public final class LyingFlushes implements NodeProgram {
                 new LyingDisk(env.disk(), env.timers()), env.shards(), env.faults(), env.probes()), control);
     }
 
+    @Override
+    public boolean hasControlLoop() {
+        return node.hasControlLoop();
+    }
+
     private record LyingDisk(Disk disk, Timers timers) implements Disk {
         @Override
         public DiskFile open(String path, OpenMode mode) {

@@ -38,7 +38,7 @@ class LogFileEventsTest {
     void otherLinesKeepTheirSubjectAndTheirTime(@TempDir Path dir) throws IOException {
         String torn = LogLines.of(new RecoveryEvent.FoundTornTail(ORDERS, "/tmp/node-1/orders-3", 9, "it is torn"));
         Path file = Files.write(dir.resolve("log"), List.of("1970-01-01T00:00:01.500Z INFO  [1] CorruptTail: " + torn,
-                "\tat a.Frame", "1970-01-01T00:00:02.000Z INFO  [1] NodeShard: Stopped cleanly"));
+                "\tat a.Frame", "1970-01-01T00:00:02.000Z INFO  [1] ControlLoop: Stopped cleanly"));
 
         assertEquals(List.of(new TimedEvent(500_000_000, "node-1", new Note(Subject.of(ORDERS), torn))),
                 LogFileEvents.read(file, "node-1", 1_000));

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Time is measured on the responsible node's monotonic clock, and only while that node is able to act
- * ({@link Leaderships}). The countdown restarts after a process pause or a leader change. A slow disk or network delays
- * only the visible result of the action ({@link Duty.Evidence}), so neither needs extra tolerance.
+ * ({@link Leaderships}). The countdown restarts after a process pause, a stall or a leader change. A slow disk or
+ * network delays only the visible result of the action ({@link Duty.Evidence}), so neither needs extra tolerance.
  */
 final class Deadlines {
 
@@ -179,7 +179,7 @@ final class Deadlines {
                 restart();
                 return !obligation.duty().isVolatile();
             }
-            if (server().node().paused() || renewing.containsKey(obligation)) {
+            if (server().node().paused() || server().node().hasStalledShard() || renewing.containsKey(obligation)) {
                 renew();
             } else if (elapsedMs() - GRACE_MS > maxTimeoutMs) {
                 onOverdue(requireNonNull(leadership));

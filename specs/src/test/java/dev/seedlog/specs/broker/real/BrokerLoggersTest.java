@@ -23,7 +23,7 @@ class BrokerLoggersTest extends RealSingleNodeTest {
 
     private static final long PATIENCE_SECONDS = 30;
     private static final ConfigResource LOGGERS = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
-    private static final String LOGGER = "dev.seedlog.node.NodeShard";
+    private static final String LOGGER = "dev.seedlog.node.ControlLoop";
 
     private Admin admin;
 

@@ -28,6 +28,7 @@ import dev.seedlog.node.startup.NodeListeners;
 import dev.seedlog.node.startup.NodeTls;
 import dev.seedlog.node.startup.StartupReporter;
 import dev.seedlog.quorum.storage.MetadataBootstrap;
+import dev.seedlog.quorum.storage.MetadataLogOpener;
 import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.quorum.storage.QuorumSettings;
 import dev.seedlog.record.CodecInstances;
@@ -43,9 +44,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coordinates a node's startup and shutdown from the first shard. A shard is a single-threaded event loop. The first
- * shard manages the state that exists once per node, such as the log directories and the metadata quorum, and runs a
- * {@link ControllerRole}, a {@link BrokerRole} or both.
+ * Runs a node's control plane on its own event loop: the metadata quorum, a {@link ControllerRole}, a {@link
+ * BrokerRole} or both, and startup and shutdown. Partitions and client connections are on the shards, which are
+ * separate event loops, so Raft and heartbeats continue while a data disk blocks a shard.
  *
  * <p>Startup has to wait for the disk, the other shards and the controller without blocking the event loop, so it is a
  * state machine ({@link BootState}) driven by callbacks. A broker determines its cluster id, opens its log directories,
@@ -59,12 +60,13 @@ import org.slf4j.LoggerFactory;
  * <li>The state only moves forward.
  * <li>The log directories are validated before they are modified.
  * <li>The log directories are closed cleanly only after the workers have closed their logs and the quorum has stopped.
- * <li>In each event loop iteration, appended records are written before responses are sent.
+ * <li>Between registration and shutdown, this loop blocks only on the metadata log's disk. The one exception is
+ *     invalidating the durability marker of a directory that has lost data.
  * </ul>
  */
-final class NodeShard implements ShardProgram, NodeDirectories.Listener {
+final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeShard.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
     private static final long NO_EPOCH = -1;
 
     private final NodeConfig config;
@@ -95,7 +97,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     /** Empty until the metadata is loaded, and always empty on a controller-only node. */
     private Optional<BrokerRole> broker = Optional.empty();
 
-    NodeShard(NodeConfig config, CodecInstances instances, QuorumObserver observer, ShardEnv env,
+    ControlLoop(NodeConfig config, CodecInstances instances, QuorumObserver observer, ShardEnv env,
             NodeControl control) {
         this.observer = observer;
         this.config = config;
@@ -153,6 +155,8 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         become(BootState.OPENING_DIRECTORIES);
         LOG.info("Node {} of cluster {}: {}, log directories {}", config.nodeId(), directories.clusterId(),
                 config.roles(), config.logDirs());
+        config.logDirs().forEach(env.disk()::isolate);
+        env.disk().isolate(config.metadataLogDir() + "/" + MetadataLogOpener.PARTITION);
         directories.open();
     }
 
@@ -162,6 +166,9 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
             return;
         }
         become(BootState.LOADING_METADATA);
+        if (!config.has(ProcessRole.BROKER) || !directories.data().contains(directories.metadata())) {
+            directories.metadata().fillBallast();
+        }
         failure.guard(() -> {
             if (config.has(ProcessRole.CONTROLLER)) {
                 ControllerRole role = new ControllerRole(parts);
@@ -196,10 +203,9 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private void recoverLogs() {
         tls.startBroker();
         become(BootState.RECOVERING_LOGS);
-        BrokerRole role = new BrokerRole(parts, requireNonNull(metadata.quorum()), requireNonNull(metadata.channels()),
-                metadata.authenticationFailures(), () -> failure.guard(this::register));
+        BrokerRole role = new BrokerRole(parts, requireNonNull(metadata.quorum()), requireNonNull(metadata.channels()));
         broker = Optional.of(role);
-        role.recover();
+        role.recover(() -> failure.guard(this::register));
     }
 
     private void register() {
@@ -229,7 +235,6 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     @Override
     public void onDirectoryOffline(LogDirectory directory, LogDirectoryOffline reason) {
         env.probes().report(LOG, new NodeEvent.DirectoryOffline(directory.path(), reason.getMessage()));
-        broker.ifPresent(role -> role.onDirectoryOffline(directory));
         others.directoryOffline(directory.path(), reason);
         if (directory.path().equals(config.metadataLogDir())) {
             metadata.directoryOffline(reason);
@@ -250,7 +255,8 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     private void onMessage(int from, ShardMessage message) {
         if (message instanceof ShardControlMessage mail && !(message instanceof ShardControlMessage.AskController)
-                && !(message instanceof ShardControlMessage.LogsMeasured)) {
+                && !(message instanceof ShardControlMessage.LogsMeasured)
+                && !(message instanceof ShardControlMessage.DiskUsage)) {
             others.onMail(from, mail);
         } else {
             broker.orElseThrow().onMessage(from, message);
@@ -259,15 +265,13 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void endTurn() {
-        broker.ifPresent(BrokerRole::writeRecords);
         metadata.endTurn();
         controller.ifPresent(ControllerRole::endTurn);
         if (joining != null) {
             joining.endTurn();
         }
-        broker.ifPresent(BrokerRole::sendResponses);
+        broker.ifPresent(BrokerRole::endTurn);
         mailbox.endTurn();
-        broker.ifPresent(BrokerRole::mailLeft);
     }
 
     @Override
@@ -275,7 +279,10 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         broker.ifPresent(role -> role.report(report));
         controller.ifPresent(role -> role.report(report));
         metadata.report(report);
-        NodeMetrics.report(state, directories, env.disk(), report);
+        NodeMetrics.report(state, directories, report);
+        if (!config.has(ProcessRole.BROKER) && state == BootState.SERVING) {
+            directories.data().forEach(directory -> NodeMetrics.reportSpace(directory, report));
+        }
     }
 
     @Override

@@ -1,0 +1,85 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Listener;
+import dev.seedlog.env.Timer;
+import dev.seedlog.metadata.MetadataDelta;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.shard.ShardWatchdog;
+import java.util.List;
+
+/**
+ * Steers clients away from a broker's stalled shards, and reports the stall to the controller.
+ *
+ * <p>Moving leadership is not enough, because a Kafka client does not refresh its metadata while it waits for a
+ * response. Once the controller has moved a partition, the broker therefore closes its connections, and repeats this
+ * for clients that arrive later with stale metadata. If nothing has moved, as on a single node, clients just wait.
+ */
+final class StallHandler {
+    /** Gives the other brokers time to learn the new leaders before clients ask them. */
+    private static final long FIRST_DISCONNECT_NANOS = Nanos.ofMillis(100);
+    private static final long DISCONNECT_INTERVAL_NANOS = Nanos.ofSeconds(2);
+
+    private final NodeParts node;
+    private final BrokerLifecycle lifecycle;
+    private final ShardWatchdog watchdog;
+    /** Armed from the first leadership loss during a stall until the stall ends. */
+    private final Timer disconnect;
+
+    /** Starts watching the shards and giving them connections. */
+    StallHandler(NodeParts node, BrokerLifecycle lifecycle) {
+        this.node = node;
+        this.lifecycle = lifecycle;
+        this.watchdog =
+                new ShardWatchdog(node.env(), BrokerTiming.of(node.config().config()).sessionTimeoutMs(), this::update);
+        this.disconnect = node.env().timers().create("stalled connections", this::disconnect);
+        distributeConnections();
+    }
+
+    boolean isStalled() {
+        return watchdog.stalledMs() > 0;
+    }
+
+    private void update() {
+        if (!isStalled()) {
+            disconnect.stop();
+        }
+        distributeConnections();
+        node.workers().gate().waitOnlyFor(watchdog.healthyShards());
+        lifecycle.shardStalled(watchdog.stalledMs());
+    }
+
+    private void distributeConnections() {
+        List<Integer> healthy = watchdog.healthyShards();
+        if (healthy.isEmpty() && !disconnect.armed()) {
+            node.listeners().brokerListeners().forEach(Listener::hold);
+        } else {
+            node.listeners().brokerListeners().forEach(listener -> listener.distributeTo(healthy));
+        }
+    }
+
+    void onMetadata(MetadataDelta delta) {
+        if (isStalled() && !disconnect.armed() && delta.partitions().stream()
+                .anyMatch(id -> leads(delta.before(), id) && !leads(delta.after(), id))) {
+            disconnect.startIn(FIRST_DISCONNECT_NANOS);
+        }
+    }
+
+    private boolean leads(MetadataImage image, TopicPartitionId id) {
+        PartitionImage partition = image.topics().partition(id.topicId(), id.partitionId());
+        return partition != null && partition.leader() == node.config().nodeId();
+    }
+
+    private void disconnect() {
+        disconnect.startIn(DISCONNECT_INTERVAL_NANOS);
+        distributeConnections();
+        node.listeners().brokerListeners().forEach(Listener::disconnectAll);
+    }
+
+    void report(MetricReport report) {
+        watchdog.report(report);
+    }
+}

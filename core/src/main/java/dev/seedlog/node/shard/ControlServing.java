@@ -1,0 +1,76 @@
+package dev.seedlog.node.shard;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.pipeline.ApiDefinition;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.pipeline.RequestPipeline;
+import dev.seedlog.server.pipeline.RequestStage;
+import dev.seedlog.server.pipeline.RequestStages;
+import dev.seedlog.server.security.AuditLog;
+import dev.seedlog.server.security.StandardAuthorizer;
+import dev.seedlog.server.service.BrokerService;
+import dev.seedlog.server.shard.CrossShardRequests;
+import dev.seedlog.server.shard.MetadataGate;
+import dev.seedlog.server.shard.MetadataGateStage;
+import dev.seedlog.server.shard.ShardMailbox;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * Handles the metadata and admin requests of a broker's clients on the control loop. The shard that has the client's
+ * connection applies quotas and authorizes the request, and then forwards it here.
+ */
+public final class ControlServing {
+    private final ApiTable localApis = new ApiTable();
+    private final TurnBudget turns;
+    private final AuditLog audit;
+    private final CrossShardRequests requests;
+
+    /** @param service creates the service with the handlers */
+    public ControlServing(ShardEnv env, NodeConfig config, MetadataView metadata, ShardMailbox mailbox,
+            MetadataGate gate, BiFunction<TurnBudget, AuditLog, BrokerService> service) {
+        turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
+                env.faults(), env.probes());
+        audit = new AuditLog(env.clock(), env.timers());
+        service.apply(turns, audit).register(localApis);
+
+        MemoryBudget memory = MemoryBudgets.ofControlLoop(env);
+        RequestFailures failures = new RequestFailures(env.clock(), env.probes());
+        Authorizer authorizer = StandardAuthorizer.of(config, metadata, audit, env.probes(), memory);
+        ApiTable ungated = new ApiTable();
+        RequestStage gated =
+                ungated.resumingAfter(new MetadataGateStage(gate, new RequestPipeline(ungated, failures), memory));
+        ApiTable forwarded = new ApiTable();
+        forwarded.addAll(apis(), localApis, RequestStages.afterRouting(authorizer, metadata, gated, audit));
+        requests = new CrossShardRequests(mailbox, new RequestPipeline(forwarded, failures), env.clock(), memory);
+    }
+
+    /** The APIs that shards must forward to the control loop. */
+    public List<ApiDefinition<?>> apis() {
+        return localApis.definitions();
+    }
+
+    /** Handles a message from a shard. Returns false if the message is not about a request. */
+    public boolean onMessage(int from, ShardMessage message) {
+        return requests.onMessage(from, message);
+    }
+
+    public void endTurn() {
+        turns.endTurn();
+        requests.endTurn();
+    }
+
+    public void close() {
+        requests.close();
+        turns.stop();
+        audit.flush();
+    }
+}

@@ -1,0 +1,30 @@
+package dev.seedlog.real.disk;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes the file that an event loop thread is operating on, so that another thread can tell where it is stuck. */
+public final class FileInUse {
+    private static final ThreadLocal<FileInUse> OF_THREAD = ThreadLocal.withInitial(FileInUse::new);
+
+    private final AtomicReference<@Nullable String> path = new AtomicReference<>();
+
+    /** Makes this instance track the calling thread. */
+    public void attach() {
+        OF_THREAD.set(this);
+    }
+
+    /** The file or directory of the operation in progress, or null. Thread-safe. */
+    public @Nullable String path() {
+        return path.get();
+    }
+
+    /** Called before a system call that may block. The caller must call {@link #end} afterwards. */
+    static void begin(String file) {
+        OF_THREAD.get().path.lazySet(file);
+    }
+
+    static void end() {
+        OF_THREAD.get().path.lazySet(null);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.seedlog.simworld.disk;
+
+import dev.seedlog.env.Disk;
+import dev.seedlog.simworld.engine.Hits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Treats each directory as a device that can freeze. An operation on a frozen device waits until the device thaws: a
+ * synchronous operation stalls the calling shard, and an asynchronous operation blocks its I/O queue. A host has one
+ * queue, unless its program {@linkplain Disk#isolate isolates} directories.
+ */
+public final class SimDevices {
+    private final Hits hits;
+    private final Set<String> frozen = new TreeSet<>();
+    private final NavigableSet<String> isolated = new TreeSet<>();
+    private final Set<String> blockedQueues = new TreeSet<>();
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    SimDevices(Hits hits) {
+        this.hits = hits;
+    }
+
+    /** Blocks all operations in a directory, or on one file, until {@link #thaw}. */
+    public void freeze(String path) {
+        frozen.add(path);
+    }
+
+    /** Ends all freezes. */
+    public void thaw() {
+        frozen.clear();
+        blockedQueues.clear();
+        List<Runnable> resumed = List.copyOf(waiting);
+        waiting.clear();
+        resumed.forEach(Runnable::run);
+    }
+
+    public boolean isAnyFrozen() {
+        return !frozen.isEmpty();
+    }
+
+    public boolean isFrozen(String path) {
+        return isAnyFrozen() && frozen.stream().anyMatch(directory -> Disk.isWithin(path, directory));
+    }
+
+    /** See {@link Disk#isolate}. */
+    public void isolate(String directory) {
+        isolated.add(directory);
+    }
+
+    /** Runs an action at the next {@link #thaw}. */
+    public void awaitThaw(Runnable action) {
+        hits.hit(Hits.Kind.FROZEN);
+        waiting.add(action);
+    }
+
+    /** Completes an asynchronous operation as soon as neither its device nor its queue is blocked. */
+    public void complete(String path, Runnable operation) {
+        if (isFrozen(path) || isAnyFrozen() && blockedQueues.contains(queueOf(path))) {
+            blockedQueues.add(queueOf(path));
+            awaitThaw(operation);
+        } else {
+            operation.run();
+        }
+    }
+
+    private String queueOf(String path) {
+        return isolated.descendingSet().stream().filter(each -> Disk.isWithin(path, each)).findFirst().orElse("");
+    }
+}
