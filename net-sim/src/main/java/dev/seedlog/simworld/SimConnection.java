@@ -47,9 +47,9 @@ final class SimConnection implements Connection, Endpoint {
     private final long id;
     private final TcpNetwork network;
     private final SimContext context;
-    private final NetworkIo io;
+    private NetworkIo io;
     private final SimProcess process;
-    private final ShardTrace trace;
+    private ShardTrace trace;
     private final @Nullable SimHost remoteMachine;
     private final HostPort local;
     private final HostPort remote;
@@ -270,23 +270,28 @@ final class SimConnection implements Connection, Endpoint {
             network.link(remoteMachine, process.machine()).carry(this, 0, () -> closedByOthers(why));
             return;
         }
-        if (bound.defers(() -> requestArrived(attempts))) {
-            return;
-        }
-        SimListener listener = bound.next();
-        if (listener == null) {
-            network.link(remoteMachine, process.machine()).carry(this, 0, () -> closedByOthers(CloseReason.RESET));
-            return;
-        }
-        SimConnection accepted = new SimConnection(network, listener.io(), process.machine(),
+        SimConnection accepted = new SimConnection(network, bound.io(), process.machine(),
                 new HostPort(remoteMachine.host(), remote.port()), local, State.OPEN);
         accepted.peer = this;
         accepted.peerName = SimTls.clientName(bound.tls(), tls);
         peerName = tls == null ? null : SimTls.nameOf(bound.tls());
         plainToTls = bound.tls() != null && tls == null;
         peer = accepted;
-        listener.io().addInput(() -> accepted.accept(listener));
+        accepted.pauseReads();
+        bound.afterHold(() -> accepted.handOver(bound.next()));
         accepted.carry(0, this::established);
+    }
+
+    /** Takes this connection from the backlog, and gives it to a shard or closes it. */
+    private void handOver(@Nullable SimListener listener) {
+        if (listener == null) {
+            close(CloseReason.OVER_LIMIT);
+        } else {
+            io = listener.io();
+            trace = io.trace();
+            io.addInput(() -> accept(listener));
+            resumeReads();
+        }
     }
 
     private void accept(SimListener listener) {

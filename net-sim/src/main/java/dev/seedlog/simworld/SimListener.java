@@ -21,7 +21,7 @@ final class SimListener implements Listener {
     private final Consumer<SimListener> onClose;
     private final List<SimListener> shares = new ArrayList<>();
     private Predicate<Integer> isTarget = shard -> true;
-    /** The connection attempts that wait while the listener is on hold; otherwise null. */
+    /** The connections that wait while the listener is on hold; otherwise null. */
     private @Nullable List<Runnable> backlog;
     private int next;
 
@@ -59,15 +59,19 @@ final class SimListener implements Listener {
         return share;
     }
 
-    /** If the listener is on hold, schedules the attempt to be repeated afterwards and returns true. */
-    boolean defers(Runnable attempt) {
-        return backlog != null && backlog.add(attempt);
+    /** Accepts a connection as soon as the listener is not on hold. */
+    void afterHold(Runnable accept) {
+        if (backlog == null) {
+            accept.run();
+        } else {
+            backlog.add(accept);
+        }
     }
 
     private void endHold() {
-        List<Runnable> attempts = backlog == null ? List.of() : backlog;
+        List<Runnable> waiting = backlog == null ? List.of() : backlog;
         backlog = null;
-        attempts.forEach(Runnable::run);
+        waiting.forEach(Runnable::run);
     }
 
     /** The shard that accepts the next connection, or null if the connection must be closed. */
@@ -102,6 +106,7 @@ final class SimListener implements Listener {
     @Override
     public void close() {
         onClose.accept(this);
+        isTarget = shard -> false;
         endHold();
     }
 }

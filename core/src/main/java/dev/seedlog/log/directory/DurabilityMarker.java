@@ -49,6 +49,7 @@ public final class DurabilityMarker {
     /** Whether the marker found at startup listed a registration. */
     private boolean wasRegistered;
     private @Nullable FileReplacement writing;
+    private DiskDone onWritten = failure -> {};
     /** Callbacks waiting for a data loss to be recorded durably. */
     private final List<DiskDone> awaitingLoss = new ArrayList<>(0);
     /** Whether a data loss has been recorded durably. */
@@ -137,7 +138,12 @@ public final class DurabilityMarker {
         awaitingLoss.add(done);
         if (awaitingLoss.size() == 1) {
             kept = DurabilityRecord.NONE;
-            write(kept, this::onLossNoted);
+            try {
+                write(kept, this::onLossNoted);
+            } catch (DiskException e) {
+                awaitingLoss.clear();
+                throw e;
+            }
         }
     }
 
@@ -170,6 +176,7 @@ public final class DurabilityMarker {
         if (withdrawn) {
             done.onDone(null);
         } else {
+            onWritten = done;
             writing = FileReplacement.start(disk, directory, LogFileNames.DURABILITY,
                     record.withHistory(history).encode(), done);
         }
@@ -185,6 +192,7 @@ public final class DurabilityMarker {
     /** Marks the directory as having lost data after a failed flush. */
     void withdraw() {
         withdrawn = true;
+        boolean wasWriting = writing != null && !writing.isComplete();
         abandon();
         kept = DurabilityRecord.NONE;
         try {
@@ -193,6 +201,10 @@ public final class DurabilityMarker {
         } catch (DiskException e) {
             LOGGER.error("Failed to empty {} after a flush failure; empty this file before restarting the node", path(),
                     e);
+        }
+        if (wasWriting) {
+            // Startup is waiting for the abandoned write.
+            onWritten.onDone(new DiskException(DiskException.Kind.IO_ERROR, path(), "the directory is offline", null));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.seedlog.log.directory;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Disk;
@@ -11,6 +10,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.TurnWrites;
+import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
 
-    /** How often offsets are reported. Matches the default interval of the owner's most frequent checkpoint. */
-    private static final long REPORT_INTERVAL_NANOS = Nanos.ofSeconds(5);
-
     private final Uuid directoryId;
     private final DirectoryOwner owner;
     private final DirectoryHealth health;
@@ -45,6 +42,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     private final LogDeleter deleter;
     private final TurnWrites turnWrites = new TurnWrites();
     private final Timer reportTimer;
+    private final long reportIntervalNanos;
     private final SortedMap<TopicPartition, RecoveryHints> unloaded;
     private final SortedMap<TopicPartition, PartitionLog> logs = new TreeMap<>();
     private final SortedMap<TopicPartition, LogOffsets> reported = new TreeMap<>();
@@ -67,7 +65,8 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
      * @param found the logs of this shard
      */
     public LogDirectoryProxy(ShardEnv env, String path, Uuid directoryId, FoundLogs found, DirectoryLimits limits,
-            DirectoryOwner owner, Listener listener) {
+            CheckpointIntervals intervals, DirectoryOwner owner, Listener listener) {
+        this.reportIntervalNanos = intervals.reportNanos();
         this.directoryId = directoryId;
         this.owner = owner;
         this.unloaded = new TreeMap<>(found.hints());
@@ -77,7 +76,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
         this.context = new LogContext(env, health, this, limits);
         this.deleter = new LogDeleter(context, () -> !closing && health.isOnline(), this::forget);
         this.reportTimer = env.timers().create("log offset report", this::reportInTime);
-        reportTimer.startIn(REPORT_INTERVAL_NANOS);
+        reportTimer.startIn(reportIntervalNanos);
     }
 
     private void onOffline(Listener listener, LogDirectoryOffline reason) {
@@ -170,7 +169,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
 
     private void reportInTime() {
         report(logs.values());
-        reportTimer.startIn(REPORT_INTERVAL_NANOS);
+        reportTimer.startIn(reportIntervalNanos);
     }
 
     /** Reports the offsets that have changed since the last report. */

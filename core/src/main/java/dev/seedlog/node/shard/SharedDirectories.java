@@ -4,6 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.log.directory.DirectoryOwner;
 import dev.seedlog.log.directory.LogDirectoryProxy;
 import dev.seedlog.log.directory.LogReport;
@@ -27,12 +28,12 @@ final class SharedDirectories {
 
     /** Creates the worker's view of the directories. */
     SharedDirectories(ShardEnv env, ShardMailbox mailbox, List<ShardControlMessage.Directory> directories,
-            DirectoryLimits limits, LogDirectoryProxy.Listener listener) {
+            DirectoryLimits limits, CheckpointIntervals intervals, LogDirectoryProxy.Listener listener) {
         this.mailbox = mailbox;
         for (ShardControlMessage.Directory directory : directories) {
             Uuid id = directory.id() == null ? Uuid.ZERO : directory.id();
             LogDirectoryProxy share = new LogDirectoryProxy(env, directory.path(), id, directory.logs(), limits,
-                    new Owner(directory.path()), listener);
+                    intervals, new Owner(directory.path()), listener);
             all.add(share);
             if (directory.offline() != null) {
                 share.wentOffline(directory.offline());

@@ -10,6 +10,7 @@ import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.startup.NodeLimits;
@@ -132,7 +133,8 @@ public final class WorkerShard implements ShardProgram {
         image = load.image();
         metadataOffset = load.offset();
         directories = new SharedDirectories(env, mailbox, load.directories(),
-                NodeLimits.of(env, config).ofDirectory(env.shards().count()), (share, reason) -> {
+                NodeLimits.of(env, config).ofDirectory(env.shards().count()), CheckpointIntervals.of(config.config()),
+                (share, reason) -> {
                     if (data != null) {
                         data.replicas().directoryOffline(share);
                     }

@@ -2,11 +2,8 @@ package dev.seedlog.node.startup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.env.DiskException;
@@ -196,7 +193,7 @@ public final class NodeDirectories implements LogDirectory.Listener {
         opening.addAll(chosen);
         for (String path : chosen) {
             all.add(new LogDirectory(env, path, NodeLimits.of(env, config).ofDirectory(env.shards().count()),
-                    intervals(config.config()), this));
+                    CheckpointIntervals.of(config.config()), this));
         }
         for (LogDirectory directory : all) {
             try {
@@ -208,13 +205,6 @@ public final class NodeDirectories implements LogDirectory.Listener {
                 finishOpening(directory);
             }
         }
-    }
-
-    private static CheckpointIntervals intervals(Config config) {
-        return new CheckpointIntervals(
-                Nanos.ofMillis(config.getInt(BrokerConfigKeys.LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS)),
-                Nanos.ofMillis(config.getInt(BrokerConfigKeys.LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS)),
-                Nanos.ofMillis(config.getLong(BrokerConfigKeys.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS)));
     }
 
     private DirectoryIdentity owner(@Nullable Uuid newDirectoryId) {

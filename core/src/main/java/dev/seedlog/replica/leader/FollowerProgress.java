@@ -67,6 +67,12 @@ final class FollowerProgress {
         caughtUpNanos = nowNanos;
     }
 
+    /** Stops the high watermark from waiting for this follower until the follower has caught up again. */
+    void onLeftIsr() {
+        wake();
+        everCaughtUp = false;
+    }
+
     /**
      * Records a valid fetch.
      *

@@ -106,6 +106,11 @@ final class InSyncReplicas {
 
     private void become(IntList isr, int epoch) {
         changes.changed(committed.size(), isr.size());
+        for (FollowerProgress follower : followers.values()) {
+            if (committed.containsInt(follower.brokerId()) && !isr.containsInt(follower.brokerId())) {
+                follower.onLeftIsr();
+            }
+        }
         committed = isr;
         partitionEpoch = epoch;
         proposed = null;

@@ -18,6 +18,7 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -51,7 +52,7 @@ class LogDirectoryProxyTest {
         ShardEnv env = new ShardEnv(clock, world.timers, new SeededRandom(2), null, disk, null, Faults.NONE,
                 Probes.NONE);
         share = new LogDirectoryProxy(env, LogWorld.PATH, world.directory.directoryId(), logs,
-                DirectoryLimits.ofOpenFiles(100),
+                DirectoryLimits.ofOpenFiles(100), CheckpointIntervals.DEFAULT,
                 new AtOnce(), (which, reason) -> offline.add(reason));
     }
 

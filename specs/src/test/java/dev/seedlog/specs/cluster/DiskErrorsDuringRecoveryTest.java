@@ -68,7 +68,10 @@ class DiskErrorsDuringRecoveryTest {
             // The first topic takes the first directory, which also has the metadata log.
             TopicClient.create(cluster, TopicSpec.named("first").replicas(1, 2));
             TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
-            topic.produceAll(1, 3);
+            for (int segment = 0; segment < 3; segment++) {
+                topic.produceAll(1, 1);
+                cluster.runFor(Duration.ofMillis(10));
+            }
             SimDisk disk = cluster.node(1).disk();
             cluster.node(1).stop();
             situation.setUp.accept(disk);

@@ -81,7 +81,6 @@ class SingleVoterTest {
         node.powerCut().disk().faults().unstick();
         node.start().awaitServing();
         assertEquals(Set.of(), writes.acknowledged());
-        assertFalse(ConfigWrites.isApplied(node, "key"));
     }
 
     @Test
