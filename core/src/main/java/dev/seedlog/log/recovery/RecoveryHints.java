@@ -141,7 +141,9 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      *
      * <p>If the checkpoints are lost, the latest producer snapshot shows how far the log was flushed, because a
      * snapshot is written only after the records below it. Snapshots are ignored after an interrupted truncation, which
-     * may have left a stale snapshot.
+     * may have left a stale snapshot. They are also ignored if a readable checkpoint has no recovery point for this
+     * log. Seedlog checkpoints a recovery point before it deletes segments, and Kafka may write a snapshot before the
+     * records below it are flushed.
      */
     boolean isDeletedBeforeHoleAt(long baseOffset, SnapshotFiles snapshots, boolean wasTruncating) {
         boolean isFlushed = baseOffset <= recoveryPoint
