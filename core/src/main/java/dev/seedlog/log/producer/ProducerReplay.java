@@ -28,6 +28,7 @@ public final class ProducerReplay {
     private final SegmentList segments;
     private final ProducerStateManager producers;
     private final SnapshotFiles snapshots;
+    private final long compactedBelow;
     private final long endOffset;
     private final List<ProducerSnapshot> missing = new ArrayList<>(0);
     private final long startOffset;
@@ -66,8 +67,9 @@ public final class ProducerReplay {
         this.segments = segments;
         this.producers = producers;
         this.snapshots = snapshots;
+        this.compactedBelow = compactedBelow;
         this.endOffset = endOffset;
-        this.startOffset = loadSnapshot(Math.min(snapshotLimit, endOffset), compactedBelow);
+        this.startOffset = loadSnapshot(Math.min(snapshotLimit, endOffset));
         this.nextOffset = startOffset;
         this.segmentNumber = Math.max(0, segments.floor(nextOffset));
     }
@@ -82,7 +84,7 @@ public final class ProducerReplay {
      * Loads the latest usable snapshot, and returns the offset where the replay starts. A snapshot from before the
      * first segment is not usable, because the batches after it are missing.
      */
-    private long loadSnapshot(long limit, long compactedBelow) {
+    private long loadSnapshot(long limit) {
         long first = segments.first().baseOffset();
         producers.clear();
         for (long offset = snapshots.latest(limit); offset >= first; offset = snapshots.latest(limit)) {
@@ -117,9 +119,26 @@ public final class ProducerReplay {
             }
             segmentNumber++;
             located = false;
+            resumeAfterHole(segment);
             noteMissing();
         }
         return true;
+    }
+
+    /**
+     * Continues from the snapshot after a hole, because only that snapshot reflects the missing batches. If retention
+     * deletes the hole before it is repaired, a transaction whose marker is missing would otherwise stay open forever.
+     */
+    private void resumeAfterHole(Segment replayed) {
+        if (segmentNumber == segments.size()) {
+            return;
+        }
+        long base = segments.get(segmentNumber).baseOffset();
+        if (replayed.corruption().ranges().stream().anyMatch(range -> range.isHole() && range.endOffset() == base)
+                && compactedBelow <= base && base <= endOffset && snapshots.isValid(base)) {
+            nextOffset = loadSnapshot(base);
+            segmentNumber = segments.floor(nextOffset);
+        }
     }
 
     /** Rebuilds a missing snapshot at the start of a segment. It is needed after the segments before it are deleted. */
