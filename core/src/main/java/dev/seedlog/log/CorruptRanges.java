@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * surrounding records remain readable. A range whose records are missing, rather than corrupt, is called a hole.
  *
  * <p>A replica repairs the first range by fetching from the range's start offset. A range is removed once it has been
- * overwritten with the original batches ({@code RangeRepair}), has been truncated away, or falls below the log start
+ * restored with the original batches ({@code RangeRepair}), has been truncated away, or falls below the log start
  * offset. {@link CorruptionMarker} files allow recovery to find the ranges again after a restart.
  *
  * <p>A log that has lost files may also have lost an unknown number of records at its tail. This is represented by an
@@ -56,7 +56,6 @@ public final class CorruptRanges {
     /** The segment last reported as suspect, at {@link #lastSuspectedNanos}. Used to rate-limit verification. */
     private @Nullable Segment lastSuspected;
     private long lastSuspectedNanos;
-    private boolean overwriting;
     private boolean endMissing;
     private boolean outdated;
     private Runnable onSuspected = () -> {};
@@ -251,21 +250,8 @@ public final class CorruptRanges {
         return unreplayedEndOffset;
     }
 
-    /** Records the start of an in-place repair. Returns false if an in-place repair is already in progress. */
-    boolean beginOverwrite() {
-        boolean isFirst = !overwriting;
-        overwriting = true;
-        return isFirst;
-    }
-
-    /** Whether an in-place repair is in progress. */
-    boolean isOverwriting() {
-        return overwriting;
-    }
-
-    /** Records the end of an in-place repair. The listener is notified even if the range was not repaired. */
-    void endOverwrite() {
-        overwriting = false;
+    /** Called when a {@link RangeRepair} ends. The listener is notified even if the range was not repaired. */
+    void onRepairEnded() {
         refresh();
         onChanged.run();
     }

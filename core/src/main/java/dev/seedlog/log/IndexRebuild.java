@@ -52,7 +52,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
 
     /** Whether a rebuild may start: all batches must be readable, and no other operation may be rewriting the files. */
     static boolean mayStart(LogStorage storage) {
-        return storage.state.indexRebuild == null && isUndisturbed(storage);
+        return storage.state.indexRebuild == null && storage.state.repair == null && isUndisturbed(storage);
     }
 
     private static boolean isUndisturbed(LogStorage storage) {

@@ -268,7 +268,8 @@ public final class LogCopy {
      */
     public boolean replace() {
         log.flushes().hold();
-        boolean quiet = log.flushes().isIdle() && log.isQuiet() && copy.isQuiet() && log.corruption().isEmpty();
+        boolean quiet = log.flushes().isIdle() && log.isQuiet() && copy.isQuiet() && log.corruption().isEmpty()
+                && log.state().repair == null;
         if (!quiet || lag() != 0 || !hasDurableStart()) {
             return false;
         }

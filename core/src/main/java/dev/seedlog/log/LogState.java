@@ -9,6 +9,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.producer.SnapshotFiles;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.function.Supplier;
@@ -54,6 +55,12 @@ final class LogState implements LogView {
     @Nullable OngoingCompaction compaction;
     /** The index rebuild in progress, or null. */
     @Nullable IndexRebuild indexRebuild;
+    /** The repair in progress, or null. */
+    @Nullable RangeRepair repair;
+    /** A hole that must be repaired by truncation, because the batches around it could not be replayed; or null. */
+    @Nullable CorruptRange unfillableHole;
+    /** The number of segments that repairs have inserted. Each insertion changes where the previous segment ends. */
+    long insertedSegments;
     /** See {@link LogCleanup#setFullyReplicated}. */
     boolean isFullyReplicated = true;
     boolean closed;
@@ -171,8 +178,16 @@ final class LogState implements LogView {
         offsets.continueFrom(other.offsets);
     }
 
+    /** See {@link RangeRepair#cancelFill}. */
+    void cancelFill() {
+        if (repair != null) {
+            repair.cancelFill();
+        }
+    }
+
     /** Called after a truncation. Aborts the running compaction if it covers any of the removed records. */
     void onTruncated() {
+        cancelFill();
         if (offsets.start() == offsets.end()) {
             context.probes().hit("log.restarted");
         }

@@ -134,6 +134,7 @@ final class LogStorage {
 
     /** See {@link PartitionLog#closeCleanly}. */
     void closeCleanly(Runnable done) {
+        state.cancelFill();
         state.context.health().check();
         if (!isAppendable()) {
             closeWhenAppendable = done;
@@ -165,6 +166,7 @@ final class LogStorage {
         appender.dropQueued();
         flushes.stop();
         truncation.stop();
+        state.cancelFill();
         if (state.compaction != null) {
             state.compaction.stop();
         }

@@ -40,6 +40,7 @@ final class ScrubJob {
     /** Whether the log's metadata files still need to be verified. */
     private boolean checksSmallFiles;
     private long truncations;
+    private long insertedSegments;
     private boolean truncationDeferred;
     private int prefetching;
     private boolean prefetched;
@@ -103,13 +104,14 @@ final class ScrubJob {
 
     private boolean isUnchanged(Segment segment) {
         return truncations == log.truncations && truncationDeferred == log.truncationDeferred
-                && log.segments.all().contains(segment);
+                && insertedSegments == log.insertedSegments && log.segments.all().contains(segment);
     }
 
     private void begin() {
         Segment segment = log.segments.get(Math.max(0, log.segments.floor(nextOffset)));
         verification = SegmentVerification.from(log, segment, nextOffset);
         truncations = log.truncations;
+        insertedSegments = log.insertedSegments;
         truncationDeferred = log.truncationDeferred;
         prefetched = false;
         if (isOfPass && storage.isAppendable() && SegmentRestore.isNeeded(log, segment)) {

@@ -70,6 +70,14 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
+    /** Missing records were restored from the leader, without truncating the log. */
+    record FilledHole(TopicPartition partition, String range) implements RepairEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: restored {} with the leader's batches", partition, range);
+        }
+    }
+
     /** A quarantined file was deleted after all its records had been restored to the log. */
     record DeletedRefetchedFile(TopicPartition partition, String path, long sizeBytes) implements RepairEvent {
         @Override

@@ -345,6 +345,20 @@ public final class ProducerStateManager {
         expired.forEach(entry -> producers.remove(entry.producerId));
     }
 
+    /**
+     * Removes the producers that have already expired in {@code current}, so that a long replay does not accumulate
+     * every producer that ever wrote to the log.
+     *
+     * @param seenFromOffset {@code current} may never have seen the producers that last wrote below this offset
+     * @param expiredBeforeMs producers whose last batch has this timestamp or a later timestamp are kept
+     */
+    public void removeExpiredIn(ProducerStateManager current, long seenFromOffset, long expiredBeforeMs) {
+        producers.values().removeIf(entry -> !current.isKnown(entry.producerId)
+                && entry.transactionFirstOffset == ProducerEntry.NO_TRANSACTION
+                && Math.max(entry.lastOffset(), entry.epochBumpOffset) >= seenFromOffset
+                && entry.lastTimestampMs < expiredBeforeMs);
+    }
+
     /** Commits the markers below the high watermark. Their transactions no longer hold back the last stable offset. */
     public void onHighWatermark(long highWatermark) {
         if (!unreplicated.isEmpty()) {

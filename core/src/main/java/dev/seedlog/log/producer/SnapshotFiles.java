@@ -68,6 +68,11 @@ public final class SnapshotFiles {
         List.copyOf(offsets.tailSet(offset, false)).forEach(this::delete);
     }
 
+    /** Deletes the snapshots between two offsets, both exclusive. */
+    public void deleteBetween(long fromOffset, long toOffset) {
+        List.copyOf(offsets.subSet(fromOffset, false, toOffset, false)).forEach(this::delete);
+    }
+
     public void deleteAll() {
         List.copyOf(offsets).forEach(this::delete);
     }
@@ -83,10 +88,14 @@ public final class SnapshotFiles {
         return LogFileNames.file(directory, offset, LogFileNames.SNAPSHOT);
     }
 
-    /** Deletes the snapshots that are not at the start of a segment, except the latest. They will never be needed. */
-    public void deleteStrays(SegmentList segments) {
+    /**
+     * Deletes the snapshots that are not at the start of a segment, except the latest. They will never be needed.
+     *
+     * @param firstBaseOffset the start of the first segment. If that segment is missing, its repair needs the snapshot
+     */
+    public void deleteStrays(SegmentList segments, long firstBaseOffset) {
         for (long offset : List.copyOf(offsets)) {
-            if (!segments.hasBase(offset) && offset != offsets.last()) {
+            if (!segments.hasBase(offset) && offset != firstBaseOffset && offset != offsets.last()) {
                 delete(offset);
             }
         }

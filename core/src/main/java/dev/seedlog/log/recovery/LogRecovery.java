@@ -246,7 +246,7 @@ public final class LogRecovery {
             changes.beforeTruncation();
             log.snapshots.deleteAbove(log.logEndOffset);
         }
-        log.snapshots.deleteStrays(log.segments);
+        log.snapshots.deleteStrays(log.segments, missingSegments.startOffset());
         corruption.addMarkedHoles();
         replay = beginReplay(segments.checked());
         state = State.REPLAYING;

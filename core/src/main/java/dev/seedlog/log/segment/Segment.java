@@ -30,7 +30,7 @@ public final class Segment {
     private final SegmentCorruption corruption = new SegmentCorruption();
     private final long rollJitterMs;
     private SegmentIndexes indexes;
-    /** The log file's temporary suffix during compaction; otherwise empty. */
+    /** The log file's temporary suffix during compaction or repair; otherwise empty. */
     private String logEnding;
     private long createdMs;
     private int sizeBytes;
@@ -81,6 +81,11 @@ public final class Segment {
      */
     public static Segment createCleaned(LogContext context, String directory, long baseOffset, LogConfig config) {
         return create(context, directory, baseOffset, config, LogFileNames.CLEANED);
+    }
+
+    /** Creates an empty segment for a repair. After a crash, recovery deletes it because of its temporary suffix. */
+    public static Segment createTemporary(LogContext context, String directory, long baseOffset, LogConfig config) {
+        return create(context, directory, baseOffset, config, LogFileNames.TEMPORARY);
     }
 
     private static Segment create(LogContext context, String directory, long baseOffset, LogConfig config,
@@ -165,6 +170,12 @@ public final class Segment {
     public void use(SegmentIndexes rebuilt) {
         indexes.close();
         indexes = rebuilt;
+    }
+
+    /** Deletes the index files of an empty segment, so that the segment's replacement can use their names. */
+    public void deleteIndexes(LogConfig config) {
+        indexes.delete();
+        indexes = new SegmentIndexes(context, directory, baseOffset, "", config);
     }
 
     /** Empties the indexes, to be rebuilt by {@link #noteBatch}. */

@@ -44,6 +44,16 @@ public final class SegmentList {
         segments.add(0, segment);
     }
 
+    /** Inserts a segment in offset order. Returns the segment with the same base offset that it replaces, if any. */
+    public @Nullable Segment put(Segment segment) {
+        int number = floor(segment.baseOffset());
+        if (hasBase(segment.baseOffset())) {
+            return segments.set(number, segment);
+        }
+        segments.add(number + 1, segment);
+        return null;
+    }
+
     public Segment removeLast() {
         return segments.remove(segments.size() - 1);
     }

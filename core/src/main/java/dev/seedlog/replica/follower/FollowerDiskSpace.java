@@ -31,7 +31,8 @@ final class FollowerDiskSpace {
                     || Math.min(log.config().segmentBytes(),
                             new LocalTier(log).bytesFrom(divergingOffset)) <= log.space().freeBytes() / 2;
         }
-        if (!(data.records() instanceof Payload.Bytes bytes) || log.space().tryTake(bytes.sizeBytes())) {
+        if (!(data.records() instanceof Payload.Bytes bytes) || partition.repair().isConfirmingFill()
+                || log.space().tryTake(bytes.sizeBytes())) {
             return true;
         }
         return hasOnlyMarkers(bytes.slice())

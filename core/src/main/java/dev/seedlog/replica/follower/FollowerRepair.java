@@ -42,9 +42,17 @@ final class FollowerRepair {
     /** Starts over at the first corrupt range, if the log has one. A deferred repair stays deferred. */
     void restart() {
         if (state != State.DEFERRED) {
+            stop();
             RangeRepair first = RangeRepair.ofFirstRange(log);
             refetch = first == null ? null : new RangeRefetch(log, first);
             state = first == null ? State.NONE : State.ACTIVE;
+        }
+    }
+
+    /** Releases the disk space of a partly fetched range. */
+    void stop() {
+        if (refetch != null) {
+            refetch.stop();
         }
     }
 
@@ -79,9 +87,14 @@ final class FollowerRepair {
         return state == State.DEFERRED || state == State.RETRYING;
     }
 
-    /** Whether the repair has all its batches, and waits until the log is overwritten or truncated. */
+    /** Whether the repair has all its batches, and waits until the log is repaired or truncated. */
     boolean isWaitingForLog() {
         return isActive() && !refetch().isFetching();
+    }
+
+    /** See {@link RangeRefetch#isConfirmingFill}. Such a response needs no disk space. */
+    boolean isConfirmingFill() {
+        return isActive() && refetch().isConfirmingFill();
     }
 
     /** The offset of the next fetch of an active repair. */

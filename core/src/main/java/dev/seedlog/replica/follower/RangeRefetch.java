@@ -12,19 +12,21 @@ import org.jspecify.annotations.Nullable;
  * Refetches the first corrupt range of a follower's log, within one leader epoch. The follower fetches from that range
  * instead of from its log end offset, so the leader does not add it to the ISR.
  *
- * <p>Usually the leader still has the same batches ({@link OriginalBatches}), and the follower uses them to overwrite
- * the corrupt bytes. Otherwise the log must be truncated before the corrupt range. The valid records after the range
- * may be the only readable copy, so the follower first verifies that the leader can send all of them, without storing
- * them.
+ * <p>Usually the leader still has the same batches, and the {@link RangeRepair} uses them to overwrite the corrupt
+ * bytes ({@link OriginalBatches}) or to fill the hole. Otherwise the log must be truncated before the corrupt range.
+ * The valid records after the range may be the only readable copy, so the follower first verifies that the leader can
+ * send all of them, without storing them.
  */
 final class RangeRefetch {
 
     /** The steps of the repair. Any change to the log's corrupt ranges starts a new repair. */
     private enum State {
-        /** Collects the range's batches. Changes to OVERWRITING, or to PROBING if the batches do not match. */
+        /** Collects the range's batches. Changes to WRITING, or to PROBING if the batches do not match. */
         COLLECTING,
-        /** The log writes the batches. */
-        OVERWRITING,
+        /** Passes a hole's batches to the log. Changes to WRITING, or to PROBING if the batches do not match. */
+        FILLING,
+        /** The log completes the repair without the leader. */
+        WRITING,
         /** Reads from the leader the records that a truncation would remove. Changes to REFETCHABLE. */
         PROBING,
         /** The leader has sent all committed records that a truncation would remove. */
@@ -43,7 +45,12 @@ final class RangeRefetch {
         this.log = log;
         this.repair = repair;
         this.refetchOffset = repair.refetchOffset();
-        if (repair.canOverwrite()) {
+        this.fetchOffset = repair.range().startOffset();
+        if (repair.isBlocked()) {
+            state = State.WRITING;
+        } else if (repair.canFill()) {
+            state = State.FILLING;
+        } else if (repair.canOverwrite()) {
             batches = new OriginalBatches(repair.range(), log.leaderEpochs(), repair.readIfCompacted());
             fetchOffset = batches.nextOffset();
         } else {
@@ -56,6 +63,12 @@ final class RangeRefetch {
         state = State.PROBING;
         fetchOffset = offset;
         batches = null;
+        repair.stopFetching();
+    }
+
+    /** Discards an incomplete set of batches, because the next leader's log may differ. */
+    void stop() {
+        repair.stopFetching();
     }
 
     /** The offset of the next fetch. */
@@ -70,7 +83,12 @@ final class RangeRefetch {
 
     /** Whether it needs more batches. */
     boolean isFetching() {
-        return state == State.COLLECTING || state == State.PROBING;
+        return state == State.COLLECTING || state == State.FILLING || state == State.PROBING;
+    }
+
+    /** Whether the hole's batches are staged, and the next response only confirms that the logs do not diverge. */
+    boolean isConfirmingFill() {
+        return state == State.FILLING && fetchOffset >= repair.range().endOffset();
     }
 
     /** Whether the log can be truncated before the corrupt range, since the leader can send the records again. */
@@ -89,6 +107,14 @@ final class RangeRefetch {
             return;
         }
         agreedOffset = fetchOffset;
+        if (state == State.FILLING) {
+            switch (repair.fill(fetched, leaderHighWatermark)) {
+                case INCOMPLETE -> fetchOffset = repair.fillOffset();
+                case FETCHED -> state = State.WRITING;
+                case UNAVAILABLE -> probeFrom(refetchOffset);
+            }
+            return;
+        }
         BatchCursor cursor = new BatchCursor().wrap(fetched.buffer(), fetched.offset(), fetched.lengthBytes());
         boolean isAtLeadersEnd = fetched.lengthBytes() == 0 && fetchOffset >= leaderHighWatermark;
         if (state == State.COLLECTING) {
@@ -121,7 +147,7 @@ final class RangeRefetch {
         }
         fetchOffset = collected.nextOffset();
         if (progress == OriginalBatches.Progress.COMPLETE) {
-            state = State.OVERWRITING;
+            state = State.WRITING;
             repair.overwrite(collected.bytes());
         }
         return progress != OriginalBatches.Progress.UNAVAILABLE;

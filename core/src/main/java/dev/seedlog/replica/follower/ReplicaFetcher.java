@@ -130,6 +130,7 @@ final class ReplicaFetcher {
         touched.remove(partition);
         flushing.remove(partition);
         backingOff.remove(partition);
+        partition.repair().stop();
         if (partition.state() != PartitionFetchState.FAILED) {
             partition.become(PartitionFetchState.FAILED);
         }

@@ -23,6 +23,7 @@ final class SweepRun {
     private static final List<Map.Entry<String, String>> REACTIONS = List.of(
             Map.entry("quorum.repair.begun", "metadata fetched again"),
             Map.entry("replica.repair.truncated", "records fetched again"),
+            Map.entry("log.corruption.filled", "hole filled"),
             Map.entry("log.corruption.overwritten", "batches overwritten"),
             Map.entry("log.stray", "records fetched again"),
             Map.entry("log.truncation.quarantined", "records fetched again"),

@@ -14,8 +14,8 @@ class SweepTest {
     /** Each row has a pattern for the description of a case, and its outcome. */
     private static final String SAMPLE = """
             LEADER STOPPED log-start-offset-checkpoint, .*line 7, word 3 .*, 8 | rebuilt
-            FOLLOWER STOPPED plain-0/0+16.log, cut: at a border | records fetched again
-            FOLLOWER STOPPED plain-0/0+16.log, empty file | records fetched again
+            FOLLOWER STOPPED plain-0/0+16.log, cut: at a border | hole filled
+            FOLLOWER STOPPED plain-0/0+16.log, empty file | hole filled
             LEADER STOPPED plain-0/0+.log, no file | records fetched again
             LEADER STOPPED compacted-0/0+.log, earlier version | records fetched again
             LEADER RUNNING plain-0/0+32.log, cut: at a border | batches overwritten

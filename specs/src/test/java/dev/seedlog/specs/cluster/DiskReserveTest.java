@@ -283,13 +283,29 @@ class DiskReserveTest {
         cluster.awaitUntil("the log has moved", () -> disk(1).isDirectory(target + "/big-0"));
     }
 
-    @Test
-    void aRepairWaitsForSpaceForASecondCopy() {
+    private void writeALargeLogAndStopBroker3() {
         start(3);
         disk(3).setCapacity(2 * DISK_BYTES);
         write(topic("big"), 120 * RECORD_BYTES);
         cluster.node(3).stop();
+    }
+
+    @Test
+    void aMissingSegmentNeedsSpaceOnlyForItself() {
+        writeALargeLogAndStopBroker3();
+        disk(3).fillUpTo(3 * RESERVE_BYTES);
         disk(3).lose(LogFileNames.file("/data/big-0", 0, LogFileNames.LOG));
+        cluster.node(3).start().awaitServing();
+
+        cluster.awaitIsr("big", 0, List.of(1, 2, 3));
+    }
+
+    /** Without the index, recovery finds the corrupt batch and rebuilds the producer state without that batch. */
+    @Test
+    void aRepairByTruncationWaitsForSpaceForASecondCopy() {
+        writeALargeLogAndStopBroker3();
+        new ReplicaFiles(disk(3), "/data/big-0").flip(0, RECORD_BYTES / 2);
+        disk(3).lose(LogFileNames.file("/data/big-0", 0, LogFileNames.INDEX));
         disk(3).fillUpTo(5 * RESERVE_BYTES);
         cluster.node(3).start().awaitServing();
         cluster.runFor(Duration.ofSeconds(20));

@@ -81,9 +81,14 @@ class QuarantinedBytesTest {
         cluster.awaitServing();
     }
 
-    /** Broker 2 loses its second segment, so it quarantines the last two segments and fetches them again. */
-    private void loseASegment() {
+    /**
+     * Broker 2 loses its first two segments. Without their leader epochs it cannot restore the segments in place, so it
+     * quarantines the last two segments and fetches them again.
+     */
+    private void loseSegments() {
         cluster.node(2).stop();
+        disk(2).lose(LOG + "/" + LogFileNames.LEADER_EPOCHS);
+        disk(2).lose(segmentOf(0));
         disk(2).lose(segmentOf(SEGMENT_BATCHES));
         startAgain(2);
         cluster.stepUntil("the later segments are set aside", () -> !files(2).isEmpty());
@@ -116,7 +121,7 @@ class QuarantinedBytesTest {
     void refetchedFilesAboveTheLimitAreDeleted() {
         start();
         restartWithLimit(2, SEGMENT_BATCHES + 1);
-        loseASegment();
+        loseSegments();
         expectQuarantined(2, SEGMENT_BATCHES, SEGMENT_BATCHES);
 
         flip(2, 1, IN_RECORD);
@@ -193,7 +198,7 @@ class QuarantinedBytesTest {
     @Test
     void filesStayUntilTheirRecordsAreFetchedAgain() {
         start();
-        loseASegment();
+        loseSegments();
         cluster.node(1).pause();
         cluster.runFor(Duration.ofSeconds(3));
         assertEquals(2, files(2).size());
@@ -208,7 +213,7 @@ class QuarantinedBytesTest {
         cluster.allowDataLoss().allowUnavailable("orders");
         start();
         restartWithLimit(2, BATCHES);
-        loseASegment();
+        loseSegments();
         expectQuarantined(2, 2 * SEGMENT_BATCHES, 2 * SEGMENT_BATCHES);
 
         cluster.node(1).stop();
@@ -223,7 +228,7 @@ class QuarantinedBytesTest {
         cluster.allowDataLoss().allowUnavailable("orders");
         start();
         restartWithLimit(2, BATCHES);
-        loseASegment();
+        loseSegments();
         expectQuarantined(2, 2 * SEGMENT_BATCHES, 2 * SEGMENT_BATCHES);
         List<String> refetched = files(2);
 
@@ -239,7 +244,7 @@ class QuarantinedBytesTest {
     @Test
     void aRestartedBrokerContinuesToApplyTheLimit() {
         start();
-        loseASegment();
+        loseSegments();
         for (long millis = 1; !files(2).isEmpty(); millis *= 2) {
             assertTrue(millis < SEVERAL_ROUNDS.toMillis(), () -> files(2) + " stay");
             cluster.runFor(Duration.ofMillis(millis));
