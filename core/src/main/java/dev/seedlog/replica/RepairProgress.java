@@ -14,6 +14,8 @@ final class RepairProgress {
     private static final int CHECKS_PER_READ = 25;
     /** A rejected resignation and a deferred fetch are retried after this many checks, which is ten seconds. */
     private static final int CHECKS_PER_RETRY = 50;
+    /** Followers have fetched from a new leader after this many checks, which is one second. */
+    private static final int CHECKS_UNTIL_FETCHED = 5;
 
     /** The state of the request to leave the ISR. */
     private enum Resignation {
@@ -51,6 +53,8 @@ final class RepairProgress {
     private int backoffChecks;
     /** The last leader epoch in which the operator was warned that this leader cannot resign. */
     private int warnedLeaderEpoch = -1;
+    /** The leader epoch of the last {@link #awaitFollowers} call. */
+    private int awaitedLeaderEpoch = -1;
 
     void onRangesChanged() {
         rangesVersion++;
@@ -87,7 +91,15 @@ final class RepairProgress {
         return false;
     }
 
-    /** Counts a check, and returns whether the backoff after an unsupported resignation has ended. */
+    /** Delays the resignation at the start of a leader epoch. */
+    void awaitFollowers(int leaderEpoch) {
+        if (awaitedLeaderEpoch != leaderEpoch) {
+            awaitedLeaderEpoch = leaderEpoch;
+            backoffChecks = Math.max(backoffChecks, CHECKS_UNTIL_FETCHED);
+        }
+    }
+
+    /** Counts a check, and returns whether the backoff before a resignation has ended. */
     boolean pollBackoffEnded() {
         backoffChecks = Math.max(0, backoffChecks - 1);
         return backoffChecks == 0;

@@ -150,7 +150,18 @@ public final class Replica {
      * controller, which would never elect another leader.
      */
     boolean awaitsResignation(int brokerId, BrokerRegistrations brokers) {
-        return (repair == null || !repair.isResignationUnsupported()) && shouldResign(brokerId, brokers);
+        return (repair == null || !repair.isResignationUnsupported()) && !leadsBeforeResigning()
+                && shouldResign(brokerId, brokers);
+    }
+
+    /**
+     * Whether this corrupt replica should lead briefly when elected, to learn which followers are also corrupt. A
+     * reassignment elects its target whenever the target rejoins the ISR, so resigning immediately could repeat
+     * forever.
+     */
+    boolean leadsBeforeResigning() {
+        return repair != null && repair.refetch() != RepairProgress.Refetch.FIRST_ATTEMPT
+                && metadata.assignment().isChanging();
     }
 
     @Nullable RepairProgress repair() {

@@ -145,6 +145,9 @@ public final class ReplicaRepairs implements CorruptionListener {
         }
         boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId)
                 && hasSpaceToRefetch(log);
+        if (replica.leader() != null && replica.leadsBeforeResigning()) {
+            repair.awaitFollowers(replica.metadata().leaderEpoch());
+        }
         boolean hasBackoffEnded = repair.pollBackoffEnded();
         if (!repair.isResigning() && (truncates || hasBackoffEnded && !following.isRepairDeferred(log)
                 && replica.shouldResign(brokerId, replicas))) {
