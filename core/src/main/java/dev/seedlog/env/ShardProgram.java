@@ -26,7 +26,7 @@ public interface ShardProgram {
         // Programs without metrics report none.
     }
 
-    /** Whether the node serves and has caught up. Only the first shard knows; called between two turns. */
+    /** Whether the node serves and has caught up. Only the control loop knows; called between two turns. */
     default boolean isReady() {
         return false;
     }

@@ -3,7 +3,7 @@
  *
  * <p>A node runs one or more <i>shards</i>: single-threaded event loops that each have their own partitions and
  * connections. The code calls one event loop iteration a <i>turn</i>. {@code BrokerProgram} starts a {@code
- * ControlLoop} on the first shard and a {@code WorkerShard} on each additional shard.
+ * WorkerShard} on each shard, and the {@code ControlLoop} on one more event loop.
  *
  * <p><b>Startup.</b> {@code BootState} lists the steps: determine the cluster id, open the log directories, load the
  * metadata, recover the logs, open the listeners and register, wait to be unfenced, and serve clients. If a step takes

@@ -154,12 +154,13 @@ final class ShardLoop {
     private MetricReport ownReport() {
         MetricReport report = new MetricReport();
         program.report(report);
-        if (shards.self() == shards.controlLoop()) {
-            return report;
+        boolean isShard = shards.self() < shards.count();
+        if (isShard) {
+            report.gauge(IDLE, idle.report(clock.nanoTime()), MetricValue.Merge.AVERAGE);
         }
-        report.gauge(IDLE, idle.report(clock.nanoTime()), MetricValue.Merge.AVERAGE);
         report.gauge(MetricName.of("kafka.network", "Processor", "IdlePercent", "networkProcessor",
-                String.valueOf(shards.self())), idle.report(clock.nanoTime()), MetricValue.Merge.AVERAGE);
+                isShard ? String.valueOf(shards.self()) : "control"),
+                idle.report(clock.nanoTime()), MetricValue.Merge.AVERAGE);
         return report;
     }
 

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Node-wide state stays on the control loop ({@code ControlLoop}), which sends {@link ShardControlMessage}s to
  * deliver metadata and to move the worker through its lifecycle ({@link WorkerState}). The worker in turn relies on the
- * first shard to contact the controller, write checkpoints and enforce connection limits.
+ * control loop to contact the controller, write checkpoints and enforce connection limits.
  */
 public final class WorkerShard implements ShardProgram {
 

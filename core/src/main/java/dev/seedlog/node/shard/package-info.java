@@ -1,5 +1,5 @@
 /**
- * The components that a broker runs on every shard, and the control messages between the first shard and the worker
+ * The components that a broker runs on every shard, and the control messages between the control loop and the worker
  * shards. Start with {@code DataPlane} and {@code WorkerShard}.
  */
 @NullMarked

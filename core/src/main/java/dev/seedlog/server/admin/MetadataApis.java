@@ -21,7 +21,7 @@ import dev.seedlog.wire.message.MetadataRequest;
 import java.util.List;
 
 /**
- * Registers the broker-only APIs that read cluster metadata. The broker's first shard (event loop thread) handles them.
+ * Registers the broker-only APIs that read cluster metadata. The broker's control loop handles them.
  */
 final class MetadataApis {
 

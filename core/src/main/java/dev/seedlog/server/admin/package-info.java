@@ -1,5 +1,5 @@
 /**
- * The APIs that read or change cluster metadata, served by a node's first shard (event loop thread). Start reading at
+ * The APIs that read or change cluster metadata, served by a node's control loop. Start reading at
  * {@link dev.seedlog.server.admin.AdminService}. {@code MetadataApis} registers the broker-only APIs,
  * {@link dev.seedlog.server.admin.AdminApis} registers the APIs that both brokers and controllers serve, and
  * {@link dev.seedlog.server.admin.QuorumApis} registers the APIs used between nodes.

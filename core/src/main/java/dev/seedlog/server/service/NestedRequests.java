@@ -6,8 +6,8 @@ import dev.seedlog.wire.WireMessage;
 import java.util.function.Consumer;
 
 /**
- * Lets a handler issue an internal request to the node's first shard (the event loop thread that serves the admin APIs)
- * while serving a client request. The internal request runs with that client's permissions.
+ * Lets a handler issue an internal request to the node's control loop (the event loop thread that serves the admin
+ * APIs) while serving a client request. The internal request runs with that client's permissions.
  */
 @FunctionalInterface
 public interface NestedRequests {

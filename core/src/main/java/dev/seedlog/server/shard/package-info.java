@@ -1,7 +1,7 @@
 /**
  * Routes requests between the shards (single-threaded event loops) of a node. A node with one shard needs no routing.
  *
- * <p><b>Ownership.</b> The first shard owns the node-wide components: the log directories, the metadata quorum, the
+ * <p><b>Ownership.</b> The control loop owns the node-wide components: the log directories, the metadata quorum, the
  * controller, the broker registration and the listeners. Partitions are distributed across all shards by topic name and
  * partition number. Each shard owns the logs and leader state of its partitions, and runs the coordinators for its
  * internal topic partitions. Each shard also has its own connections and fetch sessions.
@@ -16,7 +16,7 @@
  * Records for another shard are passed by reference and stay valid for one iteration of that shard's event loop
  * ({@code RetainedFrames}). They count against the client's memory until that shard releases them.
  *
- * <p><b>Metadata.</b> The first shard sends each committed metadata image to the other shards, in order. A response
+ * <p><b>Metadata.</b> The control loop sends each committed metadata image to the other shards, in order. A response
  * that might reveal new metadata is held until every shard has applied that metadata ({@code MetadataGate}).
  */
 @NullMarked

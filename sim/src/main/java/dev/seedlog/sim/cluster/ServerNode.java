@@ -321,7 +321,7 @@ public final class ServerNode {
         return metadata.appliedBy(id());
     }
 
-    /** Whether its last process would pass a readiness probe. Only the first shard knows. */
+    /** Whether its last process would pass a readiness probe. Only the control loop knows. */
     public boolean isReady() {
         return shards.stream().anyMatch(ShardProgram::isReady);
     }

@@ -28,8 +28,8 @@ class DiskErrorsDuringRecoveryTest {
         LOST_TOPIC_ID(disk -> disk.lose(LOG + "/partition.metadata")),
         LOST_LOG(disk -> disk.loseDirectory(LOG)),
         LOST_FIRST_SEGMENT(disk -> disk.lose(LOG + "/00000000000000000000.log")),
-        LOST_LAST_SEGMENT(disk -> disk.lose(LOG + "/00000000000000000002.log")),
-        LOST_MIDDLE_SEGMENT(disk -> disk.lose(LOG + "/00000000000000000001.log")),
+        LOST_LAST_SEGMENT(disk -> disk.lose(LOG + "/00000000000000000004.log")),
+        LOST_MIDDLE_SEGMENT(disk -> disk.lose(LOG + "/00000000000000000002.log")),
         ONLY_AN_UNFINISHED_COPY(disk -> {
             copyLog(disk, LOG + "." + "0".repeat(32) + "-future");
             disk.loseDirectory(LOG);
@@ -68,10 +68,8 @@ class DiskErrorsDuringRecoveryTest {
             // The first topic takes the first directory, which also has the metadata log.
             TopicClient.create(cluster, TopicSpec.named("first").replicas(1, 2));
             TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
-            for (int segment = 0; segment < 3; segment++) {
-                topic.produceAll(1, 1);
-                cluster.runFor(Duration.ofMillis(10));
-            }
+            // Each segment gets two records.
+            topic.produceAll(1, 5);
             SimDisk disk = cluster.node(1).disk();
             cluster.node(1).stop();
             situation.setUp.accept(disk);

@@ -57,7 +57,7 @@ class QuorumUnderFaultsTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, CHANGING})
     void acknowledgedMetadataSurvivesAndAllNodesServe(int roles) {
         int acknowledged = 0;
-        for (long seed = FIRST; seed < FIRST + (roles == CHANGING ? 2 * SEEDS : SEEDS); seed++) {
+        for (long seed = FIRST; seed < FIRST + (roles == CHANGING ? 3 * SEEDS : SEEDS); seed++) {
             SimulatedCluster.Builder builder =
                     ClusterDriver.simulated(seed).options(SimOptions.generated(new SeededRandom(seed)))
                             .roles(ROLES.get(roles).toArray(String[]::new));
