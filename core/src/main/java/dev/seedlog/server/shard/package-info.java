@@ -1,5 +1,5 @@
 /**
- * Routes requests between the shards (single-threaded event loops) of a node. A node with one shard needs no routing.
+ * Routes requests between the shards (single-threaded event loops) and the control loop of a node.
  *
  * <p><b>Ownership.</b> The control loop owns the node-wide components: the log directories, the metadata quorum, the
  * controller, the broker registration and the listeners. Partitions are distributed across all shards by topic name and
@@ -16,7 +16,7 @@
  * Records for another shard are passed by reference and stay valid for one iteration of that shard's event loop
  * ({@code RetainedFrames}). They count against the client's memory until that shard releases them.
  *
- * <p><b>Metadata.</b> The control loop sends each committed metadata image to the other shards, in order. A response
+ * <p><b>Metadata.</b> The control loop sends each committed metadata image to the shards, in order. A response
  * that might reveal new metadata is held until every shard has applied that metadata ({@code MetadataGate}).
  */
 @NullMarked
