@@ -122,7 +122,11 @@ class HoleRepairTest {
 
     private void runRepair(int maxTurns) {
         for (int turn = 0; turn < maxTurns && log.state().repair != null; turn++) {
-            world.nowMs++;
+            // The disk is slower than the event loop, so a step that did not wait for a flush would overtake the flush.
+            for (int iteration = 0; iteration < 10; iteration++) {
+                world.nowMs++;
+                world.timers.expire();
+            }
             world.turn();
         }
     }
