@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 final class SourceGraph {
 
     private static final String PROJECT = "dev.seedlog.";
+    /** Each of these packages is one component, whose subpackages only group its files by subject. */
+    private static final Pattern COMPONENT =
+            Pattern.compile("dev\\.seedlog\\.(node|metadata|quorum|base\\.config|simworld|sim\\.oracle)\\.");
 
     private final TreeMap<String, Set<String>> uses = new TreeMap<>();
 
@@ -43,9 +46,14 @@ final class SourceGraph {
         return file.substring(0, file.lastIndexOf('.'));
     }
 
-    /** The files that a file uses outside its own package. */
+    private static String componentOf(String file) {
+        Matcher component = COMPONENT.matcher(file);
+        return component.lookingAt() ? component.group() : packageOf(file);
+    }
+
+    /** The files that a file uses outside its own package or component. */
     Set<String> usedElsewhere(String file) {
-        return uses.getOrDefault(file, Set.of()).stream().filter(used -> !packageOf(used).equals(packageOf(file)))
+        return uses.getOrDefault(file, Set.of()).stream().filter(used -> !componentOf(used).equals(componentOf(file)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }
