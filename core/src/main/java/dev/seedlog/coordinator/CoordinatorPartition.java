@@ -233,7 +233,7 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
             begin();
         }
         switch (load.advance()) {
-            case READING -> loading.startIn(0);
+            case READING -> loading.startIn(load.delayNanos());
             case LOADED -> {
                 loadNanos = env.clock().nanoTime() - loadStartNanos;
                 noteLoaded(leader.log());

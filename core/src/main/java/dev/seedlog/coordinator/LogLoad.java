@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.log.LogRead;
@@ -33,6 +34,8 @@ final class LogLoad<T> {
 
     /** The number of bytes to replay per event loop iteration. */
     private static final int STEP_BYTES = 1_024 * 1_024;
+    private static final long MIN_COLD_DELAY_NANOS = Nanos.ofMillis(1);
+    private static final long MAX_COLD_DELAY_NANOS = Nanos.ofMillis(100);
 
     /** Receives the replayed records in log order. */
     interface Target<T> {
@@ -58,6 +61,7 @@ final class LogLoad<T> {
     private long readFrom;
     private int readBytes;
     private boolean moreRead;
+    private long delayNanos;
     private boolean hasUnsupportedTypes;
 
     LogLoad(PartitionLog log, RecordCodec<T> codec, RecordReader records, LoadBuffer buffer, int loadBytes,
@@ -78,6 +82,11 @@ final class LogLoad<T> {
     /** The offset after the last replayed record. */
     long replayedEndOffset() {
         return replayedEndOffset;
+    }
+
+    /** How long to wait before the next {@link #advance}; 0 unless the load is waiting for the disk. */
+    long delayNanos() {
+        return delayNanos;
     }
 
     /** Reads the next part. */
@@ -126,14 +135,19 @@ final class LogLoad<T> {
     /**
      * Reads from the log.
      *
-     * @return false at the end
+     * @return false at the end, or if the data is still being prefetched
      */
     private boolean read() {
         position = Math.max(position, log.logStartOffset());
         if (position >= log.logEndOffset()) {
             return false;
         }
-        LogRead found = log.read(position, loadBytes, true, log.logEndOffset());
+        LogRead found = log.readWarm(position, loadBytes, true, log.logEndOffset());
+        if (found.cold()) {
+            delayNanos = Math.min(MAX_COLD_DELAY_NANOS, Math.max(MIN_COLD_DELAY_NANOS, 2 * delayNanos));
+            return false;
+        }
+        delayNanos = 0;
         if (found.region() == null) {
             // The last records were compacted away.
             position = log.logEndOffset();

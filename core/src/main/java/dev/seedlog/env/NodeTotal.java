@@ -16,6 +16,8 @@ public enum NodeTotal {
     DENIED,
     /** The records in the heap that fetches have read on other shards, until a response takes them. */
     COPIES,
+    /** The cumulative size of the log data that was written or prefetched, and so entered the page cache. */
+    CACHED,
     /** The number of share sessions. */
     SHARE_SESSIONS
 }

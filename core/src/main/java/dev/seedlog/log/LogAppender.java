@@ -201,6 +201,7 @@ final class LogAppender {
             log.context.health().check();
             Segment active = log.segments.active();
             int position = active.sizeBytes();
+            log.recentAppends.beforeAppend();
             active.write(queue.slices(), queue.count(), queue.sizeBytes());
             for (int i = 0; i < queue.count(); i++) {
                 position = index(active, queue.slices()[i], position);

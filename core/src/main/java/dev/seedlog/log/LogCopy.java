@@ -9,6 +9,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.BatchChunks;
+import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class LogCopy {
         }
         try {
             int number = Math.max(0, from.segments.floor(next));
-            while (!from.segments.get(number).locate(next, 0)) {
+            while (!locate(from.segments.get(number), next)) {
                 if (++number == from.segments.size()) {
                     skipGap();
                     return 0;
@@ -102,8 +103,10 @@ public final class LogCopy {
             if (from.context.scan().batch().baseOffset() > next) {
                 checkNothingSkipped(next, number, position);
             }
-            return log.reader().isWarm(number, position)
-                    ? append(number, position) : 0;
+            log.reader().readAhead(number, position);
+            return append(number, position);
+        } catch (NotLoadedException e) {
+            return 0;
         } catch (DiskException e) {
             throw from.context.health().fail("reading " + from.directory, e);
         } catch (CorruptFileException e) {
@@ -324,5 +327,10 @@ public final class LogCopy {
     @Override
     public String toString() {
         return log.partition() + " from " + log.directory() + " to " + copy.directory();
+    }
+
+    private boolean locate(Segment segment, long offset) {
+        int start = log.state().recentAppends.searchStart(segment, offset);
+        return log.lookup().withoutBlocking(() -> segment.locate(offset, start));
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.log;
 
 import dev.seedlog.log.segment.AbortedTransaction;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,5 +58,14 @@ public final class LogLookup {
     /** See {@link LogView#certainEpochOf}. */
     public int certainEpochOf(long offset) {
         return log.certainEpochOf(offset);
+    }
+
+    /**
+     * Runs lookups in this log, provided that they read only data that is expected to be in the page cache.
+     *
+     * @throws NotLoadedException if they need other data; retry after {@link PartitionLog.Listener#onPrefetched}
+     */
+    public <T> T withoutBlocking(Supplier<T> lookups) {
+        return storage.reader.withoutBlocking(lookups);
     }
 }

@@ -8,6 +8,7 @@ import dev.seedlog.log.segment.SegmentSummary;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds batches in a log by offset and by timestamp. */
@@ -36,7 +37,7 @@ final class LogReader {
     }
 
     LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return read(offset, maxBytes, minOneBatch, upperBound, Integer.MAX_VALUE, Purpose.PLAIN);
+        return read(offset, maxBytes, minOneBatch, upperBound, false, Purpose.PLAIN);
     }
 
     /** Like {@link #read}, but both the offset lookup and the read use only data expected to be in the page cache. */
@@ -44,17 +45,24 @@ final class LogReader {
         if (offset < log.offsets.start() || offset >= Math.min(upperBound, log.offsets.end())) {
             return read(offset, maxBytes, minOneBatch, upperBound);
         }
-        int number = log.segments.floor(offset);
-        int warmEnd = coldReads.warmUpTo(number, log.segments.get(number).positionBefore(offset));
-        return warmEnd < 0 ? LogRead.COLD : read(offset, maxBytes, minOneBatch, upperBound, warmEnd, purpose);
+        try {
+            return withoutBlocking(() -> read(offset, maxBytes, minOneBatch, upperBound, true, purpose));
+        } catch (NotLoadedException e) {
+            return LogRead.COLD;
+        }
     }
 
-    /** Whether the data at this position is expected to be in the page cache. If not, starts a prefetch. */
-    boolean isWarm(int segmentNumber, int position) {
-        return coldReads.warmUpTo(segmentNumber, position) >= 0;
+    /** See {@link LogLookup#withoutBlocking}. */
+    <T> T withoutBlocking(Supplier<T> lookup) {
+        return coldReads.withoutBlocking(lookup);
     }
 
-    private LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound, int warmEnd,
+    /** See {@link PageCacheTracker#readAhead}. */
+    int readAhead(int segmentNumber, int position) {
+        return coldReads.readAhead(segmentNumber, position);
+    }
+
+    private LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound, boolean onlyCached,
             Purpose purpose) {
         if (offset < log.offsets.start() || offset > log.offsets.end()) {
             return LogRead.OUT_OF_RANGE;
@@ -82,7 +90,8 @@ final class LogReader {
         if (scan.batch().baseOffset() >= bound) {
             return LogRead.NOTHING;
         }
-        int limitBytes = number == first ? Math.min(maxBytes, Math.max(warmEnd - position, firstBytes)) : maxBytes;
+        log.context.pageCache().beforeRead(log.segments.get(number).file(), position, firstBytes);
+        int limitBytes = onlyCached ? Math.min(maxBytes, Math.max(readAhead(number, position), firstBytes)) : maxBytes;
         if (limitBytes < firstBytes && !minOneBatch) {
             // Kafka's consumer fails if it gets only a part of a batch.
             return LogRead.TOO_LARGE;
@@ -122,7 +131,7 @@ final class LogReader {
                     && log.context.scan().batch().baseOffset() < nextOffset) {
                 throw new CorruptFileException(segment.file().path(), "the batches at offset " + offset + " overlap");
             }
-            segment.locate(offset, 0);
+            locateIn(segment, offset, 0);
         }
     }
 
@@ -140,7 +149,7 @@ final class LogReader {
     private int locate(long offset) {
         int first = log.segments.floor(offset);
         int number = first;
-        while (number < log.segments.size() && !log.segments.get(number).locate(offset, 0)) {
+        while (number < log.segments.size() && !locateIn(log.segments.get(number), offset, 0)) {
             number++;
         }
         Segment segment = log.segments.get(first);
@@ -165,6 +174,10 @@ final class LogReader {
         }
     }
 
+    private boolean locateIn(Segment segment, long offset, int from) {
+        return segment.locate(offset, Math.max(from, log.recentAppends.searchStart(segment, offset)));
+    }
+
     /** Like {@link #locate}, but skips empty batches, except the last one before {@code bound}. */
     private int locateRecords(long offset, long bound) {
         BatchScan scan = log.context.scan();
@@ -182,7 +195,7 @@ final class LogReader {
     private int endPosition(int number, int from, long bound) {
         Segment segment = log.segments.get(number);
         boolean wholly = bound >= log.segments.endOffset(number, log.offsets.end()) && !log.truncationDeferred;
-        if (wholly || !segment.locate(bound, from)) {
+        if (wholly || !locateIn(segment, bound, from)) {
             return segment.sizeBytes();
         }
         return (int) log.context.scan().position();
@@ -236,6 +249,7 @@ final class LogReader {
         if (batch.baseOffset() >= log.offsets.end()) {
             return null;
         }
+        log.context.pageCache().beforeRead(segment.file(), scan.position(), batch.sizeBytes());
         return new BatchPosition(batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp(),
                 batch.partitionLeaderEpoch(),
                 segment.region((int) scan.position(), (int) (scan.nextPosition() - scan.position())));

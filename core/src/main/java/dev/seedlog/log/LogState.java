@@ -33,6 +33,7 @@ final class LogState implements LogView {
     LeaderEpochCache epochs;
     ProducerStateManager producers;
     final SnapshotFiles snapshots;
+    final RecentAppends recentAppends = new RecentAppends(this);
     final CorruptRanges corruption;
     /** The inventory on disk, or the inventory being written if a write is in progress; null if unknown. */
     @Nullable Inventory inventory = Inventory.EMPTY;

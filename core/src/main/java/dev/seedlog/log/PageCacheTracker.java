@@ -1,132 +1,153 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.Timer;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.PageCache;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates which parts of a log are in the page cache, so that reads do not block the shard's event loop on disk I/O.
- * Recently appended and recently prefetched data is assumed to be cached. Any other read waits for a prefetch that runs
- * outside the event loop. A sequential reader waits only once, because the next range is prefetched while it reads the
- * current range.
+ * Keeps a log's readers from blocking the shard's event loop on disk I/O. Only data that this process has recently
+ * appended or prefetched counts as cached ({@link PageCache}). A lookup that is about to read any other part of a
+ * segment or an index is aborted, and the caller repeats it after a prefetch on another thread. A sequential reader
+ * waits only at its start, because the next range is prefetched while it reads the current range.
  *
- * <p>The estimate is wrong if the operating system has evicted the data. The read then blocks the event loop for one
- * disk access.
+ * <p>The estimate is wrong if the operating system has evicted the data early. The read then blocks the event loop.
  */
-final class PageCacheTracker {
+final class PageCacheTracker implements PageCache.ReadGuard {
 
-    /** The number of bytes at the tail of a log that are assumed to be in the page cache. */
-    static final long RECENT_BYTES = 64L * 1024 * 1024;
     /** The size of a prefetch: enough for several fetches. */
     static final int AHEAD_BYTES = 4 * 1024 * 1024;
-    /** The maximum number of ranges tracked per log. Each concurrent reader needs two; additional readers wait. */
-    static final int MAX_RANGES = 16;
-    /** The time that prefetched bytes are assumed to stay in the page cache. */
-    private static final long WARM_NANOS = 30_000_000_000L;
+    /** The maximum number of prefetches in progress for one log. */
+    static final int MAX_PENDING = 16;
+    /** A prefetched range stays usable for at least this long, so that readers progress under any load. */
+    private static final long MIN_LIFETIME_NANOS = Nanos.ofSeconds(1);
+    /** The end of a range that includes future appends to the file. */
+    private static final long ENTIRE_FILE = Long.MAX_VALUE;
 
     private final LogState log;
     private final Runnable onPrefetched;
     private final List<Range> ranges = new ArrayList<>(0);
+    private @Nullable Timer expiry;
     private boolean awaitsQueue;
+    /** Whether fault injection makes the current lookup treat recent appends as evicted. */
+    private boolean distrustsAppends;
+    /** The file that the current lookup is scanning forward, and the positions of its first and latest read. */
+    private @Nullable DiskFile scanned;
+    private long scanStart;
+    private long scanPosition;
 
     PageCacheTracker(LogState log, Runnable onPrefetched) {
         this.log = log;
         this.onPrefetched = onPrefetched;
     }
 
-    /** A byte range of a segment whose prefetch is in progress or complete. */
+    /** A byte range whose prefetch is in progress or complete. */
     private static final class Range {
-        private final Segment segment;
-        private final int from;
-        private final int to;
-        private boolean arrived;
-        private long untilNanos;
+        private final DiskFile file;
+        private final long from;
+        private final long to;
+        /** Null while the prefetch is in progress. */
+        private PageCache.@Nullable Arrival arrival;
 
-        private Range(Segment segment, int from, int to) {
-            this.segment = segment;
+        private Range(DiskFile file, long from, long to) {
+            this.file = file;
             this.from = from;
             this.to = to;
         }
 
-        private boolean covers(Segment other, int position) {
-            return segment == other && from <= position && position < to;
+        private boolean covers(DiskFile other, long position) {
+            return file == other && from <= position && position < to;
         }
     }
 
-    /**
-     * Returns the end position of the cached data that starts at {@code position}. If the data is not cached, returns
-     * -1 and requests a prefetch; the log's listener is notified when the prefetch completes.
-     */
-    int warmUpTo(int segmentNumber, int position) {
-        Segment segment = log.segments.get(segmentNumber);
-        Range known = find(segment, position);
-        if (known != null) {
-            return known.arrived ? prefetchNext(segmentNumber, position, known) : -1;
-        }
-        if (isInMemory(segmentNumber, position)) {
-            return segment.sizeBytes();
-        }
-        prefetch(segment, position);
-        return -1;
+    /** See {@link LogLookup#withoutBlocking}. */
+    <T> T withoutBlocking(Supplier<T> lookup) {
+        distrustsAppends = log.context.faults().at("log.read.cold");
+        scanned = null;
+        expire();
+        return log.context.pageCache().guarded(this, lookup);
     }
 
-    /** Prefetches the next range once a reader is in the second half of this one. */
-    private int prefetchNext(int segmentNumber, int position, Range range) {
-        boolean endOfSegment = range.to == range.segment.sizeBytes();
-        int number = endOfSegment ? segmentNumber + 1 : segmentNumber;
-        if (number == log.segments.size() || position - range.from < (range.to - range.from) / 2) {
-            return range.to;
+    @Override
+    public void beforeRead(DiskFile file, long position, int lengthBytes) {
+        if (file != scanned || position < scanPosition || position - scanPosition > AHEAD_BYTES) {
+            scanned = file;
+            scanStart = position;
         }
-        Segment segment = log.segments.get(number);
-        int from = endOfSegment ? 0 : range.to;
-        Range next = find(segment, from);
-        if (next == null && from < segment.sizeBytes() && !isInMemory(number, from)) {
-            prefetch(segment, from);
+        scanPosition = position;
+        long end = position + lengthBytes;
+        long cachedEnd = cachedEnd(file, position);
+        if (cachedEnd >= end || cachedEnd >= file.size()) {
+            return;
         }
-        return next != null && next.arrived && !endOfSegment ? next.to : range.to;
+        if (file.path().endsWith(LogFileNames.LOG)) {
+            // A repeated lookup scans from its start again. Doubling the range keeps the total work linear.
+            prefetch(file, cachedEnd, scanStart, scanStart + Math.max(AHEAD_BYTES, 2 * (end - scanStart)));
+        } else {
+            prefetch(file, 0, 0, ENTIRE_FILE);
+        }
+        throw new NotLoadedException();
     }
 
-    private boolean isInMemory(int segmentNumber, int position) {
-        return isRecent(segmentNumber, position) && !log.context.faults().at("log.read.cold");
-    }
-
-    private @Nullable Range find(Segment segment, int position) {
-        long now = log.context.clock().nanoTime();
-        ranges.removeIf(range -> range.arrived && range.untilNanos - now < 0);
-        for (Range range : ranges) {
-            if (range.covers(segment, position)) {
-                return range;
+    /** The end of the cached bytes that start at a position; the position itself if it is not cached. */
+    private long cachedEnd(DiskFile file, long position) {
+        long end = position;
+        while (distrustsAppends || !log.recentAppends.covers(file, end)) {
+            long before = end;
+            for (Range range : ranges) {
+                end = range.arrival != null && range.covers(file, end) ? range.to : end;
+            }
+            if (end == before) {
+                return end;
             }
         }
-        return null;
+        return ENTIRE_FILE;
     }
 
-    private boolean isRecent(int segmentNumber, int position) {
-        long behindBytes = -position;
-        for (int number = segmentNumber; number < log.segments.size() && behindBytes <= RECENT_BYTES; number++) {
-            behindBytes += log.segments.get(number).sizeBytes();
+    /** Returns how many bytes of a segment are cached from a position on, and prefetches more if there are few. */
+    int readAhead(int segmentNumber, int position) {
+        Segment segment = log.segments.get(segmentNumber);
+        long cachedEnd = cachedEnd(segment.file(), position);
+        if (cachedEnd - position < AHEAD_BYTES / 2) {
+            if (cachedEnd < segment.sizeBytes()) {
+                prefetch(segment.file(), cachedEnd, cachedEnd, cachedEnd + AHEAD_BYTES);
+            } else if (segmentNumber + 1 < log.segments.size()) {
+                Segment next = log.segments.get(segmentNumber + 1);
+                if (next.sizeBytes() > 0 && cachedEnd(next.file(), 0) == 0) {
+                    prefetch(next.file(), 0, 0, AHEAD_BYTES);
+                    next.indexes().fileOfOffsets().ifPresent(index -> prefetch(index, 0, 0, ENTIRE_FILE));
+                }
+            }
         }
-        return behindBytes <= RECENT_BYTES;
+        return (int) Math.min(cachedEnd, segment.sizeBytes()) - position;
     }
 
-    private void prefetch(Segment segment, int position) {
-        if (log.context.prefetchQueue().isFull()) {
+    /** Prefetches a range, unless another range already covers the {@code needed} position. */
+    private void prefetch(DiskFile file, long needed, long from, long to) {
+        if (ranges.stream().anyMatch(range -> range.covers(file, needed))
+                || ranges.stream().filter(range -> range.arrival == null).count() == MAX_PENDING) {
+            return;
+        } else if (log.context.prefetchQueue().isFull()) {
             awaitQueue();
             return;
         }
-        if (ranges.size() == MAX_RANGES && !dropOldest()) {
-            return;
+        long end = Math.min(to, file.size());
+        if (end > from) {
+            log.context.probes().hit("log.read.prefetched");
+            Range range = new Range(file, from, to == ENTIRE_FILE ? to : end);
+            ranges.add(range);
+            FileRegion region = file.region(from, (int) Math.min(Integer.MAX_VALUE, end - from));
+            log.context.prefetchQueue().prefetch(file, region, failure -> arrived(range, failure));
+            region.release();
         }
-        log.context.probes().hit("log.read.prefetched");
-        int to = position + Math.min(AHEAD_BYTES, segment.sizeBytes() - position);
-        Range range = new Range(segment, position, to);
-        ranges.add(range);
-        FileRegion region = segment.region(position, to - position);
-        log.context.prefetchQueue().prefetch(segment.file(), region, failure -> arrived(range, failure));
-        region.release();
     }
 
     /** Lets the readers try again when other prefetches have ended. */
@@ -142,27 +163,33 @@ final class PageCacheTracker {
         }
     }
 
-    /** Drops the oldest range that is not being prefetched. */
-    private boolean dropOldest() {
-        for (int i = 0; i < ranges.size(); i++) {
-            if (ranges.get(i).arrived) {
-                ranges.remove(i);
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void arrived(Range range, @Nullable DiskException failure) {
         if (log.closed) {
             return;
         }
         if (failure != null) {
             // Let the scrubber determine whether this is a bad sector or a failed disk.
-            log.corruption.suspect(range.segment);
+            log.segments.all().stream().filter(each -> each.file() == range.file).findFirst()
+                    .ifPresent(log.corruption::suspect);
         }
-        range.arrived = true;
-        range.untilNanos = log.context.clock().nanoTime() + WARM_NANOS;
+        range.arrival = log.context.pageCache().now();
+        if (expiry == null) {
+            expiry = log.context.timers().create("prefetch expiry", this::expire);
+        }
+        expiry.startIn(PageCache.LIFETIME_NANOS);
         onPrefetched.run();
+    }
+
+    private void expire() {
+        if (!ranges.isEmpty()) {
+            ranges.removeIf(this::isEvicted);
+        }
+    }
+
+    private boolean isEvicted(Range range) {
+        // An index is small, and must outlast the prefetch of the batches that it points to.
+        long minNanos = range.to == ENTIRE_FILE ? PageCache.LIFETIME_NANOS : MIN_LIFETIME_NANOS;
+        return range.arrival != null && log.context.clock().nanoTime() - range.arrival.nanos() >= minNanos
+                && log.context.pageCache().ageOf(range.arrival) >= 1;
     }
 }

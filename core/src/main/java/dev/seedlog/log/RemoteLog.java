@@ -16,15 +16,6 @@ import org.jspecify.annotations.Nullable;
  * local log start offset, unless objects have been lost. A read at a lost offset waits instead of failing.
  */
 public interface RemoteLog {
-    /** Thrown when a lookup needs data that is still loading. Retry the lookup when the partition signals a change. */
-    final class NotLoadedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        public NotLoadedException() {
-            super(null, null, false, false);
-        }
-    }
-
     /**
      * The result of a read.
      *

@@ -60,7 +60,7 @@ public final class TieredLog {
     /**
      * Like {@link LogLookup#batchByTimestamp}, in both tiers.
      *
-     * @throws RemoteLog.NotLoadedException if the result is not known yet
+     * @throws NotLoadedException if the result is not known yet
      */
     public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         long from = Math.max(fromOffset, startOffset());
@@ -71,7 +71,7 @@ public final class TieredLog {
     /**
      * Like {@link LogLookup#batchOfMaxTimestamp}, in both tiers.
      *
-     * @throws RemoteLog.NotLoadedException if the result is not known yet
+     * @throws NotLoadedException if the result is not known yet
      */
     public @Nullable BatchPosition batchOfMaxTimestamp() {
         long remoteMs = isOnlyRemote(startOffset()) ? requireNonNull(remote).maxTimestampMs() : -1;

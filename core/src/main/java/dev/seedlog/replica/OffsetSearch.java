@@ -63,7 +63,7 @@ public final class OffsetSearch {
     public void beginByTimestamp(PartitionLog searched, long minTimestampMs, long visibleEnd) {
         begin(searched, visibleEnd, false);
         timestampMs = minTimestampMs;
-        readOrEnd(log.tiers().batchByTimestamp(timestampMs, 0));
+        readOrEnd(nextBatchFrom(0));
     }
 
     /**
@@ -72,9 +72,13 @@ public final class OffsetSearch {
      */
     public void beginByMaxTimestamp(PartitionLog searched, long visibleEnd) {
         begin(searched, visibleEnd, true);
-        BatchPosition largest = log.tiers().batchOfMaxTimestamp();
+        BatchPosition largest = log.lookup().withoutBlocking(log.tiers()::batchOfMaxTimestamp);
         timestampMs = largest == null ? -1 : largest.maxTimestampMs();
         readOrEnd(largest);
+    }
+
+    private @Nullable BatchPosition nextBatchFrom(long offset) {
+        return log.lookup().withoutBlocking(() -> log.tiers().batchByTimestamp(timestampMs, offset));
     }
 
     private void begin(PartitionLog searched, long visibleEnd, boolean ofMaxTimestamp) {
@@ -135,7 +139,7 @@ public final class OffsetSearch {
                 return found.offset() < bound ? found : OffsetFound.NOTHING;
             }
             readOrEnd(isOfMaxTimestamp ? null
-                    : log.tiers().batchByTimestamp(timestampMs, requirePosition().lastOffset() + 1));
+                    : nextBatchFrom(requirePosition().lastOffset() + 1));
         }
         return position == null ? OffsetFound.NOTHING : null;
     }

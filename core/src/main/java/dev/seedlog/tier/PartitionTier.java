@@ -9,6 +9,7 @@ import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.producer.ProducerEntry;

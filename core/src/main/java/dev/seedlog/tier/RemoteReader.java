@@ -7,6 +7,7 @@ import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.segment.AbortedTransaction;
@@ -167,7 +168,7 @@ final class RemoteReader {
 
     private static <T> T require(@Nullable T value) {
         if (value == null) {
-            throw new RemoteLog.NotLoadedException();
+            throw new NotLoadedException();
         }
         return value;
     }

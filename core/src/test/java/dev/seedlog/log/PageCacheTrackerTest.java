@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.env.Shards;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import java.util.ArrayList;
@@ -55,19 +56,28 @@ class PageCacheTrackerTest {
         assertEquals(0, disk.prefetches);
     }
 
-    @Test
-    void onlyRecordsFarBehindTheEndAreCold() {
-        world.directory.delete(log);
-        world.config = LogConfig.DEFAULT.withSegmentBytes(4_000_000);
-        log = world.create();
-        int megabytes = (int) (PageCacheTracker.RECENT_BYTES / 1_000_000) + 2;
-        for (int i = 0; i < megabytes; i++) {
-            LogWorld.append(log, Batches.at(1).records(1, 1_000_000), 3);
+    /** Reads until the index and the batches have been prefetched. */
+    private LogRead awaitRead(long offset) {
+        for (int file = 0; file < 2 && readWarm(offset).cold(); file++) {
             world.turn();
         }
+        return readWarm(offset);
+    }
+
+    @Test
+    void recordsBecomeColdWithTimeButNewRecordsNeverWait() {
+        world.nowMs += 60_000;
+        long end = log.logEndOffset();
+        assertTrue(readWarm(end - 1).cold());
+        LogWorld.append(log, Batches.at(1).records(1, 20), 3);
+        log.write();
+        assertEquals(end, firstOffset(readWarm(end)));
+    }
+
+    @Test
+    void recordsBecomeColdWhenOtherDataFillsTheCache() {
+        log.state().context.pageCache().add(Shards.DEFAULT_MEMORY_BYTES);
         assertTrue(readWarm(0).cold());
-        assertFalse(readWarm(megabytes / 2).cold());
-        assertFalse(readWarm(megabytes - 1).cold());
     }
 
     @Test
@@ -81,11 +91,11 @@ class PageCacheTrackerTest {
         assertEquals(0, world.prefetched);
         world.turn();
         assertEquals(1, world.prefetched);
-        assertEquals(RECORDS, firstOffset(readWarm(RECORDS)));
+        assertEquals(RECORDS, firstOffset(awaitRead(RECORDS)));
     }
 
     @Test
-    void aSequentialReaderWaitsOnceForEachSegment() {
+    void aSequentialReaderPrefetchesEachFileOnce() {
         world.faults = "log.read.cold"::equals;
         List<LogWorld.Read> found = new ArrayList<>();
         for (long next = 0; next < log.logEndOffset();) {
@@ -98,7 +108,8 @@ class PageCacheTrackerTest {
             }
         }
         assertEquals(BATCHES, found.size());
-        assertEquals(log.segmentCount(), disk.prefetches);
+        // The index of the active segment is in memory.
+        assertEquals(2 * log.segmentCount() - 1, disk.prefetches);
     }
 
     @Test
@@ -111,7 +122,7 @@ class PageCacheTrackerTest {
             next = read.cold() ? next : LogWorld.decode(read, new ArrayList<>());
             world.turn();
         }
-        assertEquals(1, waits);
+        assertEquals(2, waits, "one wait for the index and one for the batches");
     }
 
     @Test
@@ -138,36 +149,33 @@ class PageCacheTrackerTest {
     @Test
     void prefetchedRecordsCanBecomeCold() {
         world.faults = "log.read.cold"::equals;
-        readWarm(0);
-        world.turn();
-        assertFalse(readWarm(0).cold());
+        assertFalse(awaitRead(0).cold());
         world.nowMs += 60_000;
         assertTrue(readWarm(0).cold());
     }
 
     @Test
-    void tracksALimitedNumberOfRanges() {
+    void limitsThePrefetchesInProgress() {
         world.directory.delete(log);
         appendBatches(300);
-        assertTrue(log.segmentCount() > PageCacheTracker.MAX_RANGES);
+        assertTrue(log.segmentCount() > PageCacheTracker.MAX_PENDING);
         world.faults = "log.read.cold"::equals;
         for (long offset = 0; offset < log.logEndOffset(); offset += RECORDS) {
             assertTrue(readWarm(offset).cold());
         }
-        assertEquals(PageCacheTracker.MAX_RANGES, disk.prefetches);
+        assertEquals(PageCacheTracker.MAX_PENDING, disk.prefetches);
         world.turn();
         assertFalse(readWarm(0).cold());
         assertTrue(readWarm(log.logEndOffset() - 1).cold());
         world.turn();
-        assertFalse(readWarm(log.logEndOffset() - 1).cold(), "the range replaced another one");
+        assertFalse(readWarm(log.logEndOffset() - 1).cold());
     }
 
     @Test
     void aFailedPrefetchLeavesTheVerdictToTheRead() {
         world.faults = "log.read.cold"::equals;
         disk.failPrefetches = true;
-        readWarm(0);
-        world.turn();
+        awaitRead(0);
         assertNotNull(log.corruption().takeSuspicion());
         disk.failReads = true;
         assertThrows(LogDirectoryOffline.class, () -> readWarm(0));

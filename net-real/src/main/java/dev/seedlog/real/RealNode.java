@@ -197,7 +197,7 @@ public final class RealNode implements AutoCloseable {
      * @param timeoutMs the longest time to wait for the control loop; then it is false
      */
     public boolean isReady(long timeoutMs) {
-        return Boolean.TRUE.equals(await(loops[loops.length - 1].isReady(),
+        return Boolean.TRUE.equals(await(loops[loops.length > options.shards() ? options.shards() : 0].isReady(),
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
     }
 

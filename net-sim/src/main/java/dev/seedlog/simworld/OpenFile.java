@@ -56,7 +56,7 @@ final class OpenFile implements DiskFile {
         io.trace().note(Trace.Kind.READ, position, length, path);
         io.access(path);
         disk.checkReadable(file, path, position, length);
-        disk.reading(file, position, length);
+        disk.reading(file, path, position, length);
         return file.read(position, target, offset, length);
     }
 
@@ -106,6 +106,7 @@ final class OpenFile implements DiskFile {
             file.write(position + done, parts[i].buffer(), parts[i].offset(), part);
             done += part;
         }
+        disk.pageCache().load(file, position, length);
         disk.used(file.size() - sizeBefore);
     }
 
@@ -204,7 +205,7 @@ final class OpenFile implements DiskFile {
         region.retain();
         io.whenReleased(path, () -> {
             region.release();
-            DiskException failure = ((SimRegion) region).failureOfRead(0, region.sizeBytes());
+            DiskException failure = ((SimRegion) region).prefetch();
             return () -> done.onDone(failure);
         });
     }

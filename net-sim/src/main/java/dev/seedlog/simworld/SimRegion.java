@@ -57,8 +57,14 @@ final class SimRegion implements FileRegion {
         if (failure != null) {
             throw failure;
         }
-        disk.reading(file, position + from, count);
+        disk.reading(file, path, position + from, count);
         return file.read(position + from, target, offset, count);
+    }
+
+    /** Loads the region into the page cache, and returns the error if there is one. */
+    @Nullable DiskException prefetch() {
+        disk.pageCache().load(file, position, length);
+        return failureOfRead(0, length);
     }
 
     /** The error of a read or a prefetch of these bytes. */

@@ -28,6 +28,7 @@ public final class LogContext {
     private final DirectoryCheckpoints checkpoints;
     private final RandomSource random;
     private final BatchScan scan;
+    private final PageCache pageCache;
     private final UnsafeBuffer indexChunk = new UnsafeBuffer(new byte[INDEX_CHUNK_BYTES]);
     private final BadSectors badSectors = new BadSectors();
     private final OpenLogFiles openFiles;
@@ -49,6 +50,7 @@ public final class LogContext {
         this.checkpoints = checkpoints;
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
+        this.pageCache = new PageCache(env.clock(), env.shards());
         this.flushQueue = new DiskQueue(env.disk(), limits.files().maxFlushes());
         this.prefetchQueue = new DiskQueue(env.disk(), limits.files().maxPrefetches());
         this.openFiles = new OpenLogFiles(limits.files(), flushQueue, prefetchQueue, env.timers());
@@ -168,5 +170,9 @@ public final class LogContext {
     /** Whether this shard has as many segments in the log directory as its heap allows. */
     public boolean isSegmentBudgetExhausted() {
         return segments().isExhausted();
+    }
+
+    public PageCache pageCache() {
+        return pageCache;
     }
 }

@@ -175,6 +175,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     @Override
     public int read(long position, MutableDirectBuffer target, int offset, int length) {
+        context.pageCache().beforeRead(this, position, length);
         return context.badSectors().read(context.disk(), file(), position, target, offset, length);
     }
 
@@ -251,6 +252,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     @Override
     public void prefetch(FileRegion region, DiskDone done) {
+        context.pageCache().add(region.sizeBytes());
         file().prefetch(region, done);
     }
 

@@ -206,6 +206,7 @@ public final class Segment {
             throw e;
         }
         sizeBytes += lengthBytes;
+        context.pageCache().add(lengthBytes);
     }
 
     /** Adds the next batch, which is at {@code position}, to the indexes. */

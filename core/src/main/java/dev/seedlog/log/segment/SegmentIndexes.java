@@ -7,6 +7,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Holds a segment's offset index, time index and transaction index, and tracks the segment's largest timestamp. All of
@@ -232,5 +233,10 @@ public final class SegmentIndexes {
     /** The index of aborted transactions. */
     public TransactionIndex transactions() {
         return transactions;
+    }
+
+    /** The offset index file, unless all its entries are in memory. */
+    public Optional<DiskFile> fileOfOffsets() {
+        return offsets().file().firstInMemory() == 0 ? Optional.empty() : Optional.of(offsets().file().file());
     }
 }

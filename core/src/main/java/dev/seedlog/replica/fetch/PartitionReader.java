@@ -7,6 +7,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.FetchProbes;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.TieredLog;
@@ -360,6 +361,8 @@ public final class PartitionReader {
             if (read.sizeBytes() > 0 && served instanceof FollowerReadView) {
                 selector.servedByFollower();
             }
+        } catch (NotLoadedException e) {
+            partition.found(LogRead.COLD, List.of());
         } catch (DiskException e) {
             partition.fail(ErrorCode.KAFKA_STORAGE_ERROR);
         } catch (LogDirectoryOffline | CorruptFileException e) {
@@ -420,7 +423,15 @@ public final class PartitionReader {
     }
 
     private static List<AbortedTransaction> abortedTransactions(PartitionLog log, long offset, LogRead read) {
-        return read.region() == null ? List.of() : log.lookup().abortedTransactionsOfRead(offset, read.sizeBytes());
+        if (read.region() == null) {
+            return List.of();
+        }
+        try {
+            return log.lookup().withoutBlocking(() -> log.lookup().abortedTransactionsOfRead(offset, read.sizeBytes()));
+        } catch (RuntimeException e) {
+            read.region().release();
+            throw e;
+        }
     }
 
     /**

@@ -8,7 +8,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.security.AclOperation;
@@ -184,7 +184,7 @@ public final class ListOffsetsHandler {
                         if (responses[partitionIndex] == null) {
                             return Progress.NEXT_SLICE;
                         }
-                    } catch (RemoteLog.NotLoadedException e) {
+                    } catch (NotLoadedException e) {
                         responses[partitionIndex] = awaitStore(asked);
                     }
                     inSlices = null;

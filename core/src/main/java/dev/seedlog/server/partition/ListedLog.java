@@ -5,6 +5,7 @@ import static dev.seedlog.server.partition.ListOffsetsHandler.EARLIEST_LOCAL;
 import static dev.seedlog.server.partition.ListOffsetsHandler.LATEST_TIERED;
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.TieredLog;
@@ -33,7 +34,7 @@ record ListedLog(PartitionLog log, int leaderEpoch) {
      * The start or the end of a tier; -1 if there is none. A follower gets a lower bound of an unknown start, because
      * its fetches of all other partitions would wait behind this request.
      *
-     * @throws RemoteLog.NotLoadedException if the leader has yet to read it from the object store
+     * @throws NotLoadedException if the leader has yet to read it from the object store
      */
     long boundary(long timestamp, boolean isFollower) {
         TieredLog tiers = log.tiers();
@@ -45,7 +46,7 @@ record ListedLog(PartitionLog log, int leaderEpoch) {
         } else if (remote == null) {
             return -1;
         } else if (!remote.isLoaded()) {
-            throw new RemoteLog.NotLoadedException();
+            throw new NotLoadedException();
         } else if (timestamp == LATEST_TIERED) {
             return remote.endOffset() - 1;
         }

@@ -59,6 +59,7 @@ public final class SimDisk {
     private final DiskLosses losses = new DiskLosses();
     private final SimDescriptors descriptors = new SimDescriptors();
     private final SimDevices devices;
+    private final SimPageCache pageCache = new SimPageCache();
     private final List<Runnable> stuck = new ArrayList<>();
     private final List<SimFile> cut = new ArrayList<>();
     private long capacityBytes;
@@ -87,6 +88,10 @@ public final class SimDisk {
     /** Freezes and thaws directories. */
     public SimDevices devices() {
         return devices;
+    }
+
+    public SimPageCache pageCache() {
+        return pageCache;
     }
 
     /** Bit rot, bad sectors, and lost or misdirected writes. */
@@ -243,7 +248,8 @@ public final class SimDisk {
     }
 
     /** A program reads a range of a file. */
-    public void reading(SimFile file, long position, int length) {
+    public void reading(SimFile file, String path, long position, int length) {
+        pageCache.read(file, path, position, length);
         Hits.Kind corruption = file.corruptionAt(position, length);
         if (corruption != null) {
             context.hits().hit(corruption);
@@ -439,6 +445,7 @@ public final class SimDisk {
         long keptUpTo = journaled ? kept == 0 ? 0 : unflushed.get(kept - 1) : -1;
         root.powerCut(random, keptUpTo, losses);
         stuck.clear();
+        pageCache.evictAll();
         faults.forget();
         usedBytes = sizeOf(root);
     }

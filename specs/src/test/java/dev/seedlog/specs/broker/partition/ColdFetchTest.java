@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.log.Batches;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
@@ -78,12 +79,10 @@ class ColdFetchTest extends SingleNodeTest {
 
     @Test
     void aFetchWithEnoughWarmBytesDoesNotWaitForColdOnes() {
+        cluster.runFor(Duration.ofSeconds(61));
+        sendFetch(client, 0, 1);
+        response(client);
         node.disk().faults().stick();
-        allIsCold(true);
-        WireClient first = node.connect();
-        sendFetch(first, 20_000, 0);
-        cluster.runFor(Duration.ofMillis(50));
-        allIsCold(false);
         sendFetch(client, 20_000, 0, 1);
         List<FetchResponse.PartitionData> found = response(client);
         assertEquals(List.of(), DataPath.baseOffsets(found.get(0)), "still on its way");
@@ -107,5 +106,24 @@ class ColdFetchTest extends SingleNodeTest {
         node.disk().faults().unstick();
         sendFetch(client, 20_000, 0);
         assertEquals(List.of(0L), DataPath.baseOffsets(response(client).get(0)));
+    }
+
+    @Test
+    void noLookupReadsUncachedPagesAfterARestart() {
+        for (int i = 1; i <= 200; i++) {
+            DataPath.produce(client, "t", 0, DataPath.bytes(Batches.at(DataPath.NOW + i).records(1, 1_000)));
+        }
+        restartWith("seedlog.scrub.bytes.per.second", "0");
+        List<Runnable> lookups = List.of(
+                () -> assertEquals(100, DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 100)).get(0)),
+                () -> assertEquals(102, DataPath.listOffset(client, 7, "t", DataPath.NOW + 100).offset()),
+                () -> assertEquals(202, DataPath.listOffset(client, 7, "t", -3).offset()));
+        for (Runnable lookup : lookups) {
+            node.disk().pageCache().reset(1 << 20);
+            lookup.run();
+            assertEquals(List.of(),
+                    node.disk().pageCache().coldReads().stream().filter(path -> path.contains("/t-0/")).toList());
+            cluster.runFor(Duration.ofSeconds(61));
+        }
     }
 }

@@ -1,0 +1,60 @@
+package dev.seedlog.log;
+
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.log.segment.PageCache;
+import dev.seedlog.log.segment.Segment;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the tail of a log that this process has appended recently enough to be in the page cache. It marks an append
+ * whenever the previous mark has reached half of its lifetime, so two marks suffice.
+ */
+final class RecentAppends {
+    private static final int OFFSET_DIGITS = 20;
+
+    private final LogState log;
+    private @Nullable Mark older;
+    private @Nullable Mark newer;
+
+    /** The start of an append. {@code truncations} is the log's truncation count at that time. */
+    private record Mark(Segment segment, int position, long offset, long truncations, PageCache.Arrival arrival) {
+    }
+
+    RecentAppends(LogState log) {
+        this.log = log;
+    }
+
+    /** Called before batches are written to the active segment. */
+    void beforeAppend() {
+        if (!isYoungerThan(newer, 0.5)) {
+            Segment active = log.segments.active();
+            older = newer;
+            newer = new Mark(active, active.sizeBytes(), log.offsets.end(), log.truncations,
+                    log.context.pageCache().now());
+        }
+    }
+
+    private boolean isYoungerThan(@Nullable Mark mark, double age) {
+        return mark != null && mark.truncations == log.truncations && log.context.pageCache().ageOf(mark.arrival) < age;
+    }
+
+    private @Nullable Mark start() {
+        return isYoungerThan(older, 1) ? older : isYoungerThan(newer, 1) ? newer : null;
+    }
+
+    /** Whether a segment or index file was written recently from this position to its end. */
+    boolean covers(DiskFile file, long position) {
+        Mark start = start();
+        if (start == null || file == start.segment.file()) {
+            return start != null && position >= start.position;
+        }
+        int name = file.path().lastIndexOf('/') + 1;
+        return Long.parseLong(file.path(), name, name + OFFSET_DIGITS, 10) >= start.offset;
+    }
+
+    /** A position from which to search for an offset. It keeps a reader of new records away from older, cold bytes. */
+    int searchStart(Segment segment, long offset) {
+        Mark start = start();
+        return start != null && start.segment == segment && offset >= start.offset ? start.position : 0;
+    }
+}

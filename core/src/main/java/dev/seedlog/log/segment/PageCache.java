@@ -1,0 +1,91 @@
+package dev.seedlog.log.segment;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.NodeTotal;
+import dev.seedlog.env.Shards;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates how long data stays in the operating system's page cache. Data is assumed to be evicted after a minute, or
+ * once the entire node has written or prefetched as many further bytes as its heap holds. A broker's host usually has
+ * more page cache than heap, and underestimating the cache costs only an unnecessary prefetch.
+ */
+public final class PageCache {
+    public static final long LIFETIME_NANOS = Nanos.ofSeconds(60);
+
+    /** The node-wide count is updated in steps, so that shards rarely contend for it. */
+    private static final long SYNC_BYTES = 1024 * 1024;
+    private static final long SYNC_NANOS = Nanos.ofMillis(10);
+
+    private final Clock clock;
+    private final @Nullable Shards shards;
+    private final long capacityBytes;
+    private long nodeBytes;
+    private long unpublishedBytes;
+    private long syncedNanos;
+    private @Nullable ReadGuard guard;
+
+    /** Checks a read before it happens, and throws to prevent it. */
+    @FunctionalInterface
+    public interface ReadGuard {
+        void beforeRead(DiskFile file, long position, int lengthBytes);
+    }
+
+    /** When data entered the cache, in time and in bytes cached by the node. */
+    public record Arrival(long nanos, long nodeBytes) {
+    }
+
+    /** @param shards null outside of a node */
+    PageCache(Clock clock, @Nullable Shards shards) {
+        this.clock = clock;
+        this.shards = shards;
+        this.capacityBytes = shards == null ? Shards.DEFAULT_MEMORY_BYTES : shards.memoryBytes();
+        this.syncedNanos = clock.nanoTime() - SYNC_NANOS;
+    }
+
+    /** Counts bytes that were written or prefetched. */
+    public void add(long bytes) {
+        unpublishedBytes += bytes;
+        nodeBytes();
+    }
+
+    private long nodeBytes() {
+        if (shards != null && (unpublishedBytes >= SYNC_BYTES || clock.nanoTime() - syncedNanos >= SYNC_NANOS)) {
+            nodeBytes = shards.addTo(NodeTotal.CACHED, unpublishedBytes);
+            unpublishedBytes = 0;
+            syncedNanos = clock.nanoTime();
+        }
+        return nodeBytes + unpublishedBytes;
+    }
+
+    public Arrival now() {
+        return new Arrival(clock.nanoTime(), nodeBytes());
+    }
+
+    /** The fraction of its expected lifetime that data has spent in the cache. From 1 on, the data counts as evicted. */
+    public double ageOf(Arrival arrival) {
+        return Math.max((double) (clock.nanoTime() - arrival.nanos) / LIFETIME_NANOS,
+                (double) (nodeBytes() - arrival.nodeBytes) / capacityBytes);
+    }
+
+    /** Runs a lookup whose reads of segment and index files must pass a guard. */
+    public <T> T guarded(ReadGuard readGuard, Supplier<T> lookup) {
+        ReadGuard outer = guard;
+        guard = readGuard;
+        try {
+            return lookup.get();
+        } finally {
+            guard = outer;
+        }
+    }
+
+    /** Applies the guard of the current lookup, if there is one. */
+    public void beforeRead(DiskFile file, long position, int lengthBytes) {
+        if (guard != null) {
+            guard.beforeRead(file, position, lengthBytes);
+        }
+    }
+}
