@@ -70,14 +70,10 @@ trap 'exit 130' INT TERM
 
 # Kills a node and its controller, or all nodes of a cluster, with its object store and its successor.
 end_if_alive() {
+    local folder
     seaweedfs_kill "$1/store"
     [[ ! -e $1/restored ]] || end_if_alive "$1/restored"
-    if [[ -e $1/nodes ]]; then
-        cluster_each "$1" node_end_if_alive
-    else
-        node_end_if_alive "$1"
-        node_end_if_alive "$1/controller"
-    fi
+    for folder in "$1" "$1/controller" "$1"/node-*; do node_end_if_alive "$folder"; done
 }
 
 need_package() {
@@ -199,7 +195,7 @@ before_share-group() {
     CLUSTER_SETTINGS=(seedlog.shards=4 group.share.min.{heartbeat.interval.ms=500,session.timeout.ms=10000})
 }
 
-expect_no_logged_error() { if grep -m 5 ' ERROR ' "$node"/node-*/err; then fail "nodes have logged errors"; fi; }
+expect_no_logged_error() { if grep -m 5 ' ERROR ' "$node"/node-*/node.log; then fail "nodes have logged errors"; fi; }
 
 run_share-group() {
     run_class kafka-clients-4 share ShareScenario "$@"
@@ -349,12 +345,12 @@ before_tiering() {
     seaweedfs_tier_to old
 }
 
-# The scenario ends with another cluster than it begins with.
+# The scenario kills this cluster, and starts and stops a second cluster.
 run_tiering() {
     local class_path
     compile kafka-clients-4 tiering
     CLIENT_CLASSPATH=$class_path run_tools ../tiering/scenario.sh
-    node=$node/restored
+    node=
 }
 
 # The internal topics get their default size. With the cluster's id, a node formats an empty disk by itself.
@@ -391,7 +387,7 @@ run_one_on_cluster() {
     cluster_start "$node" "${nodes%%-*}" "$layout"
     configure_client
     "run_$client"
-    cluster_each "$node" node_term
+    [[ -z $node ]] || cluster_request "$node" stop
 }
 
 # Runs one client with its own node, in a separate process (--one CLIENT FOLDER), so that a failure only ends this
@@ -421,12 +417,14 @@ run_one() {
 
 # Runs a client and records its result. It runs in the background, so that an interruption has an immediate effect.
 run_and_note() {
-    local client=$1 started=$SECONDS status=0
+    local client=$1 started=$SECONDS status=0 folder
     node=$work/$client
     echo "--- $client"
     timeout "$CLIENT_SECONDS" ci/clients.sh --one "$client" "$node" &
     runner=$!
     wait "$runner" || status=$?
+    # A failed scenario can leave background clients behind. They are in the process group that `timeout` created.
+    kill -TERM -- "-$runner" 2>/dev/null || true
     runner=
     if ((status == 0)); then
         passed+=("$client")
@@ -434,9 +432,7 @@ run_and_note() {
     else
         failed+=("$client")
         ((status != 124)) || echo "it took more than $CLIENT_SECONDS s" >&2
-        if [[ -e $node/nodes ]]; then cluster_each "$node" node_show; fi
-        node_show "$node"
-        [[ ! -e $node/controller ]] || node_show "$node/controller"
+        for folder in "$node"/node-* "$node" "$node/controller"; do node_show "$folder"; done
         echo "--- $client FAILED: status $status ($((SECONDS - started)) s)"
     fi
     end_if_alive "$node"
@@ -462,9 +458,8 @@ main() {
         local class_path
         class_path_of kafka-tools
         export NODE_KAFKA_CLASSPATH=$class_path
-    else
-        bin/seedlog --version # builds it, if need be
     fi
+    bin/seedlog --version # builds it, if need be
     [[ ${clients[*]} != *-secure* ]] || create_security
     for client in "${clients[@]}"; do run_and_note "$client"; done
     echo "${#passed[@]} passed, ${#failed[@]} failed${failed[0]:+: ${failed[*]}} (${SEEDLOG_CI_TARGET:-seedlog}, $SECONDS s)"

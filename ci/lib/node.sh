@@ -190,7 +190,7 @@ node_end_if_alive() {
 # Prints the last lines of the node's output and of the client's log (client) on standard error.
 node_show() {
     local file
-    for file in client out err; do
+    for file in client out err node.log; do
         [[ -s $1/$file ]] || continue
         echo "--- the last lines of $file:"
         tail -n 25 "$1/$file" | cut -c 1-300

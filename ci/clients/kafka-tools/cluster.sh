@@ -24,10 +24,16 @@ elect() { tool $tools.LeaderElectionCommand --bootstrap-server "$bootstrap" "$@"
 leader() { topics --describe --topic "$1" | sed -n 's/.*Leader: \([0-9-]*\).*/\1/p'; }
 replicas() { topics --describe --topic "$1" | sed -n 's/.*\tReplicas: \([0-9,]*\).*/\1/p'; }
 
+# Prints the id of the active controller: the leader of the newest epoch in the quorum-state files.
+active_controller() {
+    sed 's/.*"leaderId":\(-\?[0-9]*\),"leaderEpoch":\([0-9]*\).*/\2 \1/' \
+        "$folder"/node-*/data/__cluster_metadata-0/quorum-state | sort -n | awk '$2 > 0 { id = $2 } END { print id }'
+}
+
 describe_quorum() {
     local status replication
     status=$(quorum describe --status)
-    contains "$status" "LeaderId:               $(cluster_controller "$folder")" "describe --status"
+    contains "$status" "LeaderId:               $(active_controller)" "describe --status"
     contains "$status" "ClusterId:              of-the-clients" "describe --status"
     contains "$status" '"id": 3' "describe --status: voters"
     replication=$(quorum describe --replication)
@@ -48,10 +54,10 @@ elect_leaders() {
     local preferred
     topics --create --topic elected --partitions 1 --replication-factor 3 >/dev/null
     preferred=$(leader elected)
-    node_kill9 "$folder/node-$preferred"
+    cluster_request "$folder" kill "$preferred"
     moved() { [[ $(leader elected) != @("$preferred"|none|-1) ]] && echo yes; }
     eventually yes "another leader than the node that was killed" moved
-    node_start_again "$folder/node-$preferred"
+    cluster_request "$folder" start "$preferred"
     in_sync() { topics --describe --topic elected | sed -n 's/.*Isr: \([0-9,]*\).*/\1/p' | tr ',' '\n' | wc -l; }
     eventually 3 "replicas in sync" in_sync
     elect --election-type preferred --topic elected --partition 0 >"$scratch/elected" 2>&1 \

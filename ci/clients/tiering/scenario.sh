@@ -84,7 +84,7 @@ expect_no_secret() {
     local id
     for id in 1 2 3; do seedlog config get --broker "$id"; done >"$scratch/configs"
     contains "$(<"$scratch/configs")" seedlog.remote.storage.secret.access.key "DescribeConfigs"
-    ! grep -F "$SEAWEEDFS_SECRET" "$scratch/configs" "$1"/node-*/{out,err} || fail "the secret is shown"
+    ! grep -F "$SEAWEEDFS_SECRET" "$scratch/configs" "$1"/node-*/node.log || fail "the secret is shown"
 }
 
 tiered=(-c remote.storage.enable=true -c local.retention.ms=1000)
@@ -135,7 +135,7 @@ expect_no_secret "$folder"
 export AWS_ACCESS_KEY_ID=$SEAWEEDFS_KEY_ID AWS_SECRET_ACCESS_KEY=$SEAWEEDFS_SECRET
 source=("s3://$SEAWEEDFS_BUCKET/old" --endpoint "$SEAWEEDFS_ENDPOINT")
 seedlog tier verify "${source[@]}"
-cluster_each "$folder" node_kill9
+cluster_request "$folder" kill
 seedlog tier describe "${source[@]}" orders
 done_with "the bucket is intact, and the cluster is lost"
 
@@ -154,4 +154,5 @@ expect_same "$folder/committed" "the old and the new records" read_java
 seedlog tier verify "s3://$SEAWEEDFS_BUCKET/new" --endpoint "$SEAWEEDFS_ENDPOINT"
 expect_no_secret "$folder/restored"
 done_with "a group read the restored topic at the same offsets, committed, and continued with new records"
+cluster_request "$folder/restored" stop
 echo "PASS tiering"

@@ -115,7 +115,7 @@ public final class ClusterCommand implements Callable<Integer> {
             throw new ConfigException("--broker-port needs --secure; without it, brokers use the ports for clients");
         }
         ClusterPorts ports = new ClusterPorts(nodes, port,
-                requireNonNullElse(controllerPort, port + ClusterPorts.CONTROLLER_OFFSET), 0);
+                requireNonNullElse(controllerPort, port + ClusterPorts.CONTROLLER_OFFSET));
         int firstBrokerPort = requireNonNullElse(brokerPort, port + ClusterPorts.BROKER_OFFSET);
         List<Range> ranges = new ArrayList<>(List.of(new Range("clients", "--port", port),
                 new Range("controllers", "--controller-port", ports.firstController())));

@@ -15,9 +15,8 @@ import java.util.List;
  * @param nodes the number of nodes, which are numbered from 1
  * @param firstClient the first node's client port
  * @param firstController the first node's controller port
- * @param detour the offset from a bound port to its advertised port when traffic goes through proxies; otherwise 0
  */
-public record ClusterPorts(int nodes, int firstClient, int firstController, int detour) {
+public record ClusterPorts(int nodes, int firstClient, int firstController) {
 
     /** The usual difference between the ports for clients and those of controllers. */
     static final int CONTROLLER_OFFSET = 1_000;
@@ -39,8 +38,8 @@ public record ClusterPorts(int nodes, int firstClient, int firstController, int 
     }
 
     /** Ports with the controllers at the usual offset. */
-    public ClusterPorts(int nodes, int firstClient, int detour) {
-        this(nodes, firstClient, firstClient + CONTROLLER_OFFSET, detour);
+    public ClusterPorts(int nodes, int firstClient) {
+        this(nodes, firstClient, firstClient + CONTROLLER_OFFSET);
     }
 
     /** Whether this process can listen on a port of the loopback address. */
@@ -97,7 +96,7 @@ public record ClusterPorts(int nodes, int firstClient, int firstController, int 
 
     /** The address for a node's clients. */
     public String address(int node) {
-        return HOST + ":" + (client(node) + detour);
+        return HOST + ":" + client(node);
     }
 
     /** The nodes, each with both roles. */
@@ -112,7 +111,7 @@ public record ClusterPorts(int nodes, int firstClient, int firstController, int 
     }
 
     private Topology.Listener listener(String name, int port) {
-        return new Topology.Listener(name, new HostPort(HOST, port), new HostPort(HOST, port + detour));
+        return new Topology.Listener(name, new HostPort(HOST, port));
     }
 
     /**

@@ -193,13 +193,6 @@ public final class LocalCluster implements AutoCloseable {
         return requireNonNull(processes.get(node)).toHandle();
     }
 
-    /** Kills the process of a node if it is running. */
-    public synchronized void kill(int node) {
-        if (processes.containsKey(node)) {
-            processes.get(node).toHandle().destroyForcibly();
-        }
-    }
-
     private synchronized List<Process> processes() {
         return List.copyOf(processes.values());
     }

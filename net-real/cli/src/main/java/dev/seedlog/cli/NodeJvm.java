@@ -37,7 +37,7 @@ public record NodeJvm(Class<?> main, List<String> options, String classPath) {
     }
 
     /** The command that runs the main class. */
-    List<String> command(String... arguments) {
+    public List<String> command(String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);

@@ -58,9 +58,9 @@ class ClusterCommandTest {
     }
 
     @Test
-    void withProxiesClientsUseTheProxyPorts() {
-        ClusterPorts ports = new ClusterPorts(2, 21_000, 2_000);
-        assertEquals("localhost:23001", ports.address(2));
+    void nodesUseConsecutivePorts() {
+        ClusterPorts ports = new ClusterPorts(2, 21_000);
+        assertEquals("localhost:21001", ports.address(2));
         assertEquals(21_001, ports.client(2));
         assertEquals(22_001, ports.controller(2));
     }

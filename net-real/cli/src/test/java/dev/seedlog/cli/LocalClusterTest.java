@@ -30,7 +30,7 @@ class LocalClusterTest {
     private final BlockingQueue<Integer> ended = new LinkedBlockingQueue<>();
 
     private LocalCluster cluster(int nodes, int basePort) {
-        return new LocalCluster(new ClusterPorts(nodes, basePort, 0), folder,
+        return new LocalCluster(new ClusterPorts(nodes, basePort), folder,
                 NodeJvm.ofThisProcess(Main.class),
                 List.of(), new LocalCluster.Listener() {
                     @Override

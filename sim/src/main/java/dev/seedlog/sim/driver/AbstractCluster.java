@@ -121,14 +121,19 @@ abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
         return image == null ? List.of() : image.isr().stream().sorted().toList();
     }
 
+    /** Returns the current state of a topic, or null if the topic does not exist. */
+    @Nullable TopicImage topicImage(String name) {
+        return metadata().topics().topic(name);
+    }
+
     private @Nullable PartitionImage partitionImage(String topic, int partition) {
-        TopicImage image = metadata().topics().topic(topic);
+        TopicImage image = topicImage(topic);
         return image == null ? null : image.partition(partition);
     }
 
     @Override
     public N coordinatorOf(String group) {
-        if (metadata().topics().topic(OFFSETS_TOPIC) == null) {
+        if (topicImage(OFFSETS_TOPIC) == null) {
             // The first search for a coordinator creates the topic.
             call(GroupCalls.describe(group));
         }
@@ -137,8 +142,12 @@ abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
     }
 
     private TopicImage awaitTopic(String name) {
-        awaitUntil("topic " + name + " exists", () -> metadata().topics().topic(name) != null);
-        return Objects.requireNonNull(metadata().topics().topic(name));
+        AtomicReference<TopicImage> topic = new AtomicReference<>();
+        awaitUntil("topic " + name + " exists", () -> {
+            topic.set(topicImage(name));
+            return topic.get() != null;
+        });
+        return Objects.requireNonNull(topic.get());
     }
 
     @Override

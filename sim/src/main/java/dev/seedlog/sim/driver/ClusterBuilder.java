@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,7 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
     private int controllers;
     private boolean hasDynamicVoters;
     private @Nullable Topology topology;
-    private MetadataVersion metadataVersion = MetadataVersion.LATEST;
+    private @Nullable MetadataVersion metadataVersion;
 
     ClusterBuilder() {
     }
@@ -150,7 +151,14 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
     }
 
     ClusterFeatures features() {
-        return ClusterFeatures.of(metadataVersion.toString(), featureLevels, hasDynamicVoters);
+        MetadataVersion version = Objects.requireNonNullElse(metadataVersion, MetadataVersion.LATEST);
+        return ClusterFeatures.of(version.toString(), featureLevels, hasDynamicVoters);
+    }
+
+    /** The format options for the features that were set. Other features get the format tool's defaults. */
+    List<String> featureOptions() {
+        return Stream.concat(Stream.ofNullable(metadataVersion).map(version -> "--release-version=" + version),
+                featureLevels.stream().map(level -> "--feature=" + level)).toList();
     }
 
     List<TopicSpec> topics() {

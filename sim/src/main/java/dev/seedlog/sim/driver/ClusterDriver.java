@@ -3,6 +3,7 @@ package dev.seedlog.sim.driver;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataImage;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -45,6 +46,16 @@ public interface ClusterDriver extends AutoCloseable {
      */
     static RealCluster.Builder real() {
         return new RealCluster.Builder();
+    }
+
+    /**
+     * Returns a builder for a cluster of operating system processes, which run Seedlog or Apache Kafka.
+     *
+     * @param directory a directory for the nodes' configuration, data and logs, which are kept after {@link #close}
+     * @param implementation what the nodes run initially
+     */
+    static ProcessCluster.Builder processes(Path directory, NodeImplementation implementation) {
+        return new ProcessCluster.Builder(directory, implementation);
     }
 
     /** The value for a client's {@code bootstrap.servers}: the addresses of all brokers, separated by commas. */
@@ -158,7 +169,7 @@ public interface ClusterDriver extends AutoCloseable {
     void awaitServing();
 
     /**
-     * Ends all nodes and leaves nothing behind. A simulated cluster is {@linkplain SimulatedCluster#close checked}
+     * Ends all nodes and frees their resources. A simulated cluster is {@linkplain SimulatedCluster#close checked}
      * first, and its nodes can still be inspected afterwards. A second call does nothing.
      */
     @Override

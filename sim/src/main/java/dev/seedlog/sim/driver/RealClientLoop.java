@@ -20,10 +20,10 @@ final class RealClientLoop implements ClientLoop {
     private static final long POLL_NANOS = Duration.ofMillis(1).toNanos();
 
     private final Queue<Consumer<ShardEnv>> tasks = new ConcurrentLinkedQueue<>();
-    private final RealCluster cluster;
+    private final AbstractCluster<?> cluster;
     private final Runnable end;
 
-    RealClientLoop(RealCluster cluster) {
+    RealClientLoop(AbstractCluster<?> cluster) {
         this.cluster = cluster;
         this.end = cluster.runClient(Program::new);
     }

@@ -109,7 +109,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         }
     }
 
-    private static String newClusterId() {
+    static String newClusterId() {
         UUID random = UUID.randomUUID();
         return new Uuid(random.getMostSignificantBits(), random.getLeastSignificantBits()).toString();
     }

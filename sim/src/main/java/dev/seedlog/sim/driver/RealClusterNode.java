@@ -21,9 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RealClusterNode implements ClusterNode {
 
-    private static final String LISTENERS = "listeners";
-    private static final String DEFAULT_LISTENERS = "PLAINTEXT://localhost:0,CONTROLLER://localhost:0";
-    private static final String AFTER_NAME = "://";
     private static final int KILLED = 137;
 
     private final RealCluster cluster;
     private final Topology.Member member;
     private final Path directory;
-    private final Map<String, @Nullable String> overrides = new TreeMap<>();
-    private final Map<String, Integer> portsByListener = new TreeMap<>();
+    private final RealNodeSettings settings;
     private volatile @Nullable RealNode process;
     private volatile NodeStatus status = new NodeStatus();
     /** Whether an exit of the last process would fail the test. */
@@ -53,6 +47,7 @@ public final class RealClusterNode implements ClusterNode {
         this.cluster = cluster;
         this.member = member;
         this.directory = directory;
+        this.settings = new RealNodeSettings(member, port -> cluster.assignPort(member.id(), port), false);
     }
 
     @Override
@@ -77,66 +72,33 @@ public final class RealClusterNode implements ClusterNode {
 
     @Override
     public HostPort address() {
-        return addressOf(ProcessRole.BROKER);
+        return settings.address(ProcessRole.BROKER);
     }
 
     /** The address of the listener with this name. */
     public HostPort address(String listenerName) {
-        return listeners().stream()
-                .filter(listener -> listener.name().equals(listenerName))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(this + " has no listener " + listenerName))
-                .advertised();
+        return settings.address(listenerName);
     }
 
     @Override
     public HostPort controllerAddress() {
-        return addressOf(ProcessRole.CONTROLLER);
+        return settings.address(ProcessRole.CONTROLLER);
     }
 
-    private HostPort addressOf(ProcessRole role) {
-        return listeners().stream()
-                .filter(listener -> member.is(role) && listener.role() == role)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(this + " has no listener for the role " + role))
-                .advertised();
-    }
-
-    /** The listeners of its configuration. Each keeps the free port that it got first. */
     List<Topology.Listener> listeners() {
-        List<Topology.Listener> listeners = new ArrayList<>();
-        for (String text : Objects.requireNonNullElse(overrides.get(LISTENERS), DEFAULT_LISTENERS).split(",")) {
-            String[] parts = text.strip().split(AFTER_NAME, 2);
-            if (parts.length < 2) {
-                throw new IllegalArgumentException("listener '" + text + "' of " + this + ": write NAME://HOST:PORT");
-            }
-            HostPort wanted = HostPort.parse(parts[1]);
-            int port = portsByListener.computeIfAbsent(
-                    parts[0] + ":" + wanted.port(), unseen -> cluster.assignPort(id(), wanted.port()));
-            String host = wanted.host().isEmpty() ? "localhost" : wanted.host();
-            listeners.add(new Topology.Listener(parts[0], new HostPort(host, port)));
-        }
-        return listeners;
+        return settings.listeners();
     }
 
     @Override
     public RealClusterNode config(String name, @Nullable String value) {
-        overrides.put(name, ClusterBuilder.expand(value, id()));
+        settings.override(name, value);
         return this;
     }
 
     private NodeConfig nodeConfig() {
-        Map<String, String> settings = cluster.settingsOf(member);
-        settings.put("log.dirs", directory.toString());
-        overrides.forEach((name, value) -> {
-            if (value == null) {
-                settings.remove(name);
-            } else if (!name.equals(LISTENERS)) {
-                settings.put(name, value);
-            }
-        });
         List<ConfigEntry> entries = new ArrayList<>();
-        settings.forEach((name, value) -> entries.add(new ConfigEntry(name, value, "the test")));
+        settings.applyTo(cluster.settingsOf(member), directory)
+                .forEach((name, value) -> entries.add(new ConfigEntry(name, value, "the test")));
         return NodeConfig.of(Config.of(entries));
     }
 

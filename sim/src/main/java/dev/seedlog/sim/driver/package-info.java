@@ -4,6 +4,7 @@
  *
  * <p>A {@link dev.seedlog.sim.driver.SimulatedCluster} runs in virtual time while an oracle checks its guarantees. A
  * {@link dev.seedlog.sim.driver.RealCluster} uses real sockets and files, so Apache Kafka clients can connect to it.
+ * A {@link dev.seedlog.sim.driver.ProcessCluster} runs each node as a separate Seedlog or Apache Kafka process.
  *
  * <p>The package depends on no test framework. A failed expectation is an {@link java.lang.AssertionError}.
  */

@@ -4,27 +4,39 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.PropertiesParser;
+import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.NodeJvm;
 import dev.seedlog.cli.SettingNames;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.cli.main.Main;
+import dev.seedlog.node.Topology;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.NodeImplementation;
+import dev.seedlog.sim.driver.ProcessCluster;
+import dev.seedlog.sim.driver.ProcessNode;
 import dev.seedlog.sim.live.LiveRun;
+import dev.seedlog.sim.storm.SmallDisk;
 import dev.seedlog.sim.storm.Storm;
-import dev.seedlog.sim.storm.StormCluster;
 import dev.seedlog.sim.storm.StormFault;
 import dev.seedlog.sim.storm.StormPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +69,8 @@ import picocli.CommandLine.Spec;
 final class StormCommand implements Callable<Integer> {
 
     private static final int REPLICAS = 3;
+    private static final int MAX_NODES = 100;
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
     private static final long MIN_DISK_BYTES = 256L << 20;
     private static final long DISK_BYTES_PER_SECOND = 1L << 19;
 
@@ -101,14 +115,14 @@ final class StormCommand implements Callable<Integer> {
     private final TimelineOption page = new TimelineOption();
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         SeedChoice choice;
         Set<StormFault> kinds;
         try {
             choice = SeedChoice.of(seed, null, duration);
             kinds = kinds();
-            if (nodes < 1) {
-                throw new IllegalArgumentException("--nodes " + nodes + ": it must be at least 1");
+            if (nodes < 1 || nodes > MAX_NODES) {
+                throw new IllegalArgumentException("--nodes " + nodes + ": it must be between 1 and " + MAX_NODES);
             }
             AgronaAccess.verify();
         } catch (IllegalArgumentException | IllegalStateException e) {
@@ -146,8 +160,7 @@ final class StormCommand implements Callable<Integer> {
         return kinds;
     }
 
-    private int run(SeedChoice choice, Set<StormFault> kinds, HistoryFile history)
-            throws IOException, InterruptedException {
+    private int run(SeedChoice choice, Set<StormFault> kinds, HistoryFile history) throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         long nanos = requireNonNull(choice.limit()).toNanos();
         StormPlan settings = StormPlan.generate(choice.first(), nodes, nanos, kinds, nodes);
@@ -157,40 +170,55 @@ final class StormCommand implements Callable<Integer> {
         out.println("seed " + choice.first() + ", " + nodes + " nodes with " + String.join(" ", all));
         out.println("the nodes' logs and data are in " + folder);
         out.flush();
-        NodeJvm jvm = NodeJvm.ofThisProcess(Main.class);
-        try (StormCluster cluster = new StormCluster(nodes, requireNonNull(folder), jvm, all)) {
-            Thread interrupted = new Thread(cluster::close, "interrupted");
-            Runtime.getRuntime().addShutdownHook(interrupted);
-            StormPlan plan = withDisk(cluster, choice, kinds, settings);
-            cluster.start();
-            Storm storm = new Storm(cluster, plan);
-            LiveClients clients = new LiveClients(spec, history, json).withLogs(cluster.logs(nodes)).withPage(page);
-            int status = clients.run(new LiveRun.Plan(cluster.bootstrap(), choice.first(),
+        try (ProcessCluster cluster = buildCluster(all);
+                SmallDisk disk = mountDisk(cluster.node(nodes), choice, kinds);
+                Storm storm = new Storm(cluster, StormPlan.generate(choice.first(), nodes, nanos, kinds, nodes),
+                        disk)) {
+            validate(cluster.node(1).settings());
+            storm.startNodes();
+            Map<Integer, Path> logs = new TreeMap<>();
+            cluster.nodes().forEach(node -> logs.put(node.id(), node.logFile()));
+            LiveClients clients = new LiveClients(spec, history, json).withLogs(logs).withPage(page);
+            return clients.run(new LiveRun.Plan(cluster.brokerAddresses(), choice.first(),
                     nanos, Math.toIntExact(choice.limit().toSeconds() * LiveClients.BATCHES_PER_SECOND), "storm-",
                     Math.min(nodes, REPLICAS)), storm, () -> {
                         printFaults(storm, kinds);
-                        return cluster.stopAll();
+                        return storm.stopNodes();
                     });
-            cluster.close();
-            Runtime.getRuntime().removeShutdownHook(interrupted);
-            return status;
         }
     }
 
-    /** Mounts the small disk for the fault {@code full-disk}. */
-    private StormPlan withDisk(StormCluster cluster, SeedChoice choice, Set<StormFault> kinds, StormPlan plan) {
+    private ProcessCluster buildCluster(List<String> settings) {
+        Topology topology = Topology.combined(nodes);
+        var seedlog = NodeImplementation.seedlog("Seedlog", NodeJvm.ofThisProcess(Main.class).command());
+        ProcessCluster.Builder builder = ClusterDriver.processes(requireNonNull(folder), seedlog)
+                .topology(topology).behindProxy().timeout(STARTUP_TIMEOUT)
+                .config("default.replication.factor", String.valueOf(topology.defaultReplicationFactor()))
+                .config("min.insync.replicas", String.valueOf(topology.defaultMinInSyncReplicas()));
+        PropertiesParser.parse(String.join("\n", settings), "--override")
+                .forEach(entry -> builder.config(entry.name(), entry.value()));
+        return builder.build();
+    }
+
+    /** Makes an invalid override a usage error instead of a startup failure. */
+    private static void validate(Map<String, String> settings) {
+        NodeConfig.of(Config.of(settings.entrySet().stream()
+                .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue(), "--override")).toList()));
+    }
+
+    /** Mounts the small disk for the {@code full-disk} fault. If mounting fails, removes that fault from the set. */
+    private @Nullable SmallDisk mountDisk(ProcessNode node, SeedChoice choice, Set<StormFault> kinds) {
         if (kinds.contains(StormFault.FULL_DISK)) {
             try {
-                cluster.giveSmallDisk(nodes, Math.max(MIN_DISK_BYTES,
+                return SmallDisk.mount(node.dataDirectory(), Math.max(MIN_DISK_BYTES,
                         requireNonNull(choice.limit()).toSeconds() * DISK_BYTES_PER_SECOND));
             } catch (IOException e) {
                 kinds.remove(StormFault.FULL_DISK);
                 spec.commandLine().getOut().println("full-disk is disabled: failed to mount a tmpfs ("
                         + e.getMessage() + ")");
-                return StormPlan.generate(choice.first(), nodes, choice.limit().toNanos(), kinds, nodes);
             }
         }
-        return plan;
+        return null;
     }
 
     private void printFaults(Storm storm, Set<StormFault> kinds) {

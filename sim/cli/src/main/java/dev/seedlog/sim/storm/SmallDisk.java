@@ -3,17 +3,20 @@ package dev.seedlog.sim.storm;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A small in-memory file system that can be filled up without affecting other file systems. */
-final class SmallDisk implements Closeable {
+public final class SmallDisk implements Closeable {
 
     private static final int MEBIBYTE = 1 << 20;
     private static final long PATIENCE_SECONDS = 10;
 
     private final Path at;
+    private final AtomicBoolean isMounted = new AtomicBoolean(true);
 
     private SmallDisk(Path at) {
         this.at = at;
@@ -24,22 +27,26 @@ final class SmallDisk implements Closeable {
      *
      * @throws IOException if mounting is not permitted
      */
-    static SmallDisk mount(Path at, long sizeBytes) throws IOException {
+    public static SmallDisk mount(Path at, long sizeBytes) throws IOException {
         Files.createDirectories(at);
         run("mount", "-t", "tmpfs", "-o", "size=" + sizeBytes, "tmpfs", at.toString());
-        return new SmallDisk(at);
+        SmallDisk disk = new SmallDisk(at);
+        Runtime.getRuntime().addShutdownHook(new Thread(disk::close, "unmount"));
+        return disk;
     }
 
     private Path filler() {
         return at.resolve("filler");
     }
 
-    void fill() throws IOException {
+    void fill() {
         try (OutputStream out = Files.newOutputStream(filler())) {
             byte[] block = new byte[MEBIBYTE];
             for (int size = block.length; size > 0;) {
                 size = tryWrite(out, block, size) ? size : size / 2;
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -53,14 +60,24 @@ final class SmallDisk implements Closeable {
     }
 
     /** Frees the space again. */
-    void free() throws IOException {
-        Files.deleteIfExists(filler());
+    void free() {
+        try {
+            Files.deleteIfExists(filler());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Unmounts it, with everything on it. */
+    /** Unmounts the file system and discards its files. This also happens when the JVM shuts down. */
     @Override
-    public void close() throws IOException {
-        run("umount", "-l", at.toString());
+    public void close() {
+        try {
+            if (isMounted.getAndSet(false)) {
+                run("umount", "-l", at.toString());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to unmount " + at, e);
+        }
     }
 
     private static void run(String... command) throws IOException {

@@ -6,27 +6,38 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.node.Topology;
+import dev.seedlog.sim.driver.ClusterFailure;
+import dev.seedlog.sim.driver.ProcessCluster;
+import dev.seedlog.sim.driver.ProcessNode;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Injects planned faults into a real cluster of local processes. A fault is skipped if another fault makes it
  * impossible.
+ *
+ * <p>Faults are scheduled on the workload's event loop, which must not block. Process and disk operations therefore run
+ * in order on a separate thread, and the event loop inspects the processes only while no operation is pending.
  */
-public final class Storm implements FaultInjector {
+public final class Storm implements FaultInjector, Closeable {
 
     private static final long LOOK_NANOS = 20_000_000;
     private static final long RESTART_NANOS = 500_000_000;
     private static final String BEGINS = "start-";
     private static final String ENDS = "stop-";
-    private static final int LAST_LINES = 15;
 
     /** An active fault. */
     private static final class Episode {
@@ -41,7 +52,12 @@ public final class Storm implements FaultInjector {
         }
     }
 
-    private final StormCluster cluster;
+    private final ProcessCluster cluster;
+    private final Proxy proxy;
+    private final @Nullable SmallDisk disk;
+    private final ExecutorService executor = Executors.newSingleThreadExecutor(task -> new Thread(task, "faults"));
+    /** Completes after all submitted process and disk operations, or with the first failure. */
+    private volatile CompletableFuture<Void> operations = CompletableFuture.completedFuture(null);
     private final StormPlan plan;
     private final StormLinks links;
     private final List<StormNode> nodes = new ArrayList<>();
@@ -52,13 +68,60 @@ public final class Storm implements FaultInjector {
     @LateInit
     private Recorder recorder;
 
-    public Storm(StormCluster cluster, StormPlan plan) {
+    /**
+     * Starts the proxy in front of a cluster whose nodes have not started yet.
+     *
+     * @param disk the disk to fill; null if the plan has no full-disk fault
+     */
+    public Storm(ProcessCluster cluster, StormPlan plan, @Nullable SmallDisk disk) throws IOException {
+        Parties parties = new Parties(cluster.nodes().size());
         this.cluster = cluster;
         this.plan = plan;
-        this.links = new StormLinks(cluster.parties(), cluster.proxy());
-        for (int node = 1; node <= cluster.parties().nodes(); node++) {
-            nodes.add(new StormNode(node));
+        this.disk = disk;
+        this.proxy = new Proxy(parties);
+        this.links = new StormLinks(parties, proxy);
+        for (ProcessNode node : cluster.nodes()) {
+            nodes.add(new StormNode(node.id()));
+            for (Topology.Listener listener : node.listeners()) {
+                proxy.door(node.id(), listener.advertised().port(), listener.bound().port());
+            }
         }
+        proxy.start();
+    }
+
+    /** Formats and starts the nodes. After startup, an unexpected exit is recorded in the history as a violation. */
+    public void startNodes() throws IOException {
+        try {
+            cluster.format();
+            cluster.nodes().forEach(ProcessNode::start);
+            cluster.nodes().forEach(ProcessNode::awaitServing);
+        } catch (ClusterFailure e) {
+            throw new IOException("failed to start the cluster\n" + e.getMessage(), e);
+        }
+        cluster.nodes().forEach(ProcessNode::allowExit);
+    }
+
+    /** Shuts down all nodes after the run, and returns a message for each node that did not stop in time. */
+    public List<String> stopNodes() {
+        operations.join();
+        cluster.nodes().forEach(ProcessNode::beginStop);
+        List<String> problems = new ArrayList<>();
+        for (ProcessNode node : cluster.nodes()) {
+            try {
+                node.awaitExit();
+            } catch (ClusterFailure e) {
+                problems.add(node + " did not stop");
+            }
+        }
+        return problems;
+    }
+
+    /** Waits for pending operations, so that the caller can close the cluster, and stops the proxy. */
+    @Override
+    public void close() {
+        operations.exceptionally(failure -> null).join();
+        executor.shutdown();
+        proxy.close();
     }
 
     /** The number of injections of each fault. Only call this after the run. */
@@ -89,16 +152,28 @@ public final class Storm implements FaultInjector {
     }
 
     private void look() {
-        cluster.check();
-        for (StormCluster.Event event = cluster.nextEvent(); event != null; event = cluster.nextEvent()) {
-            StormNode node = nodes.get(event.node() - 1);
-            if (!event.ready()) {
-                ended(node, event.status());
-            } else if (node.is(NodeState.STARTING)) {
-                node.become(NodeState.SERVING);
-            }
+        Throwable failure = proxy.failure();
+        if (failure != null) {
+            throw new IllegalStateException("the fault injection proxy failed: " + failure, failure);
+        }
+        if (operations.isDone()) {
+            operations.join();
+            nodes.forEach(this::inspect);
         }
         actions.in(LOOK_NANOS, this::look);
+    }
+
+    private void inspect(StormNode node) {
+        ProcessNode process = cluster.node(node.id());
+        if (!node.is(NodeState.DOWN) && !process.isRunning()) {
+            ended(node, process.exitStatus());
+        } else if (node.is(NodeState.STARTING) && process.isServing()) {
+            node.become(NodeState.SERVING);
+        }
+    }
+
+    private void submit(Runnable operation) {
+        operations = operations.thenRunAsync(operation, executor);
     }
 
     private void ended(StormNode node, int status) {
@@ -109,7 +184,7 @@ public final class Storm implements FaultInjector {
         if (!expected) {
             recorder.broken("node-failed", Scope.of(Subject.node("node-" + node.id())),
                     "node " + node.id() + " exited with status " + status + ": "
-                            + cluster.lastWords(node.id(), LAST_LINES));
+                            + cluster.node(node.id()).logTail());
             actions.in(RESTART_NANOS, () -> startAgain(node));
         }
     }
@@ -122,7 +197,7 @@ public final class Storm implements FaultInjector {
         hits.merge(planned.fault(), 1, Integer::sum);
         if (planned.fault().isMoment()) {
             recorder.fault(planned.fault().id(), "", "node-" + planned.node());
-            cluster.proxy().cut(whose(planned), planned.node(), planned.fault() == StormFault.RESET ? 0
+            proxy.cut(whose(planned), planned.node(), planned.fault() == StormFault.RESET ? 0
                     : 1 + planned.amount());
             return;
         }
@@ -154,8 +229,8 @@ public final class Storm implements FaultInjector {
             case FULL_DISK -> filled(node);
             case REFUSE -> refused(node);
             case HALF_OPEN -> {
-                cluster.proxy().deafen(whose(planned), node.id());
-                yield () -> cluster.proxy().endDeafness(node.id());
+                proxy.deafen(whose(planned), node.id());
+                yield () -> proxy.endDeafness(node.id());
             }
             default -> {
                 StormLinks.Rule rule = requireNonNull(links.rule(planned));
@@ -178,23 +253,23 @@ public final class Storm implements FaultInjector {
             node.become(NodeState.ENDING);
         }
         update(node);
-        cluster.kill(node.id());
+        submit(cluster.node(node.id())::kill);
     }
 
     private Runnable stopped(StormNode node) {
         node.setStopsCleanly(true);
         node.become(NodeState.ENDING);
-        cluster.stop(node.id());
+        submit(cluster.node(node.id())::beginStop);
         return () -> startAgain(node);
     }
 
     private Runnable paused(StormNode node) {
         node.setPaused(true);
-        cluster.pause(node.id());
+        submit(cluster.node(node.id())::pause);
         return () -> {
             if (node.paused()) {
                 node.setPaused(false);
-                cluster.resume(node.id());
+                submit(cluster.node(node.id())::resume);
             }
         };
     }
@@ -203,9 +278,9 @@ public final class Storm implements FaultInjector {
     private Runnable filled(StormNode node) {
         node.setStopsCleanly(false);
         node.become(NodeState.ENDING);
-        cluster.fillDisk();
+        submit(requireNonNull(disk)::fill);
         return () -> {
-            cluster.freeDisk();
+            submit(requireNonNull(disk)::free);
             if (node.is(NodeState.ENDING)) {
                 kill(node);
             }
@@ -227,14 +302,14 @@ public final class Storm implements FaultInjector {
             node.become(NodeState.STARTING);
             node.setReachable(true);
             update(node);
-            cluster.startNode(node.id());
+            submit(cluster.node(node.id())::start);
         } else if (node.is(NodeState.ENDING)) {
             actions.in(LOOK_NANOS, () -> startAgain(node));
         }
     }
 
     private void update(StormNode node) {
-        cluster.proxy().refuse(node.id(), node.refuses());
+        proxy.refuse(node.id(), node.refuses());
     }
 
     private static IntPredicate whose(PlannedFault planned) {
