@@ -1,3 +1,5 @@
+package dev.seedlog.ci.cluster;
+
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ import org.apache.kafka.common.serialization.IntegerSerializer;
  * <p>The records are numbered. Each line of the output has the number of sent records, and the first number that no
  * member has accepted. The program succeeds once all records are accepted, and the group's lag is 0.
  */
-public final class MovingQueue {
+public final class ShareGroupClients {
 
     private static final String NAME = "workload-queue";
     private static final int PARTITIONS = 3;
@@ -42,7 +44,7 @@ public final class MovingQueue {
 
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> exit(failure));
-        MovingQueue queue = new MovingQueue();
+        ShareGroupClients queue = new ShareGroupClients();
         try (Reader file = Files.newBufferedReader(Path.of(arguments[1]))) {
             queue.settings.load(file);
         }
