@@ -25,6 +25,7 @@ public final class SimNode {
     @LateInit
     private ProcessShards shards;
     private int incarnation;
+    private long earlierTurns;
     private boolean isStopRequested;
 
     /** A node that is not started yet. {@code probes} returns the probes of its program. */
@@ -92,6 +93,7 @@ public final class SimNode {
         }
         machine.powerOn();
         incarnation++;
+        earlierTurns = turns();
         isStopRequested = false;
         process = new SimProcess(context, machine, name, index, incarnation, shardCount,
                 program.hasControlLoop());
@@ -236,9 +238,9 @@ public final class SimNode {
         return process == null ? null : process.fatalReason();
     }
 
-    /** The number of turns of all shards since the start. */
+    /** The number of turns of all event loops in all incarnations. */
     public long turns() {
-        return process == null ? 0 : process.turns();
+        return process == null ? 0 : earlierTurns + process.turns();
     }
 
     SimHost machine() {

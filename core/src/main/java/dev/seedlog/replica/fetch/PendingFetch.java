@@ -210,7 +210,8 @@ public final class PendingFetch implements Waiter {
             urgent |= other.newest().isUrgent();
             sizeBytes += other.newest().sizeBytes();
         }
-        return urgent || sizeBytes >= limits.minBytes();
+        // As in Kafka, a fetch with min_bytes=0 still returns the records that are on disk.
+        return urgent || sizeBytes >= limits.minBytes() && (sizeBytes > 0 || coldWaitMs(own) == 0);
     }
 
     private int coldWaitMs(ShardFetchResult own) {

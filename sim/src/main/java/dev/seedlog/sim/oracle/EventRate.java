@@ -112,12 +112,9 @@ public final class EventRate {
         }
     }
 
-    /**
-     * A process's event loop iterations per second since the last check. The counter resets when the process restarts.
-     */
+    /** A node's event loop iterations per second since the last check. */
     private long turnRate(SimNode node) {
-        long before = turns.getOrDefault(node, 0L);
-        return perSecond(node.turns() < before ? node.turns() : node.turns() - before);
+        return perSecond(node.turns() - turns.getOrDefault(node, 0L));
     }
 
     private static long perSecond(long count) {

@@ -40,6 +40,8 @@ class SimulatedClusterTest {
                 .topic("orders", 1, 1)
                 .start();
         Scenario.on(cluster).commit("readers", "orders-0", 5).expectAcked();
+        // The oracle reads committed records shortly after the commit.
+        cluster.runFor(Duration.ofSeconds(1));
         return cluster;
     }
 

@@ -103,7 +103,7 @@ class BadStoreTest {
             SimulatedNode leader = t.produce(15).awaitLocalStart(10).leader();
             String target = leader.logDirs().get(leader.server().directoryOf(PARTITION).startsWith("/data/a") ? 1 : 0);
             assertTrue(t.cluster.call(PlacementCalls.moveToDirectory(PARTITION, target)).isOk());
-            t.cluster.awaitUntil(() -> leader.server().directoryOf(PARTITION).startsWith(target));
+            t.cluster.awaitUntil(() -> (target + "/" + PARTITION).equals(leader.server().directoryOf(PARTITION)));
 
             leader.config("seedlog.remote.storage.url", "s3://bucket/typo").restart().awaitServing();
 

@@ -113,7 +113,7 @@ class ColdFetchTest extends SingleNodeTest {
         for (int i = 1; i <= 200; i++) {
             DataPath.produce(client, "t", 0, DataPath.bytes(Batches.at(DataPath.NOW + i).records(1, 1_000)));
         }
-        restartWith("seedlog.scrub.bytes.per.second", "0");
+        restartWith("seedlog.scrub.bytes.per.second", "0", "log.retention.ms", "-1");
         List<Runnable> lookups = List.of(
                 () -> assertEquals(100, DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 100)).get(0)),
                 () -> assertEquals(102, DataPath.listOffset(client, 7, "t", DataPath.NOW + 100).offset()),
