@@ -273,6 +273,9 @@ final class BrokerRole {
     void report(MetricReport report) {
         NodeMetrics.reportCordons(directories, report);
         node.admission().report(report);
+        if (serving != null) {
+            serving.report(report);
+        }
         if (stalls != null) {
             stalls.report(report);
         }

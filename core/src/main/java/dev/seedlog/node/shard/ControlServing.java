@@ -6,9 +6,11 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.metrics.MemoryPoolMetrics;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
@@ -32,6 +34,8 @@ public final class ControlServing {
     private final ApiTable localApis = new ApiTable();
     private final TurnBudget turns;
     private final AuditLog audit;
+    private final MemoryBudget memory;
+    private final RequestFailures failures;
     private final CrossShardRequests requests;
 
     /** @param service creates the service with the handlers */
@@ -42,8 +46,8 @@ public final class ControlServing {
         audit = new AuditLog(env.clock(), env.timers());
         service.apply(turns, audit).register(localApis);
 
-        MemoryBudget memory = MemoryBudgets.ofControlLoop(env);
-        RequestFailures failures = new RequestFailures(env.clock(), env.probes());
+        memory = MemoryBudgets.ofControlLoop(env, config);
+        failures = new RequestFailures(env.clock(), env.probes());
         Authorizer authorizer = StandardAuthorizer.of(config, metadata, audit, env.probes(), memory);
         ApiTable ungated = new ApiTable();
         RequestStage gated =
@@ -66,6 +70,12 @@ public final class ControlServing {
     public void endTurn() {
         turns.endTurn();
         requests.endTurn();
+    }
+
+    public void report(MetricReport report) {
+        turns.report(report);
+        failures.report(report);
+        MemoryPoolMetrics.reportUsage(report, memory);
     }
 
     public void close() {

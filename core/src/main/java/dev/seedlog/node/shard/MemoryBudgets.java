@@ -26,8 +26,7 @@ public final class MemoryBudgets {
     private MemoryBudgets() {
     }
 
-    /** The budget for the clients of one shard of a broker. */
-    static MemoryBudget ofBrokerShard(ShardEnv env, NodeConfig node) {
+    private static long bytesOfShard(ShardEnv env, NodeConfig node) {
         int shards = env.shards().count();
         long limitBytes = HeapBudget.maxClientBytes(env.shards().memoryBytes()) / shards;
         // queued.max.request.bytes is divided evenly among the shards.
@@ -37,19 +36,25 @@ public final class MemoryBudgets {
             limitBytes = Math.min(limitBytes,
                     Math.max(configuredBytes / shards, ConnectionManager.minBudgetBytes(frameBytes)));
         }
+        return limitBytes;
+    }
+
+    /** The budget for the clients of one shard of a broker. */
+    static MemoryBudget ofBrokerShard(ShardEnv env, NodeConfig node) {
+        long limitBytes = bytesOfShard(env, node);
         if (env.shards().self() == 0) {
             LOG.info("Memory budget for clients: {} bytes on each of {} shard(s); requests of up to {} bytes",
-                    limitBytes, shards,
-                    Math.min(frameBytes,
+                    limitBytes, env.shards().count(),
+                    Math.min(node.config().getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES),
                             ConnectionManager.maxFrameBytes(new HeapReservation(env.shards()).maxBytes())));
         }
         return new MemoryBudget(limitBytes, env.timers(), env.probes());
     }
 
     /** The budget for requests that shards have forwarded to the control loop. The shards also charge for them. */
-    static MemoryBudget ofControlLoop(ShardEnv env) {
-        long limitBytes = HeapBudget.maxClientBytes(env.shards().memoryBytes())
-                / Math.max(CONTROL_LOOP_PART, env.shards().count());
+    static MemoryBudget ofControlLoop(ShardEnv env, NodeConfig node) {
+        long limitBytes = Math.min(bytesOfShard(env, node),
+                HeapBudget.maxClientBytes(env.shards().memoryBytes()) / CONTROL_LOOP_PART);
         MemoryBudget budget = new MemoryBudget(limitBytes, env.timers(), env.probes());
         new UnusedHeap(budget, env.shards(), env.timers());
         return budget;

@@ -143,6 +143,11 @@ public final class MemoryBudget {
         return limitBytes / REQUEST_PART;
     }
 
+    /** Counts a client that was disconnected because its responses did not fit. */
+    void countEviction() {
+        evictions++;
+    }
+
     /** The number of accounts that were evicted. */
     public long evictions() {
         return evictions;

@@ -13,11 +13,13 @@ public final class ResponseBacklog {
     /** Responses up to this size are always accepted. The charges of their requests limit their number. */
     private static final int SMALL_BYTES = 4 * 1024;
 
+    private final MemoryBudget budget;
     private final long maxBytes;
     private long bytes;
 
     /** Creates an empty backlog that may take half as much as a budget. */
     public ResponseBacklog(MemoryBudget budget) {
+        this.budget = budget;
         this.maxBytes = budget.limitBytes() / 2;
     }
 
@@ -29,6 +31,7 @@ public final class ResponseBacklog {
     public boolean tryAdd(@Nullable WireMessage response, short version) {
         long responseBytes = ResponseMemory.of(response, version, maxBytes);
         if (responseBytes > SMALL_BYTES && bytes > maxBytes) {
+            budget.countEviction();
             return false;
         }
         bytes += responseBytes;

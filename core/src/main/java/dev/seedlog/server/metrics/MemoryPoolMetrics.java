@@ -40,13 +40,17 @@ public final class MemoryPoolMetrics {
     /** Reports the memory. The share of time without memory is that of the last minute, averaged over the shards. */
     public void report(MetricReport report, MemoryBudget budget, long requestBytes) {
         report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolUsedByRequests"), requestBytes);
-        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolUsed"), budget.usedBytes());
+        reportUsage(report, budget);
         report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolAvailable"),
                 Math.max(0, budget.limitBytes() - budget.usedBytes()));
-        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolEvictions"), budget.evictions());
         MetricName bean = MetricName.attribute("kafka.server", "socket-server-metrics", "");
         report.average(bean.named("MemoryPoolAvgDepletedPercent"), depletedNanos.perSecond() / NANOS_PER_SECOND, 1);
         report.gauge(bean.named("MemoryPoolDepletedTimeTotal"), depletedNanos.count() / NANOS_PER_MS,
                 MetricValue.Merge.SUM);
+    }
+
+    public static void reportUsage(MetricReport report, MemoryBudget budget) {
+        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolUsed"), budget.usedBytes());
+        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolEvictions"), budget.evictions());
     }
 }

@@ -27,7 +27,8 @@ import org.agrona.UnsafeApi;
  */
 public final class RetainedMemory {
     private static final Pattern OUTSIDE = Pattern.compile("dev.seedlog.(specs\\..*|sim\\.(oracle|report)\\..*"
-            + "|sim.driver.Wire.*|simworld.(SimDisk|SimFile|SimDirectory|SimObjectStore|TurnJournal))");
+            + "|sim.driver.Wire.*|simworld.disk.(SimDisk|SimFile|SimDirectory|TurnJournal)"
+            + "|simworld.store.SimObjectStore)");
     private static final int HEADER_BYTES = 12;
     private static final int ARRAY_HEADER_BYTES = 16;
     private static final int SHOWN_HOLDERS = 8;
