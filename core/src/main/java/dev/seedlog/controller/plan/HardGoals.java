@@ -99,11 +99,15 @@ final class HardGoals {
         }
     }
 
-    /** Prefers a replica that is out of sync, must leave, shares its rack, or is on a closed or loaded broker. */
+    /**
+     * Prefers a replica that is out of sync, must leave, shares its rack, is not the preferred leader, or is on a
+     * closed or loaded broker, in that order.
+     */
     private static BrokerModel mostDispensable(PartitionModel partition) {
         return Collections.max(partition.replicas(),
                 Comparator.<BrokerModel, Boolean>comparing(broker -> !partition.image().isr().containsInt(broker.id()))
                         .thenComparing(BrokerModel::isEmptied).thenComparingInt(partition::replicasInRackOf)
+                        .thenComparing(broker -> broker.id() != partition.image().preferredLeader())
                         .thenComparing(broker -> !broker.isOpen()).thenComparing(ClusterModel.byLoad(partition)));
     }
 

@@ -11,6 +11,7 @@ import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.wire.IntList;
 import java.lang.management.ManagementFactory;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -166,6 +167,14 @@ class PlannerTest {
         assertEquals(Obstacle.Cause.LOSES_RACK,
                 cluster.broker(2, "b", Availability.LEAVING, ANY_SIZE).plan().obstacles().get(0).cause());
         assertEquals(List.of(0, 1), cluster.broker(2, "b", Availability.LOST, ANY_SIZE).plan().moves().get(0).to());
+    }
+
+    @Test
+    void aLowerReplicationFactorKeepsThePreferredLeaders() {
+        PlannedCluster cluster = new PlannedCluster().brokers(3, 1).topic(6, any -> MIB, any -> IntList.of(0, 1, 2))
+                .goals(new Goals(Goals.Scope.NOTHING, Map.of(id(0, 0).topicId(), 2), Map.of()));
+
+        assertEquals(Collections.nCopies(6, 0), cluster.plan().moves().stream().map(move -> move.to().get(0)).toList());
     }
 
     @Test
