@@ -75,4 +75,12 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
         return target.stream().filter(isr::contains).count() >= Math.max(1, required)
                 && target.stream().filter(adding::containsInt).allMatch(isr::contains);
     }
+
+    /**
+     * The ISR size that acks=all writes need: {@code min.insync.replicas}, limited to the replication factor before any
+     * reassignment in progress. Kafka also counts the replicas being added, and so rejects writes until they catch up.
+     */
+    public int effectiveMinIsr(int minIsr) {
+        return Math.min(minIsr, Math.max(1, replicas.size() - adding.size()));
+    }
 }

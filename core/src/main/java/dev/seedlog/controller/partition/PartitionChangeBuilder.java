@@ -185,8 +185,7 @@ public final class PartitionChangeBuilder {
         if (removing.isEmpty() && adding.isEmpty()) {
             return;
         }
-        var assignment = new ReplicaAssignment(IntList.copyOf(replicas), directories(), IntList.copyOf(removing),
-                IntList.copyOf(adding));
+        ReplicaAssignment assignment = newAssignment();
         if (!assignment.isReadyToComplete(isr, minIsr)) {
             return;
         }
@@ -217,7 +216,7 @@ public final class PartitionChangeBuilder {
             elr = without(elr, uncleanShutdown);
             return;
         }
-        if (isAtMinimum(isr, replicas)) {
+        if (isAtMinimum()) {
             elr = List.of();
             return;
         }
@@ -229,8 +228,13 @@ public final class PartitionChangeBuilder {
         elr = List.copyOf(candidates);
     }
 
-    private boolean isAtMinimum(List<Integer> inSync, List<Integer> all) {
-        return inSync.size() >= Math.min(minIsr, all.size());
+    private boolean isAtMinimum() {
+        return isr.size() >= newAssignment().effectiveMinIsr(minIsr);
+    }
+
+    private ReplicaAssignment newAssignment() {
+        return new ReplicaAssignment(IntList.copyOf(replicas), directories(), IntList.copyOf(removing),
+                IntList.copyOf(adding));
     }
 
     private void elect() {
@@ -248,7 +252,7 @@ public final class PartitionChangeBuilder {
             isr = List.of(chosen);
             // min.insync.replicas may have been lowered: then the ISR can commit records that the eligible replicas do
             // not have.
-            elr = isAtMinimum(isr, replicas) ? List.of() : without(elr, isr);
+            elr = isAtMinimum() ? List.of() : without(elr, isr);
         }
     }
 

@@ -48,6 +48,8 @@ final class InSyncReplicas {
     private @Nullable IntList proposed;
     /** The partition epoch of {@code committed}. */
     private int partitionEpoch;
+    /** The latest partition epoch that is known to have no eligible leader replicas, or -1. */
+    private int epochWithoutElr;
 
     /** The replicas at the start of the epoch. Changes of the committed ISR are counted. */
     InSyncReplicas(LeaderContext context, PartitionImage image, IsrMeters changes) {
@@ -57,6 +59,7 @@ final class InSyncReplicas {
         this.assignment = image.assignment();
         this.committed = image.isr();
         this.partitionEpoch = image.partitionEpoch();
+        this.epochWithoutElr = image.elr().isEmpty() ? partitionEpoch : -1;
         long now = context.nowNanos();
         for (int replica : replicas) {
             if (replica != context.brokerId()) {
@@ -80,6 +83,7 @@ final class InSyncReplicas {
         }
         replicas = image.replicas();
         assignment = image.assignment();
+        epochWithoutElr = image.elr().isEmpty() ? image.partitionEpoch() : -1;
         followers.keySet().removeIf(id -> !replicas.containsInt(id));
         for (int replica : replicas) {
             if (replica != context.brokerId()) {
@@ -153,6 +157,15 @@ final class InSyncReplicas {
     IsrStatus status(int minimum) {
         return new IsrStatus(committed.size(), replicas.size() - assignment.adding().size(), minimum,
                 assignment.isChanging());
+    }
+
+    /**
+     * See {@link ReplicaAssignment#effectiveMinIsr}. A Kafka controller may have kept a replica eligible because it
+     * expects commits to stop at Kafka's higher minimum, so that minimum applies unless the ELR is known to be empty.
+     */
+    int effectiveMinIsr(int minIsr) {
+        return epochWithoutElr == partitionEpoch ? assignment.effectiveMinIsr(minIsr)
+                : Math.min(minIsr, replicas.size());
     }
 
     int replicaCount() {

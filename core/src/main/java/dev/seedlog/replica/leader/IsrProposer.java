@@ -77,7 +77,7 @@ final class IsrProposer {
      * to an AlterPartition request, because the request shows that the leader is alive and has its log.
      */
     void confirmReassignment() {
-        if (replicas().isReassignmentReady(leader.minInsyncReplicas())) {
+        if (replicas().isReassignmentReady(leader.settings().minInsyncReplicas())) {
             proposeUnchanged();
         }
     }
@@ -85,7 +85,7 @@ final class IsrProposer {
     /** A corrupt leader is about to resign, and must not confirm the removal of the replicas that can repair it. */
     private boolean wouldRemoveRepairSource() {
         return !log.corruption().isEmpty() && leader.hasIntactFollower()
-                && replicas().isReassignmentReady(leader.minInsyncReplicas());
+                && replicas().isReassignmentReady(leader.settings().minInsyncReplicas());
     }
 
     private void proposeUnchanged() {

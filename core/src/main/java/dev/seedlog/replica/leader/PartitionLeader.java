@@ -212,7 +212,7 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     int minInsyncReplicas() {
-        return Math.min(settings.minInsyncReplicas(), replicas.replicaCount());
+        return replicas.effectiveMinIsr(settings.minInsyncReplicas());
     }
 
     /** Re-appends a committed transaction marker that was lost along with the end of the log. */

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
@@ -24,6 +27,8 @@ import dev.seedlog.wire.message.OffsetCommitResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The effects of the replication settings. Each test compares the times of clusters that differ in one setting. */
 class ReplicationSettingsTest {
@@ -323,5 +328,25 @@ class ReplicationSettingsTest {
                                 .build()))
                 .build(),
                 OffsetCommitResponse::read).topics().get(0).partitions().get(0).errorCode();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SEEDLOG", "KAFKA_3_9"})
+    void aReassignmentDoesNotRaiseTheMinimumIsr(Dialect controller) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller").build()) {
+            cluster.node(3).speak(controller);
+            TopicClient topic =
+                    TopicClient.create(cluster.start(), TopicSpec.named("orders").replicas(1).minInsyncReplicas(2));
+            cluster.node(2).isolateFrom(cluster.node(1));
+            assertTrue(cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(1, 2))).isOk());
+            cluster.runFor(Duration.ofSeconds(1));
+            assertEquals(ErrorCode.NONE, topic.produce(1));
+
+            cluster.heal();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            cluster.node(2).stop();
+            cluster.runFor(Duration.ofSeconds(1));
+            assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, topic.produce(1));
+        }
     }
 }

@@ -33,7 +33,8 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
                 && !is.isIncomplete(id) && !isCorrupt.test(id, partition.partition())).toList();
         long left = complete(is).count();
-        int needed = Math.min(minIsr(partition.topic().name()), is.replicas().size());
+        int needed = Math.min(minIsr(partition.topic().name()),
+                is.replicas().size() - is.assignment().adding().size());
         if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed
                 && complete(was).allMatch(this::hasSameEpoch)) {
             throw new InvariantViolation("controller-eligible-kept", partition.partition() + ": ISR " + was.isr()
