@@ -86,7 +86,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 .map(each -> new DirectoryHistory(each.requireDirectoryId(), each.durability().earlierProcesses()))
                 .toList();
         return new BrokerRegistration(config.nodeId(), node.directories().requireClusterId(), endpoints,
-                config.config().getString(BrokerConfigKeys.BROKER_RACK), 
+                config.config().getString(BrokerConfigKeys.BROKER_RACK),
                 online.stream().map(LogDirectory::requireDirectoryId).toList(),
                 previousEpoch,
                 new Evidence(histories, DirectoryEpochTimer.epochsOf(node.directories().data()),

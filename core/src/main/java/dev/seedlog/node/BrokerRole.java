@@ -305,7 +305,7 @@ final class BrokerRole {
         ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env, quorum::image);
         AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
                 new BrokerLoggers(node.logLevels(), config.nodeId()), turns);
-        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), 
+        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(),
                 ShardServing.internalTopics(config.config()), audit);
     }
 

@@ -42,7 +42,7 @@ public final class AlterPartitionHandler {
             new SimpleControllerCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
                     (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema(),
                             call.controller().sessions(),
-                                    call.controller().supported().hasExtensions()).decide(request),
+                            call.controller().supported().hasExtensions()).decide(request),
                     rejection -> AlterPartitionResponse.ofError(rejection.error()),
                     AlterPartitionResponse::errorCode);
 

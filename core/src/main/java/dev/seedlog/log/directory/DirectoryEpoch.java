@@ -68,13 +68,13 @@ public final class DirectoryEpoch {
         try {
             writing = FileReplacement.inBackground(disk, health.directory(), LogFileNames.DIRECTORY_EPOCH, bytes,
                     failure -> {
-                if (failure != null) {
-                    health.fail(WRITING, failure);
-                } else {
-                    value++;
-                    onFlushed.run();
-                }
-            });
+                        if (failure != null) {
+                            health.fail(WRITING, failure);
+                        } else {
+                            value++;
+                            onFlushed.run();
+                        }
+                    });
         } catch (DiskException e) {
             health.fail(WRITING, e);
         }
