@@ -31,9 +31,10 @@ public interface Shards {
      * An event loop iteration in progress.
      *
      * @param iteration identifies the iteration among those of its shard
+     * @param operation distinguishes successive file operations
      * @param file the path of the file operation that the shard is waiting for, or null
      */
-    record Activity(long iteration, @Nullable String file) {
+    record Activity(long iteration, long operation, @Nullable String file) {
     }
 
     /** What another shard is doing right now, or null if it is idle. Works even if that shard is blocked. */

@@ -205,7 +205,8 @@ public final class LogCopy {
     }
 
     private int append(int segment, int position) {
-        BatchCursor cursor = chunks.load(log.state().segments.get(segment), position);
+        BatchCursor cursor =
+                log.lookup().withoutBlocking(() -> chunks.load(log.state().segments.get(segment), position));
         int lengthBytes = 0;
         long endOffset = copy.logEndOffset();
         while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() < log.logEndOffset()) {
@@ -222,7 +223,8 @@ public final class LogCopy {
         }
         // The CRC does not cover the base offset. A corrupt base offset would make the next lookup skip uncopied
         // batches.
-        if (endOffset > baseOffsetAt(segment, position + lengthBytes)) {
+        int endPosition = position + lengthBytes;
+        if (endOffset > log.lookup().withoutBlocking(() -> baseOffsetAt(segment, endPosition))) {
             throw new CorruptFileException(log.directory(), "the batches around offset " + endOffset + " overlap");
         }
         RecordBatch last = cursor.batch();

@@ -181,7 +181,10 @@ class ReplicatedLeaderTest {
         fetched(2, 0);
         fixture.proposals.remove(0).response().rejected(ErrorCode.INELIGIBLE_REPLICA);
         fetched(2, 0);
-        assertEquals(List.of(1, 2), proposed(), "the next fetch causes a new proposal");
+        assertEquals(List.of(), fixture.proposals);
+        fixture.passMillis(1_000);
+        fetched(2, 0);
+        assertEquals(List.of(1, 2), proposed(), "a fetch after the backoff causes a new proposal");
     }
 
     @Test

@@ -16,7 +16,15 @@ record NodeServices(DiskQueues lanes, OpenFiles openFiles, NetworkServices netwo
     /** Stops the threads after their tasks, up to the timeout, and closes all files. */
     void stop(long timeoutMs) {
         lanes.stop(timeoutMs);
-        openFiles.closeAll();
+        // Closing a file waits for any thread that a frozen disk has blocked in that file.
+        Thread closer = new Thread(openFiles::closeAll, "close-files");
+        closer.setDaemon(true);
+        closer.start();
+        try {
+            closer.join(timeoutMs);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         network.stop();
     }
 }

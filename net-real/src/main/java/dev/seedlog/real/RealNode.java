@@ -6,6 +6,7 @@ import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.Shards;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.real.base.Parking;
 import dev.seedlog.real.disk.DiskQueues;
@@ -215,10 +216,15 @@ public final class RealNode implements AutoCloseable {
         return null;
     }
 
-    /** Whether the node is responsive, meaning that no shard's current turn exceeds this duration. Thread-safe. */
+    /**
+     * Whether no event loop is stuck in a turn that exceeds this duration. A wait for a disk does not count, because a
+     * restart would not help. Thread-safe.
+     */
     public boolean isAlive(long longestTurnMs) {
         for (ShardLoop loop : loops) {
-            if (loop.turnNanos() > TimeUnit.MILLISECONDS.toNanos(longestTurnMs)) {
+            Shards.Activity activity = loop.activity();
+            if (activity != null && activity.file() == null
+                    && loop.turnNanos() > TimeUnit.MILLISECONDS.toNanos(longestTurnMs)) {
                 return false;
             }
         }

@@ -173,7 +173,7 @@ final class ShardLoop {
     /** See {@link Shards#activityOf}; from any thread. */
     Shards.@Nullable Activity activity() {
         long since = awakeSince.get();
-        return since == ASLEEP ? null : new Shards.Activity(since, fileInUse.path());
+        return since == ASLEEP ? null : new Shards.Activity(since, fileInUse.operations(), fileInUse.path());
     }
 
     /** The program has shut down. The current turn is the last. */

@@ -199,7 +199,7 @@ final class SimShard implements NodeControl {
     }
 
     private Shards.@Nullable Activity activity() {
-        return inTurn ? new Shards.Activity(turnVersion, disk.stalledOn()) : null;
+        return inTurn ? new Shards.Activity(turnVersion, 0, disk.stalledOn()) : null;
     }
 
     private boolean leavesNothing() {

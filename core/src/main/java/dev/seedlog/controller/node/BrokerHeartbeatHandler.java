@@ -28,6 +28,7 @@ import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -35,7 +36,8 @@ import java.util.function.IntPredicate;
  * completes its controlled shutdown. A heartbeat that changes nothing gets an immediate response.
  *
  * <p>A broker that reports a stalled shard leaves every ISR that has enough healthy replicas without it. After its
- * session timeout the broker asks to be fenced, which happens only if another broker is healthy.
+ * session timeout the broker asks to be fenced, which happens unless stalled brokers outnumber healthy
+ * brokers, or fencing would cause an unclean election.
  */
 public final class BrokerHeartbeatHandler {
 
@@ -87,10 +89,12 @@ public final class BrokerHeartbeatHandler {
         boolean caughtUp = request.currentMetadataOffset() >= registrationOffset;
         ShardStallField stall = ShardStallField.in(request);
         session.recordStall(stall != null, at.nowNanos());
-        IntPredicate isHealthy = id -> image.cluster().isActive(id)
-                && sessions.isHealthySince(id, at.nowNanos() - Nanos.ofMillis(STALL_WINDOW_MS));
-        boolean wantsFence = request.wantFence() && (stall == null || broker.fenced()
-                || image.cluster().brokers().keySet().stream().anyMatch(isHealthy::test));
+        // The window grows with the stall, so that it eventually exceeds any heartbeat interval.
+        long windowNanos = Nanos.ofMillis(Math.max(STALL_WINDOW_MS, stall == null ? 0 : stall.durationMs() / 2));
+        IntPredicate isHealthy =
+                id -> image.cluster().isActive(id) && sessions.isHealthySince(id, at.nowNanos() - windowNanos);
+        boolean wantsFence =
+                request.wantFence() && (stall == null || broker.fenced() || mayFenceStalled(broker.id(), isHealthy));
         BrokerState next = next(current, request, wantsFence, broker, session, caughtUp);
         List<Uuid> lost = lostDirectories(request, broker);
         if (next == BrokerState.UNFENCED && current != next && !lost.isEmpty()) {
@@ -145,6 +149,13 @@ public final class BrokerHeartbeatHandler {
         }
         session.changedBefore(at.nextOffset() + records.size());
         return records;
+    }
+
+    private boolean mayFenceStalled(int broker, IntPredicate isHealthy) {
+        Set<Integer> brokers = image.cluster().brokers().keySet();
+        return brokers.stream().filter(isHealthy::test).count() >= brokers.stream()
+                .filter(id -> image.cluster().isActive(id) && sessions.isStalled(id)).count()
+                && !changes.causesUncleanElection(broker);
     }
 
     private static BrokerState state(BrokerImage broker, BrokerSession session) {

@@ -75,6 +75,12 @@ public final class LeadershipChanges {
         return false;
     }
 
+    /** Whether fencing a broker would elect a leader that may be missing acknowledged records. */
+    public boolean causesUncleanElection(int broker) {
+        return brokerGone(broker).stream()
+                .anyMatch(record -> ((PartitionChangeRecord) record.value()).leaderRecoveryState() == RECOVERING);
+    }
+
     /** Removes a stalled broker from each ISR that has {@code min.insync.replicas} healthy members without it. */
     public List<MetadataRecord> brokerStalled(int broker, IntPredicate isHealthy) {
         List<MetadataRecord> records = new ArrayList<>();

@@ -195,16 +195,22 @@ public final class DurabilityMarker {
         boolean wasWriting = writing != null && !writing.isComplete();
         abandon();
         kept = DurabilityRecord.NONE;
-        try {
-            // An empty file still shows that Seedlog has used the directory.
-            SmallFiles.emptyIfExists(disk, path());
-        } catch (DiskException e) {
-            LOGGER.error("Failed to empty {} after a flush failure; empty this file before restarting the node", path(),
-                    e);
-        }
+        invalidate(disk, directory);
         if (wasWriting) {
             // Startup is waiting for the abandoned write.
             onWritten.onDone(new DiskException(DiskException.Kind.IO_ERROR, path(), "the directory is offline", null));
+        }
+    }
+
+    /** Empties a directory's marker. Any shard whose flush has failed calls this before it does anything else. */
+    static void invalidate(Disk disk, String directory) {
+        String path = directory + "/" + LogFileNames.DURABILITY;
+        try {
+            // An empty file still shows that Seedlog has used the directory.
+            SmallFiles.emptyIfExists(disk, path);
+        } catch (DiskException e) {
+            LOGGER.error("Failed to empty {} after a flush failure; empty this file before restarting the node", path,
+                    e);
         }
     }
 

@@ -49,6 +49,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     private final SortedMap<TopicPartition, Long> cleaned;
     /** The partition directory names found when the log directory was opened. */
     private final SortedMap<TopicPartition, String> names;
+    private @Nullable LogDirectoryOffline reportedByOwner;
     private boolean closing;
     private @Nullable Runnable onClosed;
 
@@ -72,7 +73,13 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
         this.unloaded = new TreeMap<>(found.hints());
         this.cleaned = new TreeMap<>(found.cleanedUpTo());
         this.names = found.names();
-        this.health = new DirectoryHealth(path, reason -> onOffline(listener, reason), owner::failed);
+        this.health = new DirectoryHealth(path, reason -> onOffline(listener, reason), reason -> {
+            if (reason != reportedByOwner) {
+                // The process may be killed before the owner receives the message.
+                DurabilityMarker.invalidate(env.disk(), path);
+            }
+            owner.failed(reason);
+        });
         this.context = new LogContext(env, health, this, limits);
         this.deleter = new LogDeleter(context, () -> !closing && health.isOnline(), this::forget);
         this.reportTimer = env.timers().create("log offset report", this::reportInTime);
@@ -88,6 +95,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
 
     /** The owner has reported that the directory is offline. */
     public void wentOffline(LogDirectoryOffline reason) {
+        reportedByOwner = reason;
         health.wentOffline(reason);
     }
 

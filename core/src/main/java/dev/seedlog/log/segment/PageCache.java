@@ -65,7 +65,7 @@ public final class PageCache {
         return new Arrival(clock.nanoTime(), nodeBytes());
     }
 
-    /** The fraction of its expected lifetime that data has spent in the cache. From 1 on, the data counts as evicted. */
+    /** The fraction of its expected lifetime that data has spent in the cache. From 1 on, it counts as evicted. */
     public double ageOf(Arrival arrival) {
         return Math.max((double) (clock.nanoTime() - arrival.nanos) / LIFETIME_NANOS,
                 (double) (nodeBytes() - arrival.nodeBytes) / capacityBytes);

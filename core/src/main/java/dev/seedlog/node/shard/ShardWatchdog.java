@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Detects stalled shards from the control loop, by sampling what each shard is doing twice per second.
  *
- * <p>A shard is stalled if one event loop iteration has been waiting for the same file for 1.5 seconds, or has lasted
+ * <p>A shard is stalled if one file operation has taken 1.5 seconds, or if one event loop iteration has lasted
  * for the session timeout for any reason. An overloaded shard is not stalled, because it keeps completing iterations.
  * Durations are counted in samples rather than read from the clock, so a pause of the entire process, such as a garbage
  * collection, is not mistaken for a stall either.

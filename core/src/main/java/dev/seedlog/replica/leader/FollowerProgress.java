@@ -1,6 +1,8 @@
 package dev.seedlog.replica.leader;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.log.CorruptRanges;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ final class FollowerProgress {
 
     /** The follower has not fetched in this epoch. */
     static final long UNKNOWN = -1;
+    private static final long INELIGIBLE_BACKOFF_NANOS = Nanos.ofSeconds(1);
 
     private final int brokerId;
     private boolean hasFetched;
@@ -24,6 +27,8 @@ final class FollowerProgress {
     private long lastFetchNanos;
     private boolean everCaughtUp;
     private long caughtUpNanos;
+    /** When the controller last rejected this follower as an ISR member. */
+    private OptionalLong ineligibleNanos = OptionalLong.empty();
     private boolean hitCorruption;
     private long hitCorruptionNanos;
     private @Nullable String lowSpaceDirectory;
@@ -65,6 +70,15 @@ final class FollowerProgress {
     void assumeCaughtUp(long nowNanos) {
         everCaughtUp = true;
         caughtUpNanos = nowNanos;
+    }
+
+    void onIneligible(long nowNanos) {
+        ineligibleNanos = OptionalLong.of(nowNanos);
+    }
+
+    /** Whether it is too early to propose this follower again. */
+    boolean isBackingOff(long nowNanos) {
+        return ineligibleNanos.isPresent() && nowNanos - ineligibleNanos.getAsLong() < INELIGIBLE_BACKOFF_NANOS;
     }
 
     /** Stops the high watermark from waiting for this follower until the follower has caught up again. */

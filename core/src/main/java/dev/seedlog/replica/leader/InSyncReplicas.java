@@ -120,6 +120,15 @@ final class InSyncReplicas {
         proposed = null;
     }
 
+    /** The controller has rejected the proposal's new member, for example because its broker has a stalled shard. */
+    void onIneligible() {
+        for (FollowerProgress follower : followers.values()) {
+            if (isInMaximal(follower.brokerId()) && !isCommitted(follower.brokerId())) {
+                follower.onIneligible(context.nowNanos());
+            }
+        }
+    }
+
     /** Drops the proposal, because the controller did not attempt it. */
     void withdraw() {
         proposed = null;
@@ -263,7 +272,7 @@ final class InSyncReplicas {
 
     private boolean mayJoin(FollowerProgress follower) {
         int id = follower.brokerId();
-        return follower.hasFetched() && context.brokers().isActive(id)
+        return follower.hasFetched() && !follower.isBackingOff(context.nowNanos()) && context.brokers().isActive(id)
                 && (follower.brokerEpoch() == FollowerProgress.UNKNOWN
                         || follower.brokerEpoch() == context.brokers().epoch(id));
     }

@@ -132,6 +132,9 @@ final class IsrProposer {
             }
             switch (error) {
                 case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> {
+                    if (error == ErrorCode.INELIGIBLE_REPLICA) {
+                        replicas().onIneligible();
+                    }
                     replicas().withdraw();
                     leader.noteIfMoved();
                     checkLeadership();

@@ -39,7 +39,7 @@ public record ApiDefinition<Q extends WireMessage>(Api api, short lowestVersion,
         return owner instanceof RequestOwner.OnControlLoop<Q> first && first.isForwarded();
     }
 
-    /** Whether every shard has a handler, and not only the first. */
+    /** Whether every shard has a handler. Otherwise, only the control loop has a handler. */
     public boolean isOnEveryShard() {
         return !(owner instanceof RequestOwner.OnControlLoop);
     }

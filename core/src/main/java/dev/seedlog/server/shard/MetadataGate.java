@@ -2,6 +2,7 @@ package dev.seedlog.server.shard;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
 /**
@@ -19,7 +20,7 @@ public final class MetadataGate {
     private boolean open;
 
     /** An action that waits until all shards have applied a change. */
-    private record Held(long change, Runnable then) {
+    private record Held(long change, BooleanSupplier isAbandoned, Runnable then) {
     }
 
     /** Creates the gate on the control loop. */
@@ -41,6 +42,7 @@ public final class MetadataGate {
     /** Stops waiting for the other shards, which are stalled, unless they have missed the removal of a topic. */
     public void waitOnlyFor(List<Integer> healthyShards) {
         isHealthy = healthyShards::contains;
+        held.removeIf(each -> each.isAbandoned.getAsBoolean());
         passHeld();
     }
 
@@ -61,8 +63,8 @@ public final class MetadataGate {
     }
 
     /** Runs an action when all shards have applied the current metadata, which may be immediately. */
-    public void pass(Runnable then) {
-        held.add(new Held(shown, then));
+    public void pass(BooleanSupplier isAbandoned, Runnable then) {
+        held.add(new Held(shown, isAbandoned, then));
         passHeld();
     }
 

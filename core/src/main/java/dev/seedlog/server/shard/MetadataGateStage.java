@@ -47,7 +47,7 @@ public final class MetadataGateStage implements RequestStage {
                 if (gate.isClosed() && !waiting.tryAdd(response, context.version())) {
                     onDisconnect(CloseReason.OVER_LIMIT);
                 } else {
-                    gate.pass(() -> context.resume(() -> context.respond(response)));
+                    gate.pass(context::abandoned, () -> context.resume(() -> context.respond(response)));
                 }
             }
 

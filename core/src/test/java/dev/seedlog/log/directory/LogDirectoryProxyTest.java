@@ -9,6 +9,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
@@ -22,6 +23,8 @@ import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.DirectoryLimits;
@@ -40,6 +43,7 @@ class LogDirectoryProxyTest {
     private final LogWorld world = LogWorld.on(disk);
     private final List<LogDirectoryOffline> offline = new ArrayList<>();
     private LogDirectoryProxy share;
+    private boolean isOwnerListening = true;
 
     @BeforeEach
     void start() {
@@ -154,6 +158,15 @@ class LogDirectoryProxyTest {
     }
 
     @Test
+    void invalidatesTheDurabilityMarkerWithoutWaitingForTheOwner() {
+        String marker = LogWorld.PATH + "/" + LogFileNames.DURABILITY;
+        disk.put(marker, new byte[1]);
+        isOwnerListening = false;
+        share.health().fail("flushing", new DiskException(DiskException.Kind.FLUSH_FAILED, "log", "failed", null));
+        assertEquals(0, SmallFiles.read(disk, marker).length);
+    }
+
+    @Test
     void closesTheShareOfAnOfflineDirectory() {
         withRecords();
         share.wentOffline(new LogDirectoryOffline(LogWorld.PATH, "elsewhere", null));
@@ -192,6 +205,9 @@ class LogDirectoryProxyTest {
 
         @Override
         public void failed(LogDirectoryOffline reason) {
+            if (!isOwnerListening) {
+                return;
+            }
             world.directory.health().wentOffline(reason);
         }
     }

@@ -1,5 +1,6 @@
 package dev.seedlog.real.disk;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,7 @@ public final class FileInUse {
     private static final ThreadLocal<FileInUse> OF_THREAD = ThreadLocal.withInitial(FileInUse::new);
 
     private final AtomicReference<@Nullable String> path = new AtomicReference<>();
+    private final AtomicLong operations = new AtomicLong();
 
     /** Makes this instance track the calling thread. */
     public void attach() {
@@ -19,9 +21,16 @@ public final class FileInUse {
         return path.get();
     }
 
+    /** The number of operations started so far. Thread-safe. */
+    public long operations() {
+        return operations.get();
+    }
+
     /** Called before a system call that may block. The caller must call {@link #end} afterwards. */
     static void begin(String file) {
-        OF_THREAD.get().path.lazySet(file);
+        FileInUse own = OF_THREAD.get();
+        own.operations.lazySet(own.operations.getPlain() + 1);
+        own.path.lazySet(file);
     }
 
     static void end() {

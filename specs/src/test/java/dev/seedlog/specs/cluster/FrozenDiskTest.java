@@ -16,6 +16,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -167,5 +168,19 @@ class FrozenDiskTest {
             awaitAcknowledged(unaffected, beginProduce(unaffected));
         }
         TopicClient.create(cluster, TopicSpec.named("c").replicas(1)).produceAll(1, 1);
+    }
+
+    @Test
+    void aStallCausesNoUncleanElection() {
+        start(3, 1);
+        TopicClient topic = TopicClient.create(cluster,
+                TopicSpec.named("orders").replicas(1, 2).configs(Map.of("unclean.leader.election.enable", "true")));
+        cluster.node(2).stop();
+        topic.produceAll(1, 2);
+        List.of(HEALTHY, FROZEN).forEach(cluster.node(1).disk().devices()::freeze);
+        beginProduce(topic);
+        cluster.node(2).start();
+        cluster.runFor(Duration.ofSeconds(20));
+        assertEquals(1, cluster.leaderOf("orders", 0).id());
     }
 }
