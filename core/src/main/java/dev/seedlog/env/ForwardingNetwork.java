@@ -48,7 +48,7 @@ public abstract class ForwardingNetwork implements Network {
     }
 
     @Override
-    public final void findAddresses(String host, Consumer<List<String>> found) {
+    public void findAddresses(String host, Consumer<List<String>> found) {
         network.findAddresses(host, found);
     }
 

@@ -7,6 +7,7 @@ import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shard's access to TCP. Callers must expect bytes to arrive in chunks of any size, as well as connection resets,
@@ -76,6 +77,17 @@ public interface Network {
      * called in a later event loop iteration. Messages sent before that are queued.
      */
     Connection connect(HostPort to, ConnectionHandler handler);
+
+    /**
+     * Opens a connection to one of a host's addresses, without a DNS lookup.
+     *
+     * @param to the port, and the host name that a TLS certificate must match
+     * @param address a result of {@link #findAddresses}
+     * @param tls a name that {@link #useTls} knows, or null for a plaintext connection
+     */
+    default Connection connectResolved(HostPort to, String address, @Nullable String tls, ConnectionHandler handler) {
+        return tls == null ? connect(to, handler) : connect(to, tls, handler);
+    }
 
     /**
      * Loads the keys and certificates that connections with TLS use, for all shards of this node. A later call for the

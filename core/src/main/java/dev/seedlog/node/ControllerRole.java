@@ -93,8 +93,8 @@ final class ControllerRole {
         this.clusterId = node.directories().requireClusterId();
         this.listeners = node.listeners();
         this.logLevels = node.logLevels();
-        this.watches =
-                new BrokerFailureDetector(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
+        this.watches = new BrokerFailureDetector(PeerNetwork.plain(env, config), config.nodeId(),
+                config.interBrokerListenerName(), this::onBrokerGone);
         ConnectionLimits limits = NodeListeners.limits(config, config.config());
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.counts = new ConnectionCounts(env.network(), limits,

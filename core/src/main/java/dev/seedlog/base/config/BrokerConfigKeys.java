@@ -278,6 +278,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES =
             key("share.coordinator.state.topic.segment.bytes");
     public static final ConfigKey SHARE_COORDINATOR_WRITE_TIMEOUT_MS = key("share.coordinator.write.timeout.ms");
+    public static final ConfigKey SOCKET_CONNECTION_SETUP_TIMEOUT_MS = key("socket.connection.setup.timeout.ms");
     public static final ConfigKey SOCKET_LISTEN_BACKLOG_SIZE = key("socket.listen.backlog.size");
     public static final ConfigKey SOCKET_RECEIVE_BUFFER_BYTES = key("socket.receive.buffer.bytes");
     public static final ConfigKey SOCKET_REQUEST_MAX_BYTES = key("socket.request.max.bytes");

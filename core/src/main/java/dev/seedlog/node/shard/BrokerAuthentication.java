@@ -11,6 +11,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.server.sasl.SaslListeners;
+import dev.seedlog.wire.connect.ResolvingNetwork;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslNetwork;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +38,9 @@ final class BrokerAuthentication {
         this.node = node;
         this.rejected = rejected;
         this.listeners = SaslListeners.of(node, env, metadata);
+        ShardEnv resolving = ResolvingNetwork.of(env, node.config());
         this.transport = node.interBrokerProtocol().hasTls()
-                ? TlsNetwork.of(env, node.interBrokerListenerName().orElseThrow()) : env;
+                ? TlsNetwork.of(resolving, node.interBrokerListenerName().orElseThrow()) : resolving;
         logInWith(node.sasl().brokerAuthentication());
     }
 

@@ -16,6 +16,8 @@ import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
 import dev.seedlog.raft.RaftRequest;
 import dev.seedlog.raft.RaftResponse;
+import dev.seedlog.raft.Voter;
+import dev.seedlog.raft.VoterSet;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -66,6 +68,7 @@ final class QuorumPeers {
     private final ConnectionMeter connections;
     /** The history check for the current kernel, or null while no kernel is running. */
     private @Nullable HistoryCheck history;
+    private VoterSet resolvedVoters = VoterSet.EMPTY;
 
     /** @param guard runs each response handler and handles its failures, since a handler may read the log */
     QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,
@@ -85,6 +88,20 @@ final class QuorumPeers {
     /** Releases the buffers of the responses received during this event loop iteration. */
     void releaseFrames() {
         frames.endTurn();
+    }
+
+    /** Resolves the voters' names when the voter set changes, so that elections also work during a DNS outage. */
+    void resolveInAdvance(VoterSet voters) {
+        if (voters.equals(resolvedVoters)) {
+            return;
+        }
+        resolvedVoters = voters;
+        for (Voter voter : voters.voters()) {
+            HostPort address = voter.endpoints().addressOf(settings.listener());
+            if (address != null) {
+                env.network().findAddresses(address.host(), found -> {});
+            }
+        }
     }
 
     /** Starts accepting requests from a newly created kernel. */

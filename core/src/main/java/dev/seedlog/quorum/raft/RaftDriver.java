@@ -310,6 +310,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             }
             // Repeat if a commit listener appended more records.
         } while (state == State.RUNNING && directory.health().isOnline() && requireEffects().wantsFlush());
+        peers.resolveInAdvance(voters());
         peers.releaseFrames();
     }
 

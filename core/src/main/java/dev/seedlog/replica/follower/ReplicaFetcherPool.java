@@ -62,6 +62,8 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     @Override
     public void brokerAt(int brokerId, HostPort address) {
         addresses.put(brokerId, address);
+        // Resolve the name in advance, in case the broker becomes a leader during a DNS outage.
+        env.network().findAddresses(address.host(), found -> {});
         ReplicaFetcher fetcher = byLeader.get(brokerId);
         if (fetcher != null) {
             fetcher.leaderAt(address);

@@ -1,7 +1,5 @@
 package dev.seedlog.wire.sasl;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Outbound;
@@ -10,7 +8,7 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import java.util.ArrayDeque;
+import dev.seedlog.wire.connect.PendingSends;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -24,7 +22,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SaslConnection implements Connection {
 
     private static final long AUTHENTICATION_TIMEOUT_NANOS = Nanos.ofSeconds(10);
-    private static final long MAX_WAITING_BYTES = 8L * 1024 * 1024;
 
     private final Connection connection;
     private final ConnectionHandler owner;
@@ -32,10 +29,8 @@ final class SaslConnection implements Connection {
     private final SaslClientExchange requests;
     private final Timer timeout;
     private final Timer computation;
-    private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
+    private final PendingSends waiting = new PendingSends();
     private final Outbound outbound = new Outbound();
-    private long waitingBytes;
-    private boolean rejected;
     private boolean authenticated;
     private boolean closed;
 
@@ -74,24 +69,12 @@ final class SaslConnection implements Connection {
         if (authenticated || closed) {
             return connection.trySend(message);
         }
-        if (waitingBytes + message.sizeBytes() > MAX_WAITING_BYTES) {
-            rejected = true;
-            return false;
-        }
-        byte[] copy = new byte[(int) message.sizeBytes()];
-        int at = 0;
-        for (int i = 0; i < message.parts(); i++) {
-            requireNonNull(message.buffer(i)).getBytes(message.offset(i), copy, at, message.lengthBytes(i));
-            at += message.lengthBytes(i);
-        }
-        waiting.add(copy);
-        waitingBytes += copy.length;
-        return true;
+        return waiting.tryAdd(message);
     }
 
     @Override
     public long queuedBytes() {
-        return waitingBytes + connection.queuedBytes();
+        return waiting.sizeBytes() + connection.queuedBytes();
     }
 
     @Override
@@ -152,27 +135,22 @@ final class SaslConnection implements Connection {
     private void authenticated() {
         authenticated = true;
         timeout.stop();
-        // As one message, because together they may exceed the limit for several.
-        outbound.clear();
-        waiting.forEach(bytes -> outbound.add(new UnsafeBuffer(bytes), 0, bytes.length));
-        waiting.clear();
-        waitingBytes = 0;
-        if (outbound.parts() > 0 && !sendOutbound()) {
+        if (!waiting.trySendTo(connection)) {
+            fail("the send buffer is full", CloseReason.OVER_LIMIT);
             return;
         }
         owner.onConnected();
-        if (rejected && !closed) {
+        if (waiting.hasRejected() && !closed) {
             owner.onWritable();
         }
     }
 
-    private boolean sendOutbound() {
+    private void sendOutbound() {
         boolean taken = connection.trySend(outbound);
         outbound.clear();
         if (!taken) {
             fail("the send buffer is full", CloseReason.OVER_LIMIT);
         }
-        return taken;
     }
 
     /** The callbacks of the connection. */

@@ -4,6 +4,9 @@ import dev.seedlog.real.base.HelperThreads;
 import dev.seedlog.real.base.Inbox;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +21,14 @@ final class HostNames {
     private static final int IPV4_BYTES = 4;
     private static final int HIGHEST_BYTE = 255;
     private static final InetAddress[] NONE = {};
+    private static final int MAX_THREADS = 16;
 
-    private final ThreadPoolExecutor thread;
+    private final ThreadPoolExecutor threads;
+    /** The lookups in progress. Shards share them, so that a name that hangs occupies only one thread. */
+    private final Map<String, CompletableFuture<InetAddress[]>> pending = new ConcurrentHashMap<>();
 
     HostNames(String nodeName) {
-        thread = HelperThreads.single(nodeName + "-names");
+        threads = HelperThreads.pool(nodeName + "-names", MAX_THREADS);
     }
 
     /** This host's fully qualified name, or localhost if DNS cannot resolve it. */
@@ -57,21 +63,25 @@ final class HostNames {
 
     /** Resolves a name on another thread. The result arrives in the shard's network phase; empty if there is none. */
     void lookUp(String host, Inbox inbox, Consumer<InetAddress[]> found) {
-        thread.execute(() -> {
-            InetAddress[] addresses;
-            try {
-                addresses = InetAddress.getAllByName(host);
-            } catch (UnknownHostException e) {
-                addresses = NONE;
-            }
-            InetAddress[] result = addresses;
-            inbox.post(() -> found.accept(result));
+        CompletableFuture<InetAddress[]> lookup = pending.computeIfAbsent(host,
+                name -> CompletableFuture.supplyAsync(() -> lookUpOrNone(name), threads));
+        lookup.thenAccept(addresses -> {
+            pending.remove(host, lookup);
+            inbox.post(() -> found.accept(addresses));
         });
+    }
+
+    private static InetAddress[] lookUpOrNone(String host) {
+        try {
+            return InetAddress.getAllByName(host);
+        } catch (UnknownHostException | IllegalArgumentException e) {
+            return NONE;
+        }
     }
 
     void stop() {
         // Does not wait for DNS, since the result is no longer needed.
-        thread.shutdown();
+        threads.shutdown();
     }
 
     /** The bytes of a dotted IPv4 address. */

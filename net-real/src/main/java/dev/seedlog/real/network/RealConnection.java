@@ -69,11 +69,12 @@ class RealConnection implements Connection, SelectableConnection {
     private int targetLeft;
 
     /** A connection to open at the end of the turn. */
-    RealConnection(ShardSockets sockets, long id, HostPort to, ConnectionHandler handler) {
+    RealConnection(ShardSockets sockets, long id, HostPort to, ConnectAttempts attempts, ConnectionHandler handler) {
         this.sockets = sockets;
         this.buffers = sockets.buffers();
         this.id = id;
         this.remote = to;
+        this.attempts = attempts;
         this.handler = handler;
         this.sends = new SendQueue(buffers.arena());
         this.flushQueued = true;
@@ -414,8 +415,7 @@ class RealConnection implements Connection, SelectableConnection {
 
     private void beginConnect() {
         become(ConnectionState.RESOLVING);
-        attempts = new ConnectAttempts(sockets, remote);
-        attempts.resolve(() -> {
+        requireNonNull(attempts).resolve(() -> {
             if (state == ConnectionState.RESOLVING) {
                 connectNext();
             }

@@ -141,18 +141,21 @@ public final class RealNetwork implements Network {
 
     @Override
     public Connection connect(HostPort to, ConnectionHandler handler) {
-        return connect(to, (TlsContext) null, handler);
+        return connectResolved(to, to.host(), null, handler);
     }
 
     @Override
     public Connection connect(HostPort to, String tlsName, ConnectionHandler handler) {
-        return connect(to, tls.get(tlsName), handler);
+        return connectResolved(to, to.host(), tlsName, handler);
     }
 
-    private Connection connect(HostPort to, @Nullable TlsContext context, ConnectionHandler handler) {
-        RealConnection connection = context == null
-                ? new RealConnection(sockets, ++lastId, to, handler)
-                : new TlsConnection(sockets, ++lastId, to, context, handler);
+    @Override
+    public Connection connectResolved(HostPort to, String address, @Nullable String tlsName,
+            ConnectionHandler handler) {
+        ConnectAttempts attempts = new ConnectAttempts(sockets, new HostPort(address, to.port()));
+        RealConnection connection = tlsName == null
+                ? new RealConnection(sockets, ++lastId, to, attempts, handler)
+                : new TlsConnection(sockets, ++lastId, to, attempts, tls.get(tlsName), handler);
         sockets.flushLater(connection);
         return connection;
     }

@@ -33,8 +33,9 @@ final class TlsConnection extends RealConnection {
     private int maxReadBytes = Integer.MAX_VALUE;
 
     /** A connection to open at the end of the turn. */
-    TlsConnection(ShardSockets sockets, long id, HostPort to, TlsContext context, ConnectionHandler handler) {
-        super(sockets, id, to, handler);
+    TlsConnection(ShardSockets sockets, long id, HostPort to, ConnectAttempts attempts, TlsContext context,
+            ConnectionHandler handler) {
+        super(sockets, id, to, attempts, handler);
         this.sockets = sockets;
         this.slab = sockets.buffers().slab();
         this.context = context;

@@ -23,6 +23,7 @@ import dev.seedlog.cli.records.ConsumeCommand;
 import dev.seedlog.cli.records.ProduceCommand;
 import dev.seedlog.cli.records.TopicCommand;
 import dev.seedlog.cli.tier.TierCommand;
+import java.security.Security;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -35,7 +36,17 @@ public final class Main {
 
     /** Runs the command and exits with its status. */
     public static void main(String[] arguments) {
+        shortenDnsCache();
         System.exit(SeedlogCommand.execute(SeedlogCommand.commandLine(commands(), arguments), arguments));
+    }
+
+    /** By default the JVM caches an address for 30 s, but a node can restart with a new address much sooner. */
+    private static void shortenDnsCache() {
+        String ttl = "networkaddress.cache.ttl";
+        if (Security.getProperty(ttl) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty(ttl, "1");
+            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        }
     }
 
     /** A new table of the commands by name, in the order of the help. */
