@@ -5,7 +5,9 @@ import dev.seedlog.simworld.engine.Hits;
 import dev.seedlog.simworld.engine.RandomValues;
 import dev.seedlog.simworld.engine.SimContext;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A simulated one-way network link between two hosts. Like a real link, it has sustained slow periods, so latencies are
@@ -19,6 +21,9 @@ final class Link {
     private static final long LONGEST_PERIOD_NANOS = 2_000 * MILLI;
     private static final int SLOW_FACTOR = 10;
     private static final long LOOPBACK_NANOS = 20_000;
+    /** Linux's minimum and maximum retransmission timeouts. */
+    private static final long MIN_RTO_NANOS = 200 * MILLI;
+    private static final long MAX_RTO_NANOS = 120_000 * MILLI;
 
     private final SimContext context;
     private final RandomSource random;
@@ -30,13 +35,14 @@ final class Link {
     private long periodEnd;
     private long busyUntil;
     private boolean blocked;
+    private boolean backsOff;
     private Hits.Kind blockedBy = Hits.Kind.PARTITIONED;
     private int timedBlocks;
     private int heals;
     private long latencyFactor = 1;
     private long bandwidthDivisor = 1;
 
-    private record Held(Endpoint sender, long bytes, Runnable arrival) {
+    private record Held(Endpoint sender, long bytes, Runnable arrival, long sentNanos) {
     }
 
     Link(SimContext context, SimHost from, SimHost to) {
@@ -110,15 +116,33 @@ final class Link {
         }
         List<Held> waiting = new ArrayList<>(held);
         held.clear();
+        Set<Endpoint> senders = new LinkedHashSet<>();
         for (Held each : waiting) {
+            if (backsOff && senders.add(each.sender)) {
+                each.sender.inOrder(nextRetransmission(each.sentNanos));
+            }
             carry(each.sender, each.bytes, each.arrival);
         }
+        backsOff = false;
+    }
+
+    /** When the link is next unblocked, each connection's data waits for its next retransmission. */
+    void backOff() {
+        backsOff = true;
+    }
+
+    private long nextRetransmission(long sentNanos) {
+        long time = sentNanos;
+        for (long rto = MIN_RTO_NANOS; time < context.nowNanos(); rto = Math.min(2 * rto, MAX_RTO_NANOS)) {
+            time += rto;
+        }
+        return time;
     }
 
     /** Schedules an arrival, after everything that the same end of the connection has sent before. */
     void carry(Endpoint sender, long bytes, Runnable arrival) {
         if (hitsBlock()) {
-            held.add(new Held(sender, bytes, arrival));
+            held.add(new Held(sender, bytes, arrival, context.nowNanos()));
             return;
         }
         long now = context.nowNanos();

@@ -11,6 +11,7 @@ import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Gives one shard (event loop) access to the simulated network. */
@@ -78,19 +79,36 @@ final class ShardNetwork implements Network {
 
     @Override
     public Connection connect(HostPort to, ConnectionHandler handler) {
-        return connect(to, (TlsConfig) null, handler);
+        return open(to, null, null, handler);
     }
 
     @Override
     public Connection connect(HostPort to, String tls, ConnectionHandler handler) {
-        return connect(to, process.tls(tls), handler);
+        return open(to, null, tls, handler);
     }
 
-    private Connection connect(HostPort to, @Nullable TlsConfig tls, ConnectionHandler handler) {
+    @Override
+    public void findAddresses(String host, Consumer<List<String>> found) {
+        if (isOwn(host)) {
+            found.accept(List.of(host));
+        } else {
+            network.dns().lookUp(io, host, found);
+        }
+    }
+
+    @Override
+    public Connection connectResolved(HostPort to, String address, @Nullable String tls, ConnectionHandler handler) {
+        return open(to, address, tls, handler);
+    }
+
+    private Connection open(HostPort to, @Nullable String address, @Nullable String tls, ConnectionHandler handler) {
         SimHost here = process.machine();
         SimHost target = isOwn(to.host()) ? here : network.machine(to.host());
+        if (address != null && target != null && target != here) {
+            target = network.dns().route(target, address);
+        }
         HostPort local = new HostPort(here.host(), network.freePort(here));
-        return SimConnection.open(network, io, handler, local, to, target, tls);
+        return SimConnection.open(network, io, handler, local, to, target, tls == null ? null : process.tls(tls));
     }
 
     @Override

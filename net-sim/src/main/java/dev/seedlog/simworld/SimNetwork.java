@@ -62,6 +62,44 @@ public final class SimNetwork {
         });
     }
 
+    /**
+     * Like {@link #partitionFor}, with TCP's exponential retransmission backoff. New connections work as soon as the
+     * partition heals, but existing connections can stay silent for as long again as the partition lasted.
+     */
+    public void partitionWithBackoff(Collection<SimNode> side, Collection<SimNode> otherSide, long nanos) {
+        partitionFor(side, otherSide, nanos);
+        eachPair(side, otherSide, (node, other) -> {
+            link(node, other).backOff();
+            link(other, node).backOff();
+        });
+    }
+
+    /** For a time, each DNS lookup by a node takes {@code delayNanos}, and then fails or succeeds. */
+    public void disruptDns(SimNode node, long delayNanos, boolean fails, long nanos) {
+        reportDns(node, "DNS lookups " + (fails ? "fail" : "succeed") + " after " + delayNanos / NANOS_PER_MS
+                + " ms, for " + nanos / NANOS_PER_MS + " ms");
+        tcp.dns().disrupt(node.host(), delayNanos, fails, nanos);
+    }
+
+    /** Gives a host a new address, which DNS returns after {@code lagNanos}. The host's connections go silent. */
+    public void changeAddress(SimNode node, long lagNanos) {
+        reportDns(node, "new address, which DNS returns after " + lagNanos / NANOS_PER_MS + " ms");
+        tcp.dns().changeAddress(node.host(), lagNanos);
+        eachPair(List.of(node), nodes,
+                (one, other) -> tcp.between(one.machine(), other.machine()).forEach(Endpoint::silence));
+    }
+
+    /** Puts an address that never responds first in a host's DNS records. */
+    public void addDeadAddress(SimNode node) {
+        reportDns(node, "DNS returns an additional address that does not respond");
+        tcp.dns().addDeadAddress(node.host());
+    }
+
+    private void reportDns(SimNode node, String summary) {
+        note(node, node, 9);
+        context.observer().onEvent(node.name(), new HostEvent.DnsFault(summary));
+    }
+
     private void blockFor(SimNode from, SimNode to, long nanos, Hits.Kind why) {
         note(from, to, 6);
         Link link = link(from, to);
@@ -106,11 +144,12 @@ public final class SimNetwork {
         partition(List.of(node), nodes);
     }
 
-    /** Unblocks all links. */
+    /** Unblocks all links, and ends all DNS faults. */
     public void heal() {
         context.observer().onEvent(WorldObserver.NETWORK, new HostEvent.LinksHealed());
         context.trace().note(Trace.Kind.LINK, 0, 0, -1, 0);
         tcp.links().forEach(Link::heal);
+        tcp.dns().heal();
     }
 
     /** Sets the latency of one direction. */

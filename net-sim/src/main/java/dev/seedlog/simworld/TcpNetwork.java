@@ -19,6 +19,7 @@ final class TcpNetwork {
 
     private final SimContext context;
     private final SimObjectStore objectStore;
+    private final SimDns dns;
     private final Map<String, SimHost> machines = new TreeMap<>();
     private final Map<Long, Link> links = new LinkedHashMap<>();
     private final Map<Long, SimListener> listeners = new TreeMap<>();
@@ -29,6 +30,11 @@ final class TcpNetwork {
     TcpNetwork(SimContext context) {
         this.context = context;
         this.objectStore = new SimObjectStore(context);
+        this.dns = new SimDns(context);
+    }
+
+    SimDns dns() {
+        return dns;
     }
 
     SimObjectStore objectStore() {

@@ -59,7 +59,9 @@ public final class Hits {
         /** The object store returned other bytes than it has. */
         STORE_MISREAD,
         /** A request went to another object store than that of the world. */
-        STORE_MISTAKEN
+        STORE_MISTAKEN,
+        /** A DNS lookup was delayed or failed. */
+        DNS_OUTAGE
     }
 
     private final long[] counts = new long[Kind.values().length];

@@ -101,6 +101,10 @@ public sealed interface HostEvent extends Event {
         }
     }
 
+    /** A fault affects this host's DNS lookups or DNS records. */
+    record DnsFault(String summary) implements HostEvent, Summarized {
+    }
+
     /** A disk operation has failed. */
     record DiskFault(String summary) implements HostEvent, Summarized {
     }

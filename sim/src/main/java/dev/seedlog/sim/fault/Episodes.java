@@ -106,9 +106,10 @@ public final class Episodes {
         return FaultOutcome.hitNothing(switch (kind) {
             case PAUSE, CLIENT_PAUSE -> "no work of the process was delayed";
             case CLOCK_DRIFT, CLOCK_FORWARD, CLOCK_BACK -> "no process read the changed clock";
-            case CLOG, PARTITION, ONE_WAY_PARTITION, HALF_OPEN, SLOW_LINK, SLOW_PERIODS, CHUNKS ->
+            case CLOG, PARTITION, ONE_WAY_PARTITION, HALF_OPEN, SLOW_LINK, SLOW_PERIODS, CHUNKS, ADDRESS_CHANGE ->
                     "no bytes were sent on its links";
             case RESET -> "no connection to its peers was open";
+            case DNS_OUTAGE -> "the node resolved no host name";
             case REFUSE -> "no peer tried to connect";
             case SLOW_DISK, STUCK_DISK -> "the node flushed nothing";
             case FROZEN_DISK -> "the node did not use the directory";

@@ -172,6 +172,8 @@ public final class Nemesis {
             case ONE_WAY_PARTITION -> network.partitionOneWay(machine, nanos, random);
             case RESET -> network.reset(machine, random);
             case HALF_OPEN -> network.halfOpen(machine, random);
+            case DNS_OUTAGE -> network.disruptDns(machine, nanos, random);
+            case ADDRESS_CHANGE -> network.changeAddress(machine, nanos, random);
             case REFUSE -> network.refuse(machine, nanos, random);
             case SLOW_LINK -> network.slow(machine, nanos, random);
             case SLOW_DISK -> node(machine).disk().slow(nanos, random);

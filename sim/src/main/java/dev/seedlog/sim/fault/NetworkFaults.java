@@ -12,6 +12,7 @@ final class NetworkFaults {
     private static final int SEEN_WITHIN_MS = 10_000;
     private static final int MAX_LATENCY_FACTOR = 100;
     private static final int MAX_BANDWIDTH_DIVISOR = 50;
+    private static final int MAX_LOOKUP_MS = 10_000;
 
     private final FaultSite site;
 
@@ -30,7 +31,12 @@ final class NetworkFaults {
     }
 
     FaultOutcome partition(SimNode node, long nanos, RandomSource random) {
-        network().partitionFor(List.of(node), site.somePeers(node, random), nanos);
+        List<SimNode> peers = site.somePeers(node, random);
+        if (random.nextInt(3) == 0) {
+            network().partitionWithBackoff(List.of(node), peers, nanos);
+        } else {
+            network().partitionFor(List.of(node), peers, nanos);
+        }
         return site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
     }
 
@@ -64,6 +70,22 @@ final class NetworkFaults {
             site.somePeers(node, random).forEach(peer -> network().reset(peer, node));
         }
         return outcome;
+    }
+
+    FaultOutcome disruptDns(SimNode node, long nanos, RandomSource random) {
+        long delayMs = random.nextInt(2) == 0 ? 1 : random.nextInt(MAX_LOOKUP_MS);
+        network().disruptDns(node, delayMs * FaultSite.MILLI, random.nextInt(2) == 0, nanos);
+        // Only new connections need DNS.
+        site.somePeers(node, random).forEach(peer -> network().reset(peer, node));
+        return site.episodes().begin(FaultKind.DNS_OUTAGE, nanos, () -> {});
+    }
+
+    FaultOutcome changeAddress(SimNode node, long nanos, RandomSource random) {
+        network().changeAddress(node, nanos);
+        if (random.nextInt(2) == 0) {
+            network().addDeadAddress(node);
+        }
+        return site.episodes().begin(FaultKind.ADDRESS_CHANGE, nanos, () -> {});
     }
 
     FaultOutcome slow(SimNode node, long nanos, RandomSource random) {

@@ -89,7 +89,11 @@ public enum FaultKind {
     /** One or all brokers restart with an empty object store or an outdated copy of it. */
     WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000),
     /** All operations in one log directory block for a while, which stalls the shards that use the directory. */
-    FROZEN_DISK("frozen-disk", Hits.Kind.FROZEN, Scope.NODE, 15_000);
+    FROZEN_DISK("frozen-disk", Hits.Kind.FROZEN, Scope.NODE, 15_000),
+    /** A node's DNS lookups are slow, hang or fail for a while, and some of its connections are reset. */
+    DNS_OUTAGE("dns-outage", Hits.Kind.DNS_OUTAGE, Scope.NODE, 20_000),
+    /** A host gets a new address, which silences its connections. DNS returns the old address for a while. */
+    ADDRESS_CHANGE("address-change", Hits.Kind.HALF_OPEN, Scope.NODE, 20_000);
 
     /** The set of targets from which the generator chooses for a fault kind. */
     enum Scope {
@@ -174,6 +178,8 @@ public enum FaultKind {
             case LOST_DISK, CARELESS_OPERATOR, BIT_ROT -> 50;
             // It lasts until two elections are over, and the next one would be skipped meanwhile.
             case ISOLATED_LEADER -> 150;
+            // Every client of the node waits for a request timeout.
+            case ADDRESS_CHANGE -> 200;
             default -> 100;
         };
     }
