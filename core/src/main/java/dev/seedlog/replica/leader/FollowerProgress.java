@@ -29,6 +29,7 @@ final class FollowerProgress {
     private long caughtUpNanos;
     /** When the controller last rejected this follower as an ISR member. */
     private OptionalLong ineligibleNanos = OptionalLong.empty();
+    private boolean hasLeftIsrSinceLastFetch;
     private boolean hitCorruption;
     private long hitCorruptionNanos;
     private @Nullable String lowSpaceDirectory;
@@ -85,6 +86,7 @@ final class FollowerProgress {
     void onLeftIsr() {
         wake();
         everCaughtUp = false;
+        hasLeftIsrSinceLastFetch = true;
     }
 
     /**
@@ -97,7 +99,7 @@ final class FollowerProgress {
         if (offset >= leaderEndOffset) {
             everCaughtUp = true;
             caughtUpNanos = nowNanos;
-        } else if (hasFetched && offset >= leaderEndAtLastFetch) {
+        } else if (hasFetched && !hasLeftIsrSinceLastFetch && offset >= leaderEndAtLastFetch) {
             // The follower has everything that the leader had at the last fetch, so it was caught up at that time.
             caughtUpNanos = everCaughtUp ? Math.max(caughtUpNanos, lastFetchNanos) : lastFetchNanos;
             everCaughtUp = true;
@@ -108,6 +110,7 @@ final class FollowerProgress {
         hitCorruption &= epoch == brokerEpoch;
         sentBytes = 0;
         hasFetched = true;
+        hasLeftIsrSinceLastFetch = false;
         brokerEpoch = epoch;
         endOffset = offset;
         startOffset = logStartOffset;
