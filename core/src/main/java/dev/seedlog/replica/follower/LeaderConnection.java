@@ -3,6 +3,7 @@ package dev.seedlog.replica.follower;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -21,8 +22,13 @@ import org.slf4j.LoggerFactory;
 /**
  * A shard's connection to one leader. The connection is opened for the first request. If it closes, it is reopened
  * after a backoff.
+ *
+ * <p>A connection can also go silent, because a firewall has dropped its state or TCP is backing off after a network
+ * partition. If an overdue response delivers no bytes, a replacement connection is opened. The current connection is
+ * closed only when the leader has responded on the replacement. The leader may merely be slow to serve fetches, so each
+ * replacement doubles the silence that is tolerated.
  */
-final class LeaderConnection implements ChannelListener {
+final class LeaderConnection {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderConnection.class);
 
     /**
@@ -33,14 +39,21 @@ final class LeaderConnection implements ChannelListener {
     private static final int LARGEST_RESPONSE_BYTES = 0x15000000 - 1;
     private static final long FIRST_RECONNECT_NANOS = 50_000_000L;
     private static final long LAST_RECONNECT_NANOS = 1_000_000_000L;
+    /** The silence that is tolerated at first, in addition to {@code replica.fetch.wait.max.ms}. */
+    private static final long SILENCE_NANOS = Nanos.ofSeconds(3);
 
     private final ShardEnv env;
     private final PeerConnector connector;
     private final int leaderId;
     private final FollowerSettings settings;
     private final Timer retry;
+    private final Timer silenceCheck;
+    private final long minSilenceLimitNanos;
     private @Nullable HostPort address;
-    private @Nullable PeerChannel channel;
+    private @Nullable Link current;
+    private @Nullable Link replacement;
+    private long silenceLimitNanos;
+    private long lastSendNanos;
     private long backoffNanos;
 
     LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, int leaderId) {
@@ -51,11 +64,14 @@ final class LeaderConnection implements ChannelListener {
         this.settings = settings;
         // The timer only wakes the event loop. The next fetch reconnects.
         this.retry = env.timers().create("leader reconnect", () -> {});
+        this.silenceCheck = env.timers().create("leader silence", this::checkSilence);
+        this.minSilenceLimitNanos = SILENCE_NANOS + Nanos.ofMillis(settings.waitMs());
+        this.silenceLimitNanos = minSilenceLimitNanos;
     }
 
     /** Sets the leader's address after a registration. A pending backoff ends. */
     void leaderAt(HostPort to) {
-        if (channel != null && !to.equals(address)) {
+        if (!to.equals(address)) {
             close();
         }
         address = to;
@@ -87,29 +103,72 @@ final class LeaderConnection implements ChannelListener {
         if (!isUsable()) {
             return false;
         }
-        if (channel == null) {
-            channel = connector.connect("Broker " + leaderId, requireNonNull(address), this);
+        if (current == null) {
+            current = new Link();
+        }
+        lastSendNanos = env.clock().nanoTime();
+        if (!silenceCheck.armed()) {
+            silenceCheck.startIn(silenceLimitNanos);
         }
         // replica.socket.timeout.ms begins after the time that the leader may wait.
-        return channel.send(PeerRequest.of(api, version -> request), settings.timeoutNanos() + waitNanos, handler);
+        return current.channel.send(PeerRequest.of(api, version -> request), settings.timeoutNanos() + waitNanos,
+                handler);
+    }
+
+    /** Called for each fetch response. A timely response shows that the leader is not slow. */
+    void onFetched() {
+        if (env.clock().nanoTime() - lastSendNanos < minSilenceLimitNanos) {
+            silenceLimitNanos = minSilenceLimitNanos;
+        }
     }
 
     /** Closes the connection. The handlers of pending requests are called. */
     void close() {
-        if (channel != null) {
-            channel.close(CloseReason.DONE);
+        if (replacement != null) {
+            replacement.channel.close(CloseReason.DONE);
+        }
+        if (current != null) {
+            current.channel.close(CloseReason.DONE);
         }
     }
 
-    /** Closes the connection. The next request opens another one without a backoff. */
-    void redial() {
-        close();
-        retry.stop();
+    /** Starts opening a second connection for {@link #tryReplace}. */
+    void openReplacement() {
+        if (replacement == null && current != null && current.isConnected) {
+            replacement = new Link();
+        }
+    }
+
+    /** Switches to the replacement if the leader has responded on it. The handlers of pending requests are called. */
+    boolean tryReplace() {
+        if (replacement == null || !replacement.isNegotiated) {
+            return false;
+        }
+        requireNonNull(current).channel.close(CloseReason.DONE);
+        return true;
+    }
+
+    private void checkSilence() {
+        if (current == null) {
+            return;
+        }
+        long silenceNanos = current.channel.silenceNanos();
+        if (silenceNanos < silenceLimitNanos) {
+            silenceCheck.startIn(silenceLimitNanos - silenceNanos);
+        } else if (tryReplace()) {
+            LOG.info("Replaced the connection to broker {} at {}, which was silent for {} ms", leaderId, address,
+                    Nanos.toMillis(silenceNanos));
+            silenceLimitNanos *= 2;
+            silenceCheck.startIn(minSilenceLimitNanos);
+        } else {
+            openReplacement();
+            silenceCheck.startIn(LAST_RECONNECT_NANOS);
+        }
     }
 
     /** Closes the connection if an incomplete response holds memory, and has not grown since the last call. */
     void closeIfStalled() {
-        if (channel != null && channel.pollStalled()) {
+        if (current != null && current.channel.pollStalled()) {
             env.probes().hit("replica.response.stalled");
             LOG.info("Closing the connection to {}: its response has stalled, and other connections are waiting for"
                     + " memory", address);
@@ -121,25 +180,50 @@ final class LeaderConnection implements ChannelListener {
     void stop() {
         address = null;
         close();
+        silenceCheck.stop();
         retry.stop();
     }
 
-    @Override
-    public void onConnected() {
-        backoffNanos = 0;
-    }
+    /** The current connection or its replacement. The replacement takes over when the current connection closes. */
+    private final class Link implements ChannelListener {
+        private final PeerChannel channel;
+        private boolean isConnected;
+        private boolean isNegotiated;
 
-    @Override
-    public void onUnsupported() {
-        pause();
-    }
+        private Link() {
+            channel = connector.connect("Broker " + leaderId, requireNonNull(address), this);
+            channel.negotiate(settings.timeoutNanos() + Nanos.ofMillis(settings.waitMs()));
+        }
 
-    @Override
-    public void onClosed(CloseReason why) {
-        channel = null;
-        if (address != null) {
-            backoffNanos = Math.min(LAST_RECONNECT_NANOS, Math.max(FIRST_RECONNECT_NANOS, 2 * backoffNanos));
-            retry.startIn(backoffNanos);
+        @Override
+        public void onConnected() {
+            isConnected = true;
+            backoffNanos = 0;
+        }
+
+        @Override
+        public void onNegotiated() {
+            isNegotiated = true;
+            if (this == replacement) {
+                silenceCheck.startIn(0);
+            }
+        }
+
+        @Override
+        public void onUnsupported() {
+            pause();
+        }
+
+        @Override
+        public void onClosed(CloseReason why) {
+            if (this == current) {
+                current = replacement;
+            }
+            replacement = null;
+            if (current == null && address != null) {
+                backoffNanos = Math.min(LAST_RECONNECT_NANOS, Math.max(FIRST_RECONNECT_NANOS, 2 * backoffNanos));
+                retry.startIn(backoffNanos);
+            }
         }
     }
 }

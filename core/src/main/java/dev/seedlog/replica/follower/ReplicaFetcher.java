@@ -220,7 +220,9 @@ final class ReplicaFetcher {
             return;
         }
         if (redials.tryBegin()) {
-            connection.redial();
+            connection.openReplacement();
+        }
+        if (connection.tryReplace()) {
             session.replace(partitions.values());
         }
         throttle.holdBack(partitions, changed);
@@ -406,6 +408,7 @@ final class ReplicaFetcher {
         @Override
         public void onResponse(WireReader body, short version) {
             inFlight = false;
+            connection.onFetched();
             take(FetchResponse.read(body, version));
         }
 

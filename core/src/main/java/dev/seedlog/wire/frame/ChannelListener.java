@@ -13,6 +13,10 @@ public interface ChannelListener {
     default void onRejected(String reason) {
     }
 
+    /** A {@link PeerChannel} has received the peer's API versions, which proves that the peer serves requests. */
+    default void onNegotiated() {
+    }
+
     /** A {@link PeerChannel} has no common version for a request. The connection stays open. */
     default void onUnsupported() {
     }

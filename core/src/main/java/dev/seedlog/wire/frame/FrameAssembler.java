@@ -79,6 +79,11 @@ public final class FrameAssembler {
         return waiting == null ? 0 : waiting.byteArray().length;
     }
 
+    /** Whether this side has stopped reading from the connection. */
+    boolean areReadsPaused() {
+        return paused;
+    }
+
     /** Whether an incomplete frame holds a buffer, and has received nothing since the last call. */
     public boolean pollStalled() {
         boolean isStalled = partial != null && !hasProgressed;

@@ -2,6 +2,7 @@ package dev.seedlog.wire.frame;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.CloseReason;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The negotiated versions stay valid for the life of the connection, because a node must restart to change its
  * software.
  *
+ * <p>Firewalls drop the state of idle connections. After an idle period, the channel therefore repeats ApiVersions with
+ * a short timeout, so that the next request does not spend its entire timeout on a dead connection.
+ *
  * <p>If the nodes have no common version for a request, {@link ResponseHandler#onUnsupported} is called, but never from
  * within {@link #send}. The connection stays open for other requests.
  */
@@ -34,6 +38,8 @@ public final class PeerChannel {
     /** Every release serves this version of ApiVersions. */
     private static final short API_VERSIONS_VERSION = 0;
     private static final int MAX_WAITING = 10_000;
+    private static final long IDLE_NANOS = Nanos.ofSeconds(10);
+    private static final long IDLE_CHECK_TIMEOUT_NANOS = Nanos.ofSeconds(3);
 
     private final Clock clock;
     private final PeerVersions own;
@@ -66,6 +72,11 @@ public final class PeerChannel {
         if (closed() || waiting.size() >= MAX_WAITING) {
             return false;
         }
+        if (waiting.isEmpty() && versions != null && timeoutNanos > IDLE_CHECK_TIMEOUT_NANOS
+                && channel.idleNanos() >= IDLE_NANOS) {
+            versions = null;
+            negotiate(IDLE_CHECK_TIMEOUT_NANOS);
+        }
         if (waiting.isEmpty() && versions != null) {
             short version = commonVersion(request);
             WireMessage message = version < 0 ? null : request.body().in(version);
@@ -73,11 +84,16 @@ public final class PeerChannel {
                 return channel.send(request.api(), version, message, timeoutNanos, handler);
             }
             drain.startIn(0);
-        } else if (waiting.isEmpty() && !channel.send(Api.API_VERSIONS, API_VERSIONS_VERSION,
-                ApiVersionsRequest.builder().build(), timeoutNanos, new Handshake())) {
+        } else if (!negotiate(timeoutNanos)) {
             return false;
         }
         return waiting.add(new Waiting(request, timeoutNanos, handler));
+    }
+
+    /** Requests the peer's versions, unless they were requested before. Returns false if sending failed. */
+    public boolean negotiate(long timeoutNanos) {
+        return versions != null || channel.inFlight() > 0 || channel.send(Api.API_VERSIONS, API_VERSIONS_VERSION,
+                ApiVersionsRequest.builder().build(), timeoutNanos, new Handshake());
     }
 
     /** The peer's versions. They are known when a message is created, and when a response arrives. */
@@ -93,6 +109,11 @@ public final class PeerChannel {
     /** Closes the connection. The handlers of pending requests are called. */
     public void close(CloseReason why) {
         channel.close(why);
+    }
+
+    /** How long the channel has waited for a response without receiving a byte. */
+    public long silenceNanos() {
+        return channel.silenceNanos();
     }
 
     /** See {@link FrameAssembler#pollStalled}. */
@@ -164,6 +185,7 @@ public final class PeerChannel {
             ApiVersionsResponse response = ApiVersionsResponse.read(body, version);
             if (response.errorCode() == ErrorCode.NONE.code()) {
                 versions = new PeerVersions(response.apiKeys());
+                listener.onNegotiated();
                 sendWaiting();
             } else {
                 warnings.add(clock.nanoTime(), peer + " rejected " + Api.API_VERSIONS + " with "

@@ -3,6 +3,7 @@ package dev.seedlog.wire.frame;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
+import dev.seedlog.env.Clock;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
@@ -48,6 +49,9 @@ public final class RequestChannel {
     private final ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(ENCODING_BYTES);
     private final Outbound outbound = new Outbound();
 
+    private final Clock clock;
+    /** When bytes last arrived, or when the channel started to wait for them. */
+    private long progressNanos;
     private int nextCorrelationId;
     private boolean closed;
 
@@ -65,6 +69,7 @@ public final class RequestChannel {
         this.traffic = listener.traffic();
         this.reader = Dialect.of(env).newReader();
         this.writer = Dialect.of(env).newWriter();
+        this.clock = env.clock();
         this.probes = env.probes();
         this.timeout = env.timers().create("request timeout", this::onTimeout);
         this.connection = env.network().connect(to, new Handler());
@@ -169,6 +174,7 @@ public final class RequestChannel {
     }
 
     private void startTimeout() {
+        progressNanos = clock.nanoTime();
         if (pending.isEmpty()) {
             timeout.stop();
         } else {
@@ -192,6 +198,16 @@ public final class RequestChannel {
     }
 
     private record Pending(Api api, short version, int correlationId, long timeoutNanos, ResponseHandler handler) {
+    }
+
+    /** How long the channel has waited for a response without receiving a byte. */
+    long silenceNanos() {
+        return pending.isEmpty() || frames.areReadsPaused() ? 0 : clock.nanoTime() - progressNanos;
+    }
+
+    /** How long the channel has had no pending request. */
+    long idleNanos() {
+        return pending.isEmpty() ? clock.nanoTime() - progressNanos : 0;
     }
 
     /** See {@link FrameAssembler#pollStalled}. */
@@ -219,6 +235,7 @@ public final class RequestChannel {
         @Override
         public void onConnected() {
             if (!closed) {
+                progressNanos = clock.nanoTime();
                 listener.onConnected();
             }
         }
@@ -230,6 +247,7 @@ public final class RequestChannel {
 
         @Override
         public void onBytes(DirectBuffer buffer, int offset, int length) {
+            progressNanos = clock.nanoTime();
             traffic.read(length);
             frames.onBytes(buffer, offset, length);
         }
