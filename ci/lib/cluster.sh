@@ -4,8 +4,10 @@
 
 # exec_cluster_check CLASS FOLDER [ARGUMENT]...: compiles a check into its working folder, and replaces this shell with
 # the check. If this shell is a background job, the check and its nodes are killed when the script exits.
+# CHECK_LIBRARIES adds to the class path.
 exec_cluster_check() {
-    local jdk=${JAVA_HOME:+$JAVA_HOME/bin/} libraries='sim/cli/target/lib/*' sources=ci/src/test/java
+    local jdk=${JAVA_HOME:+$JAVA_HOME/bin/} sources=ci/src/test/java
+    local libraries="sim/cli/target/lib/*${CHECK_LIBRARIES:+:$CHECK_LIBRARIES}"
     local -a options=(-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1) prefix=()
     ((BASHPID == $$)) || prefix=(setpriv --pdeathsig TERM)
     "${jdk}javac" "${options[@]/#/-J}" -proc:none -d "$2/classes" -cp "$libraries" -sourcepath $sources \
