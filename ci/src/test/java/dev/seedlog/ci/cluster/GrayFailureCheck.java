@@ -1,7 +1,5 @@
 package dev.seedlog.ci.cluster;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.NodeImplementation;
