@@ -16,7 +16,9 @@ import java.util.List;
  *
  * <p>Moving leadership is not enough, because a Kafka client does not refresh its metadata while it waits for a
  * response. Once the controller has moved a partition, the broker therefore closes its connections, and repeats this
- * for clients that arrive later with stale metadata. If nothing has moved, as on a single node, clients just wait.
+ * for clients that arrive later with stale metadata. A broker that leads nothing also rejects new
+ * connections, so that clients get their metadata from a healthy broker. If nothing has moved, as on a single node,
+ * clients just wait.
  */
 final class StallHandler {
     /** Gives the other brokers time to learn the new leaders before clients ask them. */
@@ -28,6 +30,7 @@ final class StallHandler {
     private final ShardWatchdog watchdog;
     /** Armed from the first leadership loss during a stall until the stall ends. */
     private final Timer disconnect;
+    private MetadataImage image = MetadataImage.EMPTY;
 
     /** Starts watching the shards and giving them connections. */
     StallHandler(NodeParts node, BrokerLifecycle lifecycle) {
@@ -57,19 +60,26 @@ final class StallHandler {
         if (healthy.isEmpty() && !disconnect.armed()) {
             node.listeners().brokerListeners().forEach(Listener::hold);
         } else {
-            node.listeners().brokerListeners().forEach(listener -> listener.distributeTo(healthy));
+            List<Integer> targets = disconnect.armed() && !leadsAnyPartition() ? List.of() : healthy;
+            node.listeners().brokerListeners().forEach(listener -> listener.distributeTo(targets));
         }
     }
 
+    private boolean leadsAnyPartition() {
+        return image.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
+                .anyMatch(partition -> partition.leader() == node.config().nodeId());
+    }
+
     void onMetadata(MetadataDelta delta) {
+        image = delta.after();
         if (isStalled() && !disconnect.armed() && delta.partitions().stream()
                 .anyMatch(id -> leads(delta.before(), id) && !leads(delta.after(), id))) {
             disconnect.startIn(FIRST_DISCONNECT_NANOS);
         }
     }
 
-    private boolean leads(MetadataImage image, TopicPartitionId id) {
-        PartitionImage partition = image.topics().partition(id.topicId(), id.partitionId());
+    private boolean leads(MetadataImage metadata, TopicPartitionId id) {
+        PartitionImage partition = metadata.topics().partition(id.topicId(), id.partitionId());
         return partition != null && partition.leader() == node.config().nodeId();
     }
 

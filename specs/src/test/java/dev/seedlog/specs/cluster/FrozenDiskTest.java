@@ -106,6 +106,9 @@ class FrozenDiskTest {
                 () -> topics.stream().noneMatch(topic -> cluster.isrOf(topic.name(), 0).contains(victim)),
                 () -> "it has rejoined");
         assertFalse(cluster.metadata().cluster().isActive(victim));
+        if (victim == leader) {
+            cluster.node(victim).connect().awaitClosed();
+        }
         assertEquals(election, cluster.lastElection());
 
         cluster.node(victim).disk().devices().thaw();
