@@ -28,7 +28,7 @@ class WaitingPartitionsTest {
 
     @BeforeEach
     void start() {
-        SimulatedCluster cluster = simulated(1).roles("broker", "broker", "controller")
+        SimulatedCluster cluster = simulated(2).roles("broker", "broker", "controller")
                 .config("seedlog.scrub.pause.ms", "1000").config("log.flush.interval.messages", "1")
                 .config("log.flush.offset.checkpoint.interval.ms", "1000").config("log.initial.task.delay.ms", "100")
                 .build();

@@ -191,7 +191,7 @@ class HardScenariosTest {
 
     @Test
     void metadataOfAnEarlierEpochIsNotCommittedBecauseAMajorityHasIt() {
-        try (var t = Scenario.on(simulated(9).controllers(3).brokers(1).config("controller.quorum.fetch.max.bytes", "1")
+        try (var t = Scenario.on(simulated(2).controllers(3).brokers(1).config("controller.quorum.fetch.max.bytes", "1")
                 .config("controller.quorum.election.timeout.ms", "3000").config("metadata.max.idle.interval.ms", "0"))
                 .topic("orders")) {
             var first = t.controller();
