@@ -1,12 +1,13 @@
 # The image of Seedlog: docker build -t seedlog .
-# specs/guides/containers.md describes it. Without access to base images, ci/oci-image supplies the first stage's files.
+# specs/guides/containers.md describes it. Without access to base images, ci/packaging/oci-image supplies the first
+# stage's files.
 ARG FILES=build
 
 FROM eclipse-temurin:25-jdk-noble AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends busybox curl git netcat-traditional
 WORKDIR /sources
 COPY . .
-RUN ci/dist && ci/image/root-files target/dist/seedlog-*.tar.gz /image
+RUN ci/packaging/dist && ci/packaging/image/root-files target/dist/seedlog-*.tar.gz /image
 
 FROM ${FILES} AS files
 

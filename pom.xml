@@ -78,7 +78,7 @@
     <spring-kafka.version>4.2.0</spring-kafka.version>
     <zstd.version>1.6.0-3</zstd.version>
 
-    <!-- ci/coverage.sh sets this to the JaCoCo agent. -->
+    <!-- ci/build/coverage.sh sets this to the JaCoCo agent. -->
     <test.agent></test.agent>
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
     <!-- Test JVMs end before the second compiler pays off: without it they take half of the CPU time. -->
@@ -86,7 +86,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
-    <!-- ci/slow-tests.sh runs the tests with this tag. -->
+    <!-- ci/build/slow-tests.sh runs the tests with this tag. -->
     <excludedGroups>slow</excludedGroups>
   </properties>
 
@@ -539,7 +539,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the jars with sources and Javadoc. ci/release runs this profile. -->
+      <!-- Adds the jars with sources and Javadoc. ci/packaging/release runs this profile. -->
       <id>release</id>
       <properties>
         <maven.install.skip>true</maven.install.skip>
@@ -592,7 +592,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Checks src/main with Error Prone, NullAway and doclint. ci/static-analysis.sh runs this profile. -->
+      <!-- Checks src/main with Error Prone, NullAway and doclint. ci/build/static-analysis.sh runs this profile. -->
       <id>static-analysis</id>
       <build>
         <plugins>

@@ -1,5 +1,5 @@
 # Each week, Dependabot opens at most one pull request for each group.
-# It cannot see the versions in scripts: ci/clients.sh, ci/lib/seaweedfs.sh, and Maven's own in .mvn/wrapper.
+# It cannot see the versions in scripts: ci/clients/run.sh, ci/lib/seaweedfs.sh, and Maven's own in .mvn/wrapper.
 version: 2
 updates:
   # The build, with all of its modules.
@@ -41,10 +41,10 @@ updates:
   # The projects that are no modules: clients, examples, and users of a release.
   - package-ecosystem: maven
     directories:
-      - /ci/artifacts/*
+      - /ci/packaging/artifacts/*
       - /ci/bench/embedded
       - /ci/clients/*
-      - /ci/image/testcontainers
+      - /ci/packaging/image/testcontainers
       - /sim/examples
       - /sim/examples/libraries
     schedule:
@@ -79,7 +79,7 @@ updates:
   - package-ecosystem: npm
     directories:
       - /ci/clients/kafkajs
-      - /ci/site
+      - /ci/docs/site
     schedule:
       interval: weekly
     commit-message:

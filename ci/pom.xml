@@ -94,7 +94,7 @@
                 <testExclude>bench/**</testExclude>
                 <!-- Their libraries are large, so only "ci/full flink testcontainers" compiles these. -->
                 <testExclude>clients/flink/**</testExclude>
-                <testExclude>image/testcontainers/**</testExclude>
+                <testExclude>packaging/image/testcontainers/**</testExclude>
               </testExcludes>
             </configuration>
           </execution>

@@ -62,4 +62,4 @@ jobs:
         run: |
           first=$(shuf -i 1-1000000000000 -n 1)
           echo "Seeds from $first on, at commit $GITHUB_SHA" | tee -a "$GITHUB_STEP_SUMMARY"
-          ci/seeds.sh --seed "$first" --for 1h --require-coverage
+          ci/sim/seeds.sh --seed "$first" --for 1h --require-coverage

@@ -26,7 +26,7 @@ jobs:
           cache: maven
       - id: pages
         uses: actions/configure-pages@v5
-      - run: ci/site/build.sh
+      - run: ci/docs/site/build.sh
         env:
           SITE_BASE: ${{ steps.pages.outputs.base_path }}/
           SITE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}

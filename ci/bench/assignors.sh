@@ -5,8 +5,8 @@
 #   ci/bench/assignors.sh
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=ci/lib.sh
-source ci/lib.sh
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 # shellcheck source=ci/bench/kafka.sh
 source ci/bench/kafka.sh
 

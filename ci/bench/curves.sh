@@ -12,8 +12,8 @@
 # All figures stay in target/bench/curves.tsv: target, curve, count, produced, produced and consumed.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=ci/lib.sh
-source ci/lib.sh
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 # shellcheck source=ci/lib/node.sh
 source ci/lib/node.sh
 # shellcheck source=ci/bench/kafka.sh

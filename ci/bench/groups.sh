@@ -6,8 +6,8 @@
 #   ci/bench/groups.sh seedlog    one of them
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=ci/lib.sh
-source ci/lib.sh
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 # shellcheck source=ci/lib/node.sh
 source ci/lib/node.sh
 # shellcheck source=ci/bench/kafka.sh

@@ -1,4 +1,5 @@
-# Apache Kafka and our tools, for the scripts of ci/bench. Source it after ci/lib.sh, from the root of the checkout.
+# Apache Kafka and our tools, for the scripts of ci/bench. Source it after ci/lib/common.sh, from the root of the
+# checkout.
 # shellcheck shell=bash
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java

@@ -11,8 +11,8 @@
 # script deletes its files only at the end, and a second run right after the first one is slower.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=ci/lib.sh
-source ci/lib.sh
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 # shellcheck source=ci/lib/node.sh
 source ci/lib/node.sh
 # shellcheck source=ci/bench/kafka.sh

@@ -3,8 +3,8 @@
 # producer beside them, a new replica, and the requests to the store. It takes about 10 minutes, and 10 GB of disk.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=ci/lib.sh
-source ci/lib.sh
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 # shellcheck source=ci/lib/node.sh
 source ci/lib/node.sh
 # shellcheck source=ci/lib/seaweedfs.sh

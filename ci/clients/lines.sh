@@ -2,8 +2,8 @@
 # checkout, with the folder of the node in `folder`. A scenario defines `record N`, which prints the input of its
 # producer for the N-th keyed record. This has the key N % KEYS and the value N, so the values of a key show its order.
 # shellcheck shell=bash
-# shellcheck source=ci/lib.sh
-source ci/lib.sh
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 
 readonly KEYS=20 LARGE_BYTES=$((900 * 1024))
 scratch=$(mktemp -d)

@@ -1,4 +1,4 @@
-# Functions that .ci/run and ci/full share. Source it from the root of the checkout, after ci/lib.sh.
+# Functions that .ci/run and ci/full share. Source it from the root of the checkout, after ci/lib/common.sh.
 # shellcheck shell=bash
 
 headline() { printf '\n=== %s (after %d s)\n' "$*" "$SECONDS"; }

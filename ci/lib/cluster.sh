@@ -1,5 +1,5 @@
-# Runs the cluster checks in the Java package dev.seedlog.ci.cluster. Source it after ci/lib.sh, from the root of the
-# checkout. The cluster_* functions let client scenarios use FailoverCheck, and also need ci/lib/node.sh.
+# Runs the cluster checks in the Java package dev.seedlog.ci.cluster. Source it after ci/lib/common.sh, from the root of
+# the checkout. The cluster_* functions let client scenarios use FailoverCheck, and also need ci/lib/node.sh.
 # shellcheck shell=bash
 
 # exec_cluster_check CLASS FOLDER [ARGUMENT]...: compiles a check into its working folder, and replaces this shell with

@@ -1,4 +1,4 @@
-# Functions for scripts that build or run containers. Source it after ci/lib.sh and ci/lib/checks.sh.
+# Functions for scripts that build or run containers. Source it after ci/lib/common.sh and ci/lib/checks.sh.
 # shellcheck shell=bash
 
 IMAGE=localhost/seedlog:latest

@@ -1,4 +1,5 @@
-# Starts, stops, kills and restarts single node processes. Source it after ci/lib.sh, from the root of the checkout.
+# Starts, stops, kills and restarts single node processes. Source it after ci/lib/common.sh, from the root of the
+# checkout.
 #
 # The first argument of every function is the folder of the node. It has data/ (the node's data directory), pid,
 # arguments (of the last start), out and err (the output of all starts), and other files of the caller.

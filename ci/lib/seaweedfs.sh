@@ -1,5 +1,5 @@
-# Starts, stops, kills and restarts SeaweedFS, the S3 store of the tests. Source it after ci/lib.sh and ci/lib/node.sh,
-# from the root of the checkout.
+# Starts, stops, kills and restarts SeaweedFS, the S3 store of the tests. Source it after ci/lib/common.sh and
+# ci/lib/node.sh, from the root of the checkout.
 #
 # The argument of most functions is the folder of the store. It has data/, pid, ports and log. The store listens on
 # loopback only, has one bucket, and accepts only requests that are signed with the key below.

@@ -1,4 +1,5 @@
-# Runs the programs that lie among the simulator's tests. Source it from the root of the checkout, after ci/lib.sh.
+# Runs the programs that lie among the simulator's tests. Source it from the root of the checkout, after
+# ci/lib/common.sh.
 # shellcheck shell=bash
 
 # The module whose tests contain the program

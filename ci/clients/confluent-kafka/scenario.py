@@ -1,4 +1,4 @@
-"""The scenario of ci/clients.sh with confluent-kafka (librdkafka). Arguments: bootstrap address, folder of the node."""
+"""The client scenario for confluent-kafka (librdkafka). Arguments: bootstrap address, folder of the node."""
 
 import concurrent.futures
 import random

@@ -8,8 +8,8 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.common.GroupType;
 
 /**
- * The scenarios of ci/clients.sh for the consumer protocol (KIP-848). Arguments: the bootstrap addresses, the folder of
- * the cluster, the scenario (kills, pipeline or migration), and the command of a member if it is not
+ * The scenarios of ci/clients/run.sh for the consumer protocol (KIP-848). Arguments: the bootstrap addresses, the
+ * folder of the cluster, the scenario (kills, pipeline or migration), and the command of a member if it is not
  * {@link GroupMember}.
  */
 public final class GroupScenarios {

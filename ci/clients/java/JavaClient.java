@@ -18,7 +18,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
- * The scenario of ci/clients.sh with the Java client, of whatever version is on the class path. Arguments: the
+ * The scenario of ci/clients/run.sh with the Java client, of whatever version is on the class path. Arguments: the
  * bootstrap address, and the folder of the node.
  */
 public final class JavaClient {

@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Kafka Connect with its file connectors, and MirrorMaker. No module of the build: ci/clients.sh asks it for a class path. -->
+<!-- Kafka Connect with its file connectors, and MirrorMaker. No module of the build: ci/clients/run.sh asks it for a
+     class path. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The scenario of ci/clients.sh with Kafka's command line tools, which also examine the node's files. Arguments:
+# The scenario of ci/clients/run.sh with Kafka's command line tools, which also examine the node's files. Arguments:
 # bootstrap address, folder of the node. TOOLS_JAVA is the command of Java, TOOLS_CLASSPATH has the tools.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."

@@ -1,5 +1,5 @@
 'use strict'
-// The scenario of ci/clients.sh with kafkajs. Arguments: the bootstrap address, and the folder of the node.
+// The scenario of ci/clients/run.sh with kafkajs. Arguments: the bootstrap address, and the folder of the node.
 
 const assert = require('assert')
 const { spawn } = require('child_process')

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The scenario of ci/clients.sh with kcat (librdkafka). Arguments: bootstrap address, folder of the node.
+# The scenario of ci/clients/run.sh with kcat (librdkafka). Arguments: bootstrap address, folder of the node.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 bootstrap=$1 folder=$2

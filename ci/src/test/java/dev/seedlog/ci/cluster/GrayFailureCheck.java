@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
  * Injects failures that produce no error, only silence, and prints how long each pauses Kafka's Java producer. Seedlog
  * must resume all writes while the fault lasts. With Apache Kafka, the pauses are only measured, for comparison.
  *
- * <p>Run by {@code ci/gray-failures.sh}. Arguments: the working directory, {@code seedlog} or {@code kafka}, and
- * Kafka's class path.
+ * <p>Run by {@code ci/cluster/gray-failures.sh}. Arguments: the working directory, {@code seedlog} or {@code kafka},
+ * and Kafka's class path.
  */
 public final class GrayFailureCheck {
 

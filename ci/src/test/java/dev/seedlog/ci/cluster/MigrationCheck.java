@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * cluster is mixed. A workload with transactions and consumer groups runs throughout, and its history must be valid.
  * With Kafka 4.2 or newer, a share group also runs, and must catch up after each restart.
  *
- * <p>Run by {@code ci/migrate.sh}. Arguments: the working directory, {@code kafka} or {@code seedlog}, the Kafka
- * version or Git revision, and the workload seed.
+ * <p>Run by {@code ci/cluster/migrate.sh}. Arguments: the working directory, {@code kafka} or {@code seedlog}, the
+ * Kafka version or Git revision, and the workload seed.
  */
 public final class MigrationCheck {
 

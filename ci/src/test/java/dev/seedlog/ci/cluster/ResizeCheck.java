@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Every node is a broker and a voter. The active controller is killed during the balance, and the active controller is
  * also the node that is decommissioned. A workload runs throughout, and its history must be valid.
  *
- * <p>Run by {@code ci/resize.sh}. Arguments: the working directory and the workload seed.
+ * <p>Run by {@code ci/cluster/resize.sh}. Arguments: the working directory and the workload seed.
  */
 public final class ResizeCheck {
 

@@ -25,8 +25,8 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 
 /**
- * A producer and two members of a share group, with Kafka's clients, for ci/migrate.sh. Arguments: the brokers, the
- * clients' properties, and a file whose existence ends the production.
+ * A producer and two members of a share group, with Kafka's clients, for ci/cluster/migrate.sh. Arguments: the brokers,
+ * the clients' properties, and a file whose existence ends the production.
  *
  * <p>The records are numbered. Each line of the output has the number of sent records, and the first number that no
  * member has accepted. The program succeeds once all records are accepted, and the group's lag is 0.

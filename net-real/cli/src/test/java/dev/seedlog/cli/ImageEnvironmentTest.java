@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The variables and files of Kafka's images, below a temporary root. ci/check-image.sh runs them in the image. */
+/**
+ * The variables and files of Kafka's images, below a temporary root. ci/packaging/check-image.sh runs them in the
+ * image.
+ */
 class ImageEnvironmentTest extends ImageFixture {
 
     @Test

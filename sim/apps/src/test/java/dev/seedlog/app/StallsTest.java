@@ -25,7 +25,7 @@ class StallsTest {
     @ValueSource(strings = {"classic", "consumer"})
     void aPausedConsumerOwnsItsLag(String protocol) {
         Map<String, Object> settings = Map.of("group.protocol", protocol);
-        // ci/check-page.sh opens the page of this failure.
+        // ci/sim/check-page.sh opens the page of this failure.
         assertFails(Simulator.named("paused").topics("in", "out").seeds(1), sim -> {
             sim.process("healthy", () -> Forwarder.atLeastOnce(sim, settings, Map.of()));
             sim.process("stuck", () -> {

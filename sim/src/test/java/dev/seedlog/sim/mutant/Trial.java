@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 /**
  * One claim of specs/MUTANTS.md about a planted bug.
  *
- * @param part the name of its table, for {@code ci/mutants.sh}
+ * @param part the name of its table, for {@code ci/sim/mutants.sh}
  * @param bug the name of the bug
  * @param finder the check, fault or scenario that must find it, as one word
  * @param run returns how the bug was found, or throws an {@link AssertionError}

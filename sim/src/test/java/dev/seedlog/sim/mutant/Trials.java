@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The program behind {@code ci/mutants.sh}. Each bug loads the simulator again, so each trial gets a JVM. */
+/** The program behind {@code ci/sim/mutants.sh}. Each bug loads the simulator again, so each trial gets a JVM. */
 public final class Trials {
 
     private Trials() {

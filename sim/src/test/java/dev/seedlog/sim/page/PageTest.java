@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The content of timeline pages. {@code ci/check-page.sh} uses them in a browser. */
+/** The content of timeline pages. {@code ci/sim/check-page.sh} uses them in a browser. */
 class PageTest {
 
     private static final long SECOND = 1_000_000_000;

@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The program behind {@code ci/sweep.sh --operator-errors}. */
+/** The program behind {@code ci/sim/sweep.sh --operator-errors}. */
 public final class OperatorErrorSweep {
     private static final String HEAD =
             """
                     # Operator error sweep
 
-                    `ci/sweep.sh --operator-errors` generated this page from %d simulated runs. Each row runs once
+                    `ci/sim/sweep.sh --operator-errors` generated this page from %d simulated runs. Each row runs once
                     for each topic history. [The fault model](../FAULTS.md) describes what a run does and checks.
 
                     Each outcome gives the cluster's reaction to the error, followed by the recovery steps that the

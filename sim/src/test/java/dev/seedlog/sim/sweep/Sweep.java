@@ -11,8 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The program behind {@code ci/sweep.sh}. All cases would take hours, so it takes each combination of a kind of file, a
- * fault and a field once in each state of the node. A fixed seed chooses the node's role and the place in the file.
+ * The program behind {@code ci/sim/sweep.sh}. All cases would take hours, so it takes each combination of a kind of
+ * file, a fault and a field once in each state of the node. A fixed seed chooses the node's role and the place in the
+ * file.
  */
 public final class Sweep {
 

@@ -14,7 +14,7 @@ final class SweepTable {
             """
                     # File fault sweep
 
-                    `ci/sweep.sh` generated this page from %,d of %,d possible cases. The cases cover each kind of
+                    `ci/sim/sweep.sh` generated this page from %,d of %,d possible cases. The cases cover each kind of
                     file, fault and field, on a running, a stopped and a killed node.
                     [The fault model](../FAULTS.md) describes what each run does and checks.
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each Java block in the test kit's guides must appear in {@code sim/examples}, run by {@code ci/examples.sh}. */
+/** Each Java block in the test kit's guides must appear in {@code sim/examples}, run by {@code ci/sim/examples.sh}. */
 class GuideExamplesTest {
 
     private static final Pattern JAVA_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -20,7 +20,7 @@ class BadInputIsListedTest {
     private static final List<String> ONLY_ABOUT_BAD_INPUT = List.of("BadInputTest", "CorruptDirectoryTest",
             "RejectionsTest");
     private static final Pattern METHOD = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
-    private static final Pattern CHECK = Pattern.compile("`(ci/[\\w.-]+): ([^`]+)`");
+    private static final Pattern CHECK = Pattern.compile("`(ci/[\\w./-]+): ([^`]+)`");
 
     @Test
     void eachTestOfTheTableIsThere() throws IOException {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script in a real bash. {@code ci/check-completion.py} types into bash and zsh on a terminal. */
+/** The script in a real bash. {@code ci/packaging/check-completion.py} types into bash and zsh on a terminal. */
 class CompletionScriptTest {
 
     @TempDir

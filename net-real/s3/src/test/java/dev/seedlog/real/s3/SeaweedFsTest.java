@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** The contract of the S3 store, with signed requests to the SeaweedFS that ci/s3.sh starts. */
+/** The contract of the S3 store, with signed requests to the SeaweedFS that ci/cluster/s3.sh starts. */
 @EnabledIfEnvironmentVariable(named = "SEAWEEDFS_ENDPOINT", matches = ".+")
 class SeaweedFsTest extends ObjectStoreContract {
 

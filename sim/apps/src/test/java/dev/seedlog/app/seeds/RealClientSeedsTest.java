@@ -40,7 +40,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs Seedlog's seeds with Kafka's own clients. {@code ci/real-client-seeds.sh} describes the system properties. */
+/**
+ * Runs Seedlog's seeds with Kafka's own clients. {@code ci/sim/real-client-seeds.sh} describes the system properties.
+ */
 class RealClientSeedsTest {
 
     private static final String VERSION = ClientBuilder.version();
@@ -166,7 +168,7 @@ class RealClientSeedsTest {
         PlanFile.of(shrunk).write(file);
         out.println("  real clients: " + shrunk.plan().workload()
                 .retainClients(client -> RealClients.isReal(shrunk.plan(), client)).clientIds());
-        out.println("  repeat: ci/real-client-seeds.sh " + VERSION + " " + file);
+        out.println("  repeat: ci/sim/real-client-seeds.sh " + VERSION + " " + file);
         out.println("  shrink: add -Dseedlog.shrink=200; a client's log: add -Dseedlog.client=NAME");
         return false;
     }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The output of {@code seedlog storm}, and the arguments that it rejects. ci/storm.sh runs a storm with faults. */
+/**
+ * The output of {@code seedlog storm}, and the arguments that it rejects. ci/cluster/storm.sh runs a storm with faults.
+ */
 @Tag("slow")
 class StormCommandTest {
 

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The program behind {@code ci/sweep.sh --sizes}. Prints progress to stderr and the results page to stdout. */
+/** The program behind {@code ci/sim/sweep.sh --sizes}. Prints progress to stderr and the results page to stdout. */
 public final class SizeSweep {
 
     private static final int INPUTS_PER_RESOURCE = 5;
@@ -23,7 +23,7 @@ public final class SizeSweep {
             """
                     # Size sweep
 
-                    `ci/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled
+                    `ci/sim/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled
                     size. The cluster accepted %d of these inputs in at least one of the tried sizes.
                     [The testing overview](../TESTING.md#size-sweep) describes what a run does and checks. The table
                     shows the most expensive inputs for each resource.

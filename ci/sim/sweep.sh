@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Runs a sweep, which tries one file fault, operator error or oversized input at a time (specs/TESTING.md). Each case
+# prints one line as soon as it is decided.
+#
+#   ci/sim/sweep.sh                                 samples all file faults; writes specs/results/file-faults.md
+#   ci/sim/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
+#   ci/sim/sweep.sh --operator-errors [PATTERN]     operator errors; writes specs/results/operator-errors.md
+#   ci/sim/sweep.sh --sizes [PATTERN]               client-controlled sizes; writes specs/results/sizes.md
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
+# shellcheck source=ci/lib/sim-tests.sh
+source ci/lib/sim-tests.sh
+
+LIMIT_MINUTES=40
+program=(dev.seedlog.sim.sweep.Sweep) page=file-faults.md
+if [[ ${1:-} == --operator-errors ]]; then
+    program=(dev.seedlog.sim.sweep.OperatorErrorSweep) page=operator-errors.md
+    shift
+elif [[ ${1:-} == --sizes ]]; then
+    # Two trials run at a time. The simulated disks are in the heap, and a trial stores up to 1 GB.
+    program=(-Xmx5g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.SizeSweep) page=sizes.md test_module=specs
+    shift
+fi
+mkdir -p target/sweep
+build_sim_tests target/sweep/build.log
+run_sim_program "$LIMIT_MINUTES" "${program[@]}" "$@" >"target/sweep/$page" || fail "the sweep"
+(($# > 0)) || cp "target/sweep/$page" "specs/results/$page"
