@@ -70,30 +70,17 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <!-- Benchmarks and clients are compiled apart, because they have classes of the same name. -->
         <executions>
           <execution>
-            <id>benchmarks</id>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
-            <configuration>
-              <compileSourceRoots>${project.basedir}/bench</compileSourceRoots>
-              <outputDirectory>${project.build.directory}/benchmarks</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <id>clients</id>
+            <id>programs</id>
             <goals>
               <goal>testCompile</goal>
             </goals>
             <configuration>
               <compileSourceRoots>${project.basedir}</compileSourceRoots>
-              <outputDirectory>${project.build.directory}/clients</outputDirectory>
               <testExcludes>
-                <testExclude>bench/**</testExclude>
                 <!-- Their libraries are large, so only "ci/full flink testcontainers" compiles these. -->
-                <testExclude>clients/flink/**</testExclude>
+                <testExclude>**/FlinkClient.java</testExclude>
                 <testExclude>packaging/image/testcontainers/**</testExclude>
               </testExcludes>
             </configuration>

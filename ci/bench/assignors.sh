@@ -18,7 +18,8 @@ bench_prepare
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# Only this benchmark calls Seedlog's classes, so it is compiled apart from ci/bench/java.
+# Only this benchmark calls Seedlog's classes, so it is compiled apart from the other benchmarks.
 class_path="$work:$BENCH_CLASSPATH:net-real/cli/target/lib/*"
-"${java}c" -proc:none -encoding UTF-8 -d "$work" -cp "$class_path" ci/bench/assignors/*.java
-"$java" "${KAFKA_BROKER_OPTIONS[@]}" -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp "$class_path" AssignorBenchmark
+"${java}c" -proc:none -encoding UTF-8 -d "$work" -cp "$class_path" ci/src/test/java/dev/seedlog/ci/bench/assignors/*.java
+"$java" "${KAFKA_BROKER_OPTIONS[@]}" -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp "$class_path" \
+    dev.seedlog.ci.bench.assignors.AssignorBenchmark

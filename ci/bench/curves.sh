@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the broker's CPU time per record, by the number of partitions (10 to 10,000) and of connections (1 to 1,000),
-# on one node and with identical requests (see java/Curve.java). Prints microseconds of CPU time per record: for
+# on one node and with identical requests (see Curve.java). Prints microseconds of CPU time per record: for
 # producing only, and while a consumer also reads all partitions.
 #
 #   ci/bench/curves.sh                         Apache Kafka, then Seedlog
@@ -58,8 +58,8 @@ measure() {
     node_take_port
     node_start "$node" "$broker_port" "$port"
     figures=$("$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
-        Curve localhost "$broker_port" "$(<"$node/pid")" "$curve" "$count" "$records" 2>"$node/client") \
-        || node_fail "$node" "$target, $count $curve"
+        dev.seedlog.ci.bench.Curve localhost "$broker_port" "$(<"$node/pid")" "$curve" "$count" "$records" \
+        2>"$node/client") || node_fail "$node" "$target, $count $curve"
     node_end_if_alive "$node"
     printf '%s\t%s\t%s\t%s\n' "$target" "$curve" "$count" "${figures/ /$'\t'}" >>"$out/curves.tsv"
     printf '%-8s %6s %-12s %8s us/record produced %8s produced and consumed\n' "$target" "$count" "$curve" $figures

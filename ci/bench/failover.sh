@@ -59,7 +59,8 @@ three_await "$work"
 for ((round = 1; round <= rounds; round++)); do
     for each in "${cases[@]}"; do
         gap=$("$java" -Xmx256M -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
-            -cp "$BENCH_CLASSPATH" Failover "$bootstrap" "$each" "$work" "$each-$round" 2>"$work/client") \
+            -cp "$BENCH_CLASSPATH" dev.seedlog.ci.bench.Failover \
+            "$bootstrap" "$each" "$work" "$each-$round" 2>"$work/client") \
             || { cat "$work/client" >&2; for node in "${nodes[@]}"; do node_show "$node"; done; fail "$each"; }
         printf '%s\t%s\t%s\t%s\n' "$round" "$target" "$each" "$gap" >>"$out/failover.tsv"
         echo "round $round, $target, $each killed: no acknowledgement for $gap ms"

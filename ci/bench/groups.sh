@@ -24,8 +24,8 @@ trap 'exit 130' INT TERM
 # client CASE CLASS ARGUMENT...: adds the figures that a program prints
 client() {
     echo "$target: $1" >&2
-    "$java" -Xmx1500m -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" "${@:2}" \
-        >"$node/client.out" 2>"$node/client" || node_fail "$node" "$target, $1"
+    "$java" -Xmx1500m -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
+        "dev.seedlog.ci.bench.$2" "${@:3}" >"$node/client.out" 2>"$node/client" || node_fail "$node" "$target, $1"
     awk -v prefix="1\t$target\t$1" '{ print prefix "\t" $1 "\t" $2 }' "$node/client.out" >>"$figures"
 }
 

@@ -15,7 +15,7 @@ KAFKA_BROKER_OPTIONS=(-Xmx1G -Xms1G -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20
 # Sets NODE_KAFKA_CLASSPATH to the class path of Kafka, and BENCH_CLASSPATH to that of our tools, which it compiles if
 # they have changed. It builds Seedlog and its class archive, so nothing is built during a measurement.
 bench_prepare() {
-    local kafka=target/bench/tools.classpath classes=target/bench/classes
+    local kafka=target/bench/tools.classpath classes=target/bench/classes sources=ci/src/test/java/dev/seedlog/ci/bench
     mkdir -p target/bench
     if [[ ! $kafka -nt ci/clients/kafka-tools/pom.xml ]]; then
         ./mvnw -q -B -ntp -f ci/clients/kafka-tools/pom.xml dependency:build-classpath "-Dmdep.outputFile=$PWD/$kafka" \
@@ -25,10 +25,10 @@ bench_prepare() {
     export NODE_KAFKA_CLASSPATH
     # shellcheck disable=SC2034
     BENCH_CLASSPATH=$PWD/$classes:$NODE_KAFKA_CLASSPATH
-    if [[ ! -d $classes || -n $(find ci/bench/java "$kafka" -newer "$classes") ]]; then
+    if [[ ! -d $classes || -n $(find $sources "$kafka" -newer "$classes") ]]; then
         rm -rf "$classes" "$classes.new"
         "${java}c" -J-Xmx512m -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d "$classes.new" -cp "$NODE_KAFKA_CLASSPATH" \
-            ci/bench/java/*.java
+            $sources/*.java
         mv "$classes.new" "$classes"
     fi
     bin/seedlog start --help >/dev/null

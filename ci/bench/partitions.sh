@@ -50,8 +50,8 @@ figure() { printf '1\t%s\t%s\t%s\t%s\n' "$target" "$1" "$2" "$3" >>"$figures"; }
 client() {
     local name value
     "$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
-        ManyPartitions "localhost:$broker_port" "$1" "$topics" "$partitions" 1 >"$node/client.out" 2>"$node/client" \
-        || node_fail "$node" "$target, $1"
+        dev.seedlog.ci.bench.ManyPartitions "localhost:$broker_port" "$1" "$topics" "$partitions" 1 \
+        >"$node/client.out" 2>"$node/client" || node_fail "$node" "$target, $1"
     while read -r name value; do figure "$2" "$name-ms" "$value"; done <"$node/client.out"
     figure "$2" cpu-s "$(cpu_seconds "$(<"$node/pid")")"
     figure "$2" resident-MB "$(resident_mb "$(<"$node/pid")")"

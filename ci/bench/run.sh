@@ -56,7 +56,7 @@ setpriv --pdeathsig TERM "$java" -Xms512m -Xmx512m -XX:+UseG1GC -XX:MaxGCPauseMi
     -Dsun.stdout.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dorg.slf4j.simpleLogger.defaultLogLevel=off \
     "-Dbench.work=$work" "-Dbench.kafka.options=${KAFKA_BROKER_OPTIONS[*]}" \
     "-Dbench.commit=$(git describe --always --dirty 2>/dev/null || echo unknown)" \
-    -cp "$BENCH_CLASSPATH" Benchmark "$@" &
+    -cp "$BENCH_CLASSPATH" dev.seedlog.ci.bench.Benchmark "$@" &
 benchmark=$!
 trap 'kill "$benchmark" 2>/dev/null || true; wait "$benchmark" || exit' INT TERM
 wait "$benchmark"

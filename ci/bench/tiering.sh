@@ -38,6 +38,7 @@ node_take_port
 node_start "$work/2" "$port" "$controller_port" "${overrides[@]}" --override node.id=2 --override process.roles=broker \
     --override "controller.quorum.voters=100@localhost:$controller_port" \
     --override controller.listener.names=CONTROLLER --override "listeners=$(node_listeners "$port")"
-"$java" -Xmx1g -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" Tiering "localhost:$first_port" \
+"$java" -Xmx1g -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
+    dev.seedlog.ci.bench.Tiering "localhost:$first_port" \
     "$(<"$work/1/pid")" "127.0.0.1:$(sed -n 's/^-metricsPort=//p' "$work/store/ports")" 2>"$work/1/client" \
     || node_fail "$work/1" "the benchmark"

@@ -140,28 +140,28 @@ class_path_of() {
     class_path=$(<"$file")
 }
 
-# compile POM FOLDER: compiles a folder of ci/clients with the shared classes that it uses, and sets `class_path`
+# compile POM CLASS: compiles a class in dev.seedlog.ci.clients with the classes that it uses, and sets `class_path`
 compile() {
-    local classes=$work/classes-$2
+    local classes=$work/classes-$2 sources=ci/src/test/java
     class_path_of "$1"
-    "${javac[@]}" -implicit:class -sourcepath ci/clients/java:ci/clients/groups -d "$classes" -cp "$class_path" \
-        "ci/clients/$2"/*.java
+    "${javac[@]}" -proc:none -sourcepath $sources -d "$classes" -cp "$class_path" \
+        "$sources/dev/seedlog/ci/clients/$2.java"
     class_path=$classes:$class_path
 }
 
-# run_class POM FOLDER CLASS ARGUMENTS...: compiles and runs a scenario in Java
+# run_class POM CLASS ARGUMENTS...: compiles and runs a scenario in Java
 run_class() {
     local class_path
     compile "$1" "$2"
-    "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" "$3" \
-        "$bootstrap" "$node" "${@:4}"
+    "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" \
+        "dev.seedlog.ci.clients.$2" "$bootstrap" "$node" "${@:3}"
 }
 
-run_kafka-clients-4() { run_class kafka-clients-4 java JavaClient; }
+run_kafka-clients-4() { run_class kafka-clients-4 JavaClient; }
 
-run_kafka-clients-3() { run_class kafka-clients-3 java JavaClient; }
+run_kafka-clients-3() { run_class kafka-clients-3 JavaClient; }
 
-run_streams() { run_class kafka-streams kafka-streams StreamsClient "$@"; }
+run_streams() { run_class kafka-streams StreamsClient "$@"; }
 
 run_kafka-streams() { run_streams exactly_once_v2 classic; }
 
@@ -169,7 +169,7 @@ run_kafka-streams-at-least-once() { run_streams at_least_once classic; }
 
 run_streams-group() { run_streams exactly_once_v2 streams; }
 
-run_groups() { run_class kafka-clients-4 groups GroupScenarios "$@"; }
+run_groups() { run_class kafka-clients-4 GroupScenarios "$@"; }
 
 run_consumer-group() { run_groups kills; }
 
@@ -198,7 +198,7 @@ before_share-group() {
 expect_no_logged_error() { if grep -m 5 ' ERROR ' "$node"/node-*/node.log; then fail "nodes have logged errors"; fi; }
 
 run_share-group() {
-    run_class kafka-clients-4 share ShareScenario "$@"
+    run_class kafka-clients-4 ShareScenario "$@"
     expect_no_logged_error
 }
 
@@ -220,7 +220,7 @@ run_kafka-share-tools() {
     expect_no_logged_error
 }
 
-run_spring-kafka() { run_class spring-kafka spring-kafka SpringClient; }
+run_spring-kafka() { run_class spring-kafka SpringClient; }
 
 run_kcat() {
     need_package kcat
@@ -304,7 +304,7 @@ run_kafka-transactions() { run_tools transactions.sh; }
 
 run_kafka-group-tools() {
     local class_path
-    compile kafka-streams kafka-streams
+    compile kafka-streams StreamsInstance
     STREAMS_CLASSPATH=$class_path run_tools groups.sh
 }
 
@@ -331,11 +331,10 @@ run_debezium() {
 }
 
 run_flink() {
-    local class_path classes=$work/classes-flink
-    class_path_of flink
-    "${javac[@]}" -proc:none -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/flink/*.java
+    local class_path
+    compile flink FlinkClient
     "$java" "${short_lived[@]}" -Xmx512m "-Djava.io.tmpdir=$work" "-Dorg.slf4j.simpleLogger.logFile=$node/client" \
-        -cp "$classes:$class_path" FlinkClient "$bootstrap" "$node"
+        -cp "$class_path" dev.seedlog.ci.clients.FlinkClient "$bootstrap" "$node"
 }
 
 before_tiering() {
@@ -348,7 +347,7 @@ before_tiering() {
 # The scenario kills this cluster, and starts and stops a second cluster.
 run_tiering() {
     local class_path
-    compile kafka-clients-4 tiering
+    compile kafka-clients-4 TieringClient
     CLIENT_CLASSPATH=$class_path run_tools ../tiering/scenario.sh
     node=
 }
@@ -363,9 +362,10 @@ before_size() {
 
 run_size() {
     local class_path
-    compile kafka-clients-4 size
+    compile kafka-clients-4 SizeClient
     "$java" -XX:+UseSerialGC -Xmx1500m -Dorg.slf4j.simpleLogger.{defaultLogLevel=warn,showDateTime=true} \
-        "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" SizeClient "$bootstrap" "$node" "${SIZE_MB:-3072}"
+        "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" dev.seedlog.ci.clients.SizeClient \
+        "$bootstrap" "$node" "${SIZE_MB:-3072}"
     expect_no_logged_error
 }
 

@@ -81,7 +81,8 @@ streams_group() {
     local -a describe=(streams --describe --group counters)
     for name in numbers names counts joined totals; do topics --create --topic $name --partitions 2 >/dev/null; done
     for name in one two; do
-        "${java[@]}" -cp "$STREAMS_CLASSPATH" StreamsInstance "$bootstrap" counters exactly_once_v2 streams \
+        "${java[@]}" -cp "$STREAMS_CLASSPATH" dev.seedlog.ci.clients.StreamsInstance \
+            "$bootstrap" counters exactly_once_v2 streams \
             "$scratch/$name-state" >"$folder/streams-$name" 2>&1 &
         members+=($!)
     done

@@ -128,7 +128,8 @@ examine_files() {
 # The node must not verify partitions, and must allow transactions of an hour.
 end_a_hanging_transaction() {
     local reader start
-    tool ci/clients/kafka-tools/HangingTransaction.java "$bootstrap" hanging >>"$folder/client" 2>&1 \
+    tool ci/src/test/java/dev/seedlog/ci/clients/HangingTransaction.java "$bootstrap" hanging \
+        >>"$folder/client" 2>&1 \
         || fail "HangingTransaction: $(tail -n 5 "$folder/client")"
     committed --topic hanging --max-messages 1 >"$scratch/behind" &
     reader=$!

@@ -39,7 +39,8 @@ trap clean_up EXIT
 seedlog() { SEEDLOG_BOOTSTRAP_SERVER=$bootstrap bin/seedlog "$@"; }
 # The JVM would warn on standard output that the archive of the tools has other classes.
 client() {
-    "${java[@]}" -Xlog:disable -cp "$CLIENT_CLASSPATH" TieringClient "$bootstrap" "$folder" "$@" 2>>"$folder/client"
+    "${java[@]}" -Xlog:disable -cp "$CLIENT_CLASSPATH" dev.seedlog.ci.clients.TieringClient \
+        "$bootstrap" "$folder" "$@" 2>>"$folder/client"
 }
 kafka() { kcat -b "$bootstrap" -m 20 -E -X reconnect.backoff.max.ms=200 "$@" 2>>"$folder/client"; }
 read_java() { client read; }

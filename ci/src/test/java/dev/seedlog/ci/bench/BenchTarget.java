@@ -1,0 +1,79 @@
+package dev.seedlog.ci.bench;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A system to measure.
+ *
+ * @param name as on the command line
+ * @param label as in table and chart
+ * @param launcher Seedlog's launcher; null for the other kinds
+ * @param settings what it adds to the configuration that all targets share
+ */
+record BenchTarget(String name, String label, Kind kind, Path launcher, List<String> settings) {
+
+    /** The program that runs on the nodes. */
+    enum Kind {
+        KAFKA, SEEDLOG, FLOOR
+    }
+
+    static final String FLOOR_LABEL = "floor";
+
+    private static final Path OWN_LAUNCHER = Path.of("bin/seedlog");
+
+    static BenchTarget named(String name) {
+        return switch (name) {
+            case "kafka" -> new BenchTarget(name, "Kafka", Kind.KAFKA, null, List.of());
+            case "kafka-tls" -> new BenchTarget(name, "Kafka, TLS", Kind.KAFKA, null, List.of());
+            case "floor" -> new BenchTarget(name, FLOOR_LABEL, Kind.FLOOR, null, List.of());
+            case "seedlog" -> seedlog(name, "Seedlog");
+            case "seedlog-tls" -> seedlog(name, "Seedlog, TLS");
+            case "flushed" -> seedlog(name, "Seedlog, fsync", "seedlog.fsync.acks=true");
+            case "authorized" -> seedlog(name, "Seedlog, ACLs", "allow.everyone.if.no.acl.found=true",
+                    "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            default -> otherCheckout(name);
+        };
+    }
+
+    private static BenchTarget seedlog(String name, String label, String... settings) {
+        return new BenchTarget(name, label, Kind.SEEDLOG, OWN_LAUNCHER, List.of(settings));
+    }
+
+    private static BenchTarget otherCheckout(String name) {
+        Path launcher = Path.of(name).toAbsolutePath();
+        if (!launcher.endsWith(OWN_LAUNCHER) || !Files.isExecutable(launcher)) {
+            throw new IllegalArgumentException("'" + name + "' is neither a target nor the path of a bin/seedlog");
+        }
+        return new BenchTarget(name, launcher.getParent().getParent().getFileName().toString(), Kind.SEEDLOG, launcher,
+                List.of());
+    }
+
+    /** This target with each number of shards. Without numbers, Seedlog has its default. */
+    Stream<BenchTarget> withShards(List<Integer> counts) {
+        return kind != Kind.SEEDLOG || counts.isEmpty() ? Stream.of(this) : counts.stream().distinct()
+                .map(count -> with(label + ", " + count + (count == 1 ? " shard" : " shards"),
+                        List.of("seedlog.shards=" + count)));
+    }
+
+    BenchTarget with(String newLabel, List<String> more) {
+        return new BenchTarget(name, newLabel, kind, launcher,
+                Stream.concat(settings.stream(), more.stream()).toList());
+    }
+
+    boolean isFloor() {
+        return kind == Kind.FLOOR;
+    }
+
+    /** Whether Kafka's clients connect with TLS. */
+    boolean hasTls() {
+        return name.endsWith("-tls");
+    }
+
+    /** Whether ACLs decide what clients may do. */
+    boolean hasAcls() {
+        return name.equals("authorized");
+    }
+}

@@ -1,0 +1,130 @@
+package dev.seedlog.ci.bench;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The figures as an SVG of bars: a column for each number of nodes, a panel for each figure. Each panel has a linear
+ * scale from 0. The picture has a background of its own, so it is readable even if the page has another color scheme
+ * than the browser.
+ */
+final class Chart {
+
+    private static final int WIDTH = 840;
+    private static final int MARGIN = 20;
+    private static final int LABEL_WIDTH = 96;
+    private static final int VALUE_WIDTH = 96;
+    private static final int LINE_HEIGHT = 18;
+    private static final int BAR_HEIGHT = 13;
+    private static final List<Measure> HIGHER_IS_BETTER =
+            List.of(Measure.THROUGHPUT, Measure.SUSTAINED_RATE, Measure.TRANSACTIONS, Measure.RECORDS);
+    private static final String STYLE = """
+            <style>
+            text { font: 12px Helvetica, Arial, sans-serif; fill: #1f2328 }
+            .page { fill: #ffffff; stroke: #d1d9e0 }
+            .column { font-size: 17px; font-weight: bold }
+            .load { font-size: 13px; font-weight: bold }
+            .note { fill: #59636e }
+            .other { fill: #818b98 } .seedlog { fill: #1a7f37 } .floor { fill: none; stroke: #818b98 }
+            .range { stroke: #1f2328; fill: none }
+            @media (prefers-color-scheme: dark) {
+            text { fill: #f0f6fc }
+            .page { fill: #0d1117; stroke: #3d444d }
+            .note { fill: #9198a1 }
+            .other { fill: #656c76 } .seedlog { fill: #2ea043 } .floor { stroke: #9198a1 }
+            .range { stroke: #f0f6fc }
+            }
+            </style>
+            """;
+
+    private final Figures figures;
+    private final StringBuilder body = new StringBuilder();
+
+    Chart(Figures figures) {
+        this.figures = figures;
+    }
+
+    String svg() {
+        List<Integer> nodeCounts = figures.nodeCounts();
+        int columnWidth = (WIDTH - MARGIN) / Math.max(1, nodeCounts.size());
+        int y = MARGIN;
+        for (int column = 0; column < nodeCounts.size(); column++) {
+            y = Math.max(y, column(nodeCounts.get(column), MARGIN + column * columnWidth, columnWidth - MARGIN));
+        }
+        y += LINE_HEIGHT / 2;
+        text(MARGIN, y += LINE_HEIGHT, "note", "A bar is the median of the pairs, a whisker their range.");
+        for (String condition : figures.conditions) {
+            text(MARGIN, y += LINE_HEIGHT - 2, "note", condition);
+        }
+        return """
+                <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d" role="img">
+                <title>Benchmark of %3$s</title>
+                %4$s<rect class="page" x="0.5" y="0.5" width="%5$d" height="%6$d" rx="6"/>
+                %7$s</svg>
+                """.formatted(WIDTH, y + MARGIN, escape(String.join(", ", figures.targets)), STYLE, WIDTH - 1,
+                y + MARGIN - 1, body);
+    }
+
+    /** Draws a column, and returns its lower edge. */
+    private int column(int nodes, int x, int width) {
+        int y = MARGIN + LINE_HEIGHT - 4;
+        text(x, y, "column", BenchReport.titleOf(nodes));
+        String load = "";
+        for (Figures.Row row : figures.rowsOf(nodes).stream().filter(Chart::isShown).toList()) {
+            if (!row.load().equals(load)) {
+                load = row.load();
+                text(x, y += LINE_HEIGHT + 10, "load", Character.toUpperCase(load.charAt(0)) + load.substring(1));
+            }
+            y = panel(row, x, y + LINE_HEIGHT, width) + 4;
+        }
+        return y;
+    }
+
+    /** The table also has the memory after the start, and the proof that the systems were warm. */
+    private static boolean isShown(Figures.Row row) {
+        // These two do not repeat where client and broker share few cores. The table has them, with their ranges.
+        boolean isUnsteady = row.measure() == Measure.SUSTAINED_RATE
+                || row.measure() == Measure.THROUGHPUT && row.load().startsWith("Kafka's producer");
+        return !isUnsteady && row.measure() != Measure.COMPILER_SHARE && row.measure() != Measure.BUSIEST_THREAD
+                && !(row.measure() == Measure.MEMORY && row.load().equals(Figures.START));
+    }
+
+    private int panel(Figures.Row row, int x, int top, int width) {
+        text(x, top, "note", row.measure().title + "; "
+                + (HIGHER_IS_BETTER.contains(row.measure()) ? "more" : "less") + " is better");
+        double max = figures.targets.stream().map(target -> figures.spread(row, target)).filter(Objects::nonNull)
+                .mapToDouble(Spread::max).max().orElse(0);
+        double scale = max == 0 ? 0 : (width - LABEL_WIDTH - VALUE_WIDTH) / max;
+        int y = top;
+        for (String target : figures.targets) {
+            Spread spread = figures.spread(row, target);
+            if (spread != null) {
+                y += LINE_HEIGHT;
+                text(x, y, "label", target);
+                bar(target, spread, x + LABEL_WIDTH, y - BAR_HEIGHT + 2, scale);
+                text(x + LABEL_WIDTH + (int) (spread.max() * scale) + 8, y, "value",
+                        Spread.format(spread.median()) + " " + row.measure().unit);
+            }
+        }
+        return y;
+    }
+
+    private void bar(String target, Spread spread, int x, int y, double scale) {
+        String kind =
+                target.equals(BenchTarget.FLOOR_LABEL) ? "floor" : target.startsWith("Seedlog") ? "seedlog" : "other";
+        body.append("<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%d\"/>\n".formatted(kind, x, y,
+                spread.median() * scale, BAR_HEIGHT));
+        if (spread.min() < spread.max()) {
+            body.append("<path class=\"range\" d=\"M%.1f %.1f v6 m0 -3 h%.1f m0 -3 v6\"/>\n".formatted(
+                    x + spread.min() * scale, y + BAR_HEIGHT / 2.0 - 3, (spread.max() - spread.min()) * scale));
+        }
+    }
+
+    private void text(int x, int y, String kind, String text) {
+        body.append("<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>\n".formatted(kind, x, y, escape(text)));
+    }
+
+    private static String escape(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;");
+    }
+}

@@ -1,0 +1,32 @@
+package dev.seedlog.ci.bench;
+
+/** A quantity that cases measure. Megabytes and gigabytes are decimal, and count the values of records once. */
+enum Measure {
+    THROUGHPUT("throughput", "MB/s"),
+    CPU("CPU time of all nodes", "s/GB"),
+    CORES("CPU time without the JIT compilers", "cores"),
+    BUSIEST_THREAD("busiest thread's share of that time", "%"),
+    DURATION("time", "s"),
+    LONGEST_WAIT("longest wait of another producer", "ms"),
+    SUSTAINED_RATE("highest rate with p99 under 10 ms", "MB/s"),
+    FIRST_RECORD("time to first acknowledged record", "s"),
+    MEMORY("resident memory of all nodes", "MB"),
+    COMPILER_SHARE("JIT compilers' share of the CPU time", "%"),
+    P50("median latency", "ms"),
+    P99("p99 latency", "ms"),
+    P999("p99.9 latency", "ms"),
+    CPU_PER_OPERATION("CPU time of all nodes for each", "ms"),
+    CPU_PER_RECORD("CPU time of all nodes for each record", "µs"),
+    TRANSACTIONS("transactions", "1/s"),
+    RECORDS("records", "1/s"),
+    DECRYPTION("time to decrypt", "s/GB"),
+    ENCRYPTION("time to encrypt", "s/GB");
+
+    final String title;
+    final String unit;
+
+    Measure(String title, String unit) {
+        this.title = title;
+        this.unit = unit;
+    }
+}
