@@ -239,7 +239,8 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
             return elect(changes.uncleanLeaders(MAX_ELECTIONS_AT_ONCE), decision, () -> scheduleUncleanElections(at));
         }
         if (at.nowNanos() >= nextRebalanceNanos) {
-            return elect(changes.preferredLeaders(MAX_ELECTIONS_AT_ONCE), decision, () -> scheduleRebalance(at));
+            return elect(changes.preferredLeaders(MAX_ELECTIONS_AT_ONCE, sessions), decision,
+                    () -> scheduleRebalance(at));
         }
         return at.nowNanos() < balancer.nextDeadlineNanos() ? Decision.read(null) : balancer.onDeadline(at);
     }

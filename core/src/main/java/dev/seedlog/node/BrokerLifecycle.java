@@ -20,15 +20,19 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.storage.DirectoryEpochs;
 import dev.seedlog.node.shard.StorageReporter;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.LogSizesWantedField;
 import dev.seedlog.wire.extension.ShardStallField;
+import dev.seedlog.wire.extension.UnreachableBrokersField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +132,8 @@ public final class BrokerLifecycle {
     private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
     /** How long a shard has been stalled, or 0. */
     private long stalledMs;
+    /** The brokers to which each shard's fetchers cannot connect. */
+    private final Map<Integer, List<Integer>> unreachableByShard = new TreeMap<>();
     /** The most recent request error, for diagnostics. Reset to null by a successful registration. */
     private @Nullable String lastProblem;
 
@@ -315,6 +321,17 @@ public final class BrokerLifecycle {
         }
     }
 
+    /** Sets the brokers to which a shard cannot connect. */
+    void brokersUnreachable(int shard, List<Integer> brokerIds) {
+        unreachableByShard.put(shard, brokerIds);
+        sendHeartbeatNow();
+    }
+
+    private @Nullable UnreachableBrokersField unreachableBrokers() {
+        List<Integer> ids = unreachableByShard.values().stream().flatMap(List::stream).distinct().toList();
+        return ids.isEmpty() ? null : new UnreachableBrokersField(IntList.copyOf(ids));
+    }
+
     private void communicate() {
         if (state == State.STOPPED || state == State.UNREGISTERED || awaiting) {
             return;
@@ -338,7 +355,7 @@ public final class BrokerLifecycle {
                     .cordonedLogDirs(cordonedDirectories)
                     .unknownTaggedFields(
                             Extension.fields(directoryEpochs.toField(), storage.diskUsage(), storage.takeSizes(),
-                                    stalledMs == 0 ? null : new ShardStallField(stalledMs)))
+                                    stalledMs == 0 ? null : new ShardStallField(stalledMs), unreachableBrokers()))
                     .build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Receiver<BrokerHeartbeatResponse>() {

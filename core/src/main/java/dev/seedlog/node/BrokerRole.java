@@ -229,6 +229,8 @@ final class BrokerRole {
             storage.onSizes(measured.sizes());
         } else if (message instanceof ShardControlMessage.DiskUsage measured) {
             storage.onUsage(measured.usage());
+        } else if (message instanceof ShardControlMessage.Unreachable unreachable) {
+            requireLifecycle().brokersUnreachable(from, unreachable.brokerIds());
         } else {
             Invariant.check(serving != null && serving.onMessage(from, message), "broker-shard-mail",
                     "request to a shard that is not ready");

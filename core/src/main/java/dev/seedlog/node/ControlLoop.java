@@ -256,6 +256,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
     private void onMessage(int from, ShardMessage message) {
         if (message instanceof ShardControlMessage mail && !(message instanceof ShardControlMessage.AskController)
                 && !(message instanceof ShardControlMessage.LogsMeasured)
+                && !(message instanceof ShardControlMessage.Unreachable)
                 && !(message instanceof ShardControlMessage.DiskUsage)) {
             others.onMail(from, mail);
         } else {

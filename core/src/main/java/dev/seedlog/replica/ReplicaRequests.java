@@ -5,6 +5,7 @@ import dev.seedlog.wire.message.AlterPartitionRequest;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
+import java.util.List;
 
 /**
  * Sends requests about replicas to the active controller. Each response callback is invoked exactly once, possibly with
@@ -14,6 +15,10 @@ public interface ReplicaRequests {
 
     /** Sends AlterPartition. */
     void alterPartition(AlterPartitionRequest request, Reply<AlterPartitionResponse> reply);
+
+    /** Sets the brokers that heartbeats report as unreachable from this shard. */
+    default void reportUnreachable(List<Integer> brokerIds) {
+    }
 
     /** Sends AssignReplicasToDirs. */
     void assignDirectories(AssignReplicasToDirsRequest request, Reply<AssignReplicasToDirsResponse> reply);

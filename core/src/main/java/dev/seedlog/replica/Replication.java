@@ -8,6 +8,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.follower.FollowerSettings;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import dev.seedlog.replica.follower.ReplicaFetcherPool;
+import dev.seedlog.replica.follower.UnreachableLeaders;
 import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
@@ -36,11 +37,14 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
     public static Replication of(ShardEnv env, NodeConfig config, MetadataView metadata, ReplicaRequests controller,
             ReplicationThrottles throttles, BrokerTopicMetrics metrics) {
         LongSupplier brokerEpoch = () -> metadata.image().cluster().brokerEpoch(config.nodeId());
+        UnreachableLeaders unreachable =
+                new UnreachableLeaders(id -> metadata.image().cluster().isActive(id), controller::reportUnreachable);
         return new Replication(Nanos.ofMillis(config.config().getLong(BrokerConfigKeys.REPLICA_LAG_TIME_MAX_MS)),
                 config.interBrokerListenerName().orElseThrow(),
                 new IsrUpdates(env, config.nodeId(), brokerEpoch, controller),
                 new DirectoryAssignments(env, config.nodeId(), brokerEpoch, controller),
-                new ReplicaFetcherPool(env, FollowerSettings.of(config), brokerEpoch, throttles.fetching(), metrics),
+                new ReplicaFetcherPool(env, FollowerSettings.of(config), brokerEpoch, throttles.fetching(), metrics,
+                        unreachable),
                 throttles.sending());
     }
 }

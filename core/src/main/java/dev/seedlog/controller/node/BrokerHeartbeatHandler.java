@@ -6,6 +6,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.SimpleControllerCall;
+import dev.seedlog.controller.partition.LeaderReachability;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.controller.session.BrokerEpochs;
 import dev.seedlog.controller.session.BrokerSession;
@@ -23,6 +24,7 @@ import dev.seedlog.wire.extension.DirectoryEpochsField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.LogSizesWantedField;
 import dev.seedlog.wire.extension.ShardStallField;
+import dev.seedlog.wire.extension.UnreachableBrokersField;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
@@ -117,6 +119,7 @@ public final class BrokerHeartbeatHandler {
         if (stall != null && stall.durationMs() >= STALL_WINDOW_MS && records.isEmpty()) {
             records.addAll(changes.brokerStalled(broker.id(), isHealthy));
         }
+        replaceUnreachableLeaders(request, session, at);
         cordonDirectories(request, broker);
         storeDirectoryEpochs(request, broker);
         if (!records.isEmpty()) {
@@ -156,6 +159,15 @@ public final class BrokerHeartbeatHandler {
         return brokers.stream().filter(isHealthy::test).count() >= brokers.stream()
                 .filter(id -> image.cluster().isActive(id) && sessions.isStalled(id)).count()
                 && !changes.causesUncleanElection(broker);
+    }
+
+    private void replaceUnreachableLeaders(BrokerHeartbeatRequest request, BrokerSession session, DecisionPoint at) {
+        UnreachableBrokersField report = UnreachableBrokersField.in(request);
+        session.recordUnreachable(report == null ? List.of()
+                : report.brokerIds().stream().filter(image.cluster()::isActive).toList());
+        if (report != null && records.isEmpty()) {
+            records.addAll(new LeaderReachability(image, changes, sessions).elect(request.brokerId(), at.nowNanos()));
+        }
     }
 
     private static BrokerState state(BrokerImage broker, BrokerSession session) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -196,13 +197,15 @@ public final class LeadershipChanges {
                 && partition.isr().containsInt(broker), broker, -1, List.of());
     }
 
-    /** Elects preferred leaders, for at most {@code limit} partitions. */
-    public List<MetadataRecord> preferredLeaders(int limit) {
+    /** Elects preferred leaders, for at most {@code limit} partitions, unless a follower cannot reach them. */
+    public List<MetadataRecord> preferredLeaders(int limit, BrokerSessions sessions) {
         List<MetadataRecord> records = new ArrayList<>();
         for (TopicImage topic : image.topics().byId().values()) {
             for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
                 PartitionImage partition = entry.getValue();
-                if (records.size() < limit && partition.leader() != partition.preferredLeader()) {
+                if (records.size() < limit && partition.leader() != partition.preferredLeader()
+                        && partition.isr().stream()
+                                .noneMatch(id -> sessions.cannotReach(id, partition.preferredLeader()))) {
                     MetadataRecord record = changer(topic, partition, image.cluster()::isActive)
                             .election(Election.PREFERRED).change(topic.id(), entry.getKey());
                     if (record != null) {

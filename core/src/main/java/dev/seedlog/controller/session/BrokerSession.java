@@ -3,8 +3,11 @@ package dev.seedlog.controller.session;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The active controller's heartbeat state for one broker. It is kept only in memory. */
@@ -20,6 +23,7 @@ public final class BrokerSession {
     private long changeEndOffset;
     private boolean givenUp;
     private boolean isStalled;
+    private Set<Integer> unreachable = new TreeSet<>();
     /** When the broker last reported a stall or the end of a stall. Empty if it never has. */
     private OptionalLong lastStallNanos = OptionalLong.empty();
 
@@ -45,6 +49,15 @@ public final class BrokerSession {
             lastStallNanos = OptionalLong.of(nowNanos);
         }
         isStalled = isReported;
+    }
+
+    /** Records the brokers that a heartbeat reports as unreachable. */
+    public void recordUnreachable(List<Integer> brokerIds) {
+        unreachable = new TreeSet<>(brokerIds);
+    }
+
+    boolean cannotReach(int brokerId) {
+        return unreachable.contains(brokerId);
     }
 
     boolean isStalled() {

@@ -110,6 +110,12 @@ public final class BrokerSessions {
         return session != null && session.lastContactNanos() > nanos;
     }
 
+    /** Whether a broker's last heartbeat reported that it cannot connect to another broker. */
+    public boolean cannotReach(int brokerId, int otherId) {
+        BrokerSession session = heard(brokerId);
+        return session != null && session.cannotReach(otherId);
+    }
+
     /** Whether a broker's last heartbeat reported a stalled shard. */
     public boolean isStalled(int brokerId) {
         BrokerSession session = heard(brokerId);

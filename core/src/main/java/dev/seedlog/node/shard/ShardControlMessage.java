@@ -98,6 +98,10 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record LogsMeasured(LogSizesField sizes) implements ShardControlMessage {
     }
 
+    /** To the control loop: the brokers to which this shard's fetchers cannot connect have changed. */
+    record Unreachable(List<Integer> brokerIds) implements ShardControlMessage {
+    }
+
     /** To the control loop: the usage of the log directories' file systems has changed. */
     record DiskUsage(DiskUsageField usage) implements ShardControlMessage {
     }

@@ -12,6 +12,7 @@ import dev.seedlog.wire.message.AlterPartitionRequest;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -43,6 +44,11 @@ final class WorkerReplicaRequests implements ShardControllerRequests {
     @Override
     public void alterPartition(AlterPartitionRequest request, Reply<AlterPartitionResponse> reply) {
         ask(request, new Asked<>(reply, AlterPartitionResponse.class::cast));
+    }
+
+    @Override
+    public void reportUnreachable(List<Integer> brokerIds) {
+        mailbox.send(mailbox.controlLoop(), new ShardControlMessage.Unreachable(brokerIds));
     }
 
     @Override

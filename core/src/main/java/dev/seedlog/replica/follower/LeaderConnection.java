@@ -15,6 +15,7 @@ import dev.seedlog.wire.frame.PeerChannel;
 import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.ResponseHandler;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,8 @@ final class LeaderConnection {
     private static final long LAST_RECONNECT_NANOS = 1_000_000_000L;
     /** The silence that is tolerated at first, in addition to {@code replica.fetch.wait.max.ms}. */
     private static final long SILENCE_NANOS = Nanos.ofSeconds(3);
+    /** How long connection attempts must fail before the leader counts as unreachable. */
+    private static final long UNREACHABLE_NANOS = Nanos.ofSeconds(5);
 
     private final ShardEnv env;
     private final PeerConnector connector;
@@ -54,6 +57,8 @@ final class LeaderConnection {
     private @Nullable Link replacement;
     private long silenceLimitNanos;
     private long lastSendNanos;
+    /** The start of the first connection attempt since the last successful connection or fetch. */
+    private OptionalLong connectingSinceNanos = OptionalLong.empty();
     private long backoffNanos;
 
     LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, int leaderId) {
@@ -103,20 +108,33 @@ final class LeaderConnection {
         if (!isUsable()) {
             return false;
         }
-        if (current == null) {
-            current = new Link();
-        }
+        connect();
         lastSendNanos = env.clock().nanoTime();
         if (!silenceCheck.armed()) {
             silenceCheck.startIn(silenceLimitNanos);
         }
         // replica.socket.timeout.ms begins after the time that the leader may wait.
-        return current.channel.send(PeerRequest.of(api, version -> request), settings.timeoutNanos() + waitNanos,
-                handler);
+        return requireNonNull(current).channel.send(PeerRequest.of(api, version -> request),
+                settings.timeoutNanos() + waitNanos, handler);
+    }
+
+    /** Starts connecting, unless there is a connection or a pending backoff. */
+    void connect() {
+        if (current == null && isUsable()) {
+            current = new Link();
+        }
+    }
+
+    /** Whether no connection works and none can be established. A leader that is merely slow accepts connections. */
+    boolean isUnreachable() {
+        return connectingSinceNanos.isPresent()
+                && env.clock().nanoTime() - connectingSinceNanos.getAsLong() >= UNREACHABLE_NANOS
+                && (current == null || !current.isConnected || current.channel.silenceNanos() >= silenceLimitNanos);
     }
 
     /** Called for each fetch response. A timely response shows that the leader is not slow. */
     void onFetched() {
+        connectingSinceNanos = OptionalLong.empty();
         if (env.clock().nanoTime() - lastSendNanos < minSilenceLimitNanos) {
             silenceLimitNanos = minSilenceLimitNanos;
         }
@@ -191,6 +209,7 @@ final class LeaderConnection {
         private boolean isNegotiated;
 
         private Link() {
+            connectingSinceNanos = OptionalLong.of(connectingSinceNanos.orElse(env.clock().nanoTime()));
             channel = connector.connect("Broker " + leaderId, requireNonNull(address), this);
             channel.negotiate(settings.timeoutNanos() + Nanos.ofMillis(settings.waitMs()));
         }
@@ -198,6 +217,7 @@ final class LeaderConnection {
         @Override
         public void onConnected() {
             isConnected = true;
+            connectingSinceNanos = OptionalLong.empty();
             backoffNanos = 0;
         }
 

@@ -196,6 +196,15 @@ final class ReplicaFetcher {
         connection.closeIfStalled();
     }
 
+    /** Whether the leader is unreachable. If so, keeps trying to connect, even without partitions to fetch. */
+    boolean pollUnreachable() {
+        boolean isUnreachable = connection.isUnreachable();
+        if (isUnreachable) {
+            connection.connect();
+        }
+        return isUnreachable;
+    }
+
     void onSpaceChanged() {
         session.repeatAll();
     }

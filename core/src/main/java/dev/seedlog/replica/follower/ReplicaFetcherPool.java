@@ -37,6 +37,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     private final LongSupplier brokerEpoch;
     private final ReplicationThrottle throttle;
     private final BrokerTopicMetrics metrics;
+    private final UnreachableLeaders unreachable;
     private final Map<Integer, ReplicaFetcher> byLeader = new TreeMap<>();
     private final Map<Integer, HostPort> addresses = new TreeMap<>();
     private final Map<PartitionLog, Followed> byLog = new LinkedHashMap<>();
@@ -47,7 +48,8 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
      * @param metrics counts what is fetched
      */
     public ReplicaFetcherPool(ShardEnv env, FollowerSettings settings, LongSupplier brokerEpoch,
-            ReplicationThrottle throttle, BrokerTopicMetrics metrics) {
+            ReplicationThrottle throttle, BrokerTopicMetrics metrics, UnreachableLeaders unreachable) {
+        this.unreachable = unreachable;
         this.metrics = metrics;
         this.throttle = throttle;
         this.env = env;
@@ -158,12 +160,16 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
             stallCheck.startIn(STALL_NANOS);
         }
         boolean idle = false;
-        for (ReplicaFetcher fetcher : byLeader.values()) {
+        for (Map.Entry<Integer, ReplicaFetcher> entry : byLeader.entrySet()) {
+            ReplicaFetcher fetcher = entry.getValue();
             fetcher.endTurn();
+            unreachable.update(entry.getKey(), fetcher.pollUnreachable());
             idle |= fetcher.isEmpty();
         }
         if (idle) {
-            byLeader.values().removeIf(ReplicaFetcherPool::stopIfEmpty);
+            // An unreachable former leader is still probed, so that it does not get its partitions back too early.
+            byLeader.entrySet().removeIf(entry -> !unreachable.contains(entry.getKey())
+                    && stopIfEmpty(entry.getValue()));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.Hits;
+import dev.seedlog.simworld.engine.SimOptions;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ListPartitionReassignmentsRequest;
@@ -168,17 +169,22 @@ class NetworkFailuresTest {
         world.network().refuseConnects(cluster.node(1).machine(), false);
     }
 
-    /** The first link has a round trip of 5 s. The second link needs about 10 s for each batch. */
+    /**
+     * The first link has a round trip of 5 s. The other links need about 10 s for each batch. Without chunks, the batch
+     * arrives in one piece, which looks like a leader that is slow to respond.
+     */
     @ParameterizedTest
-    @CsvSource({"2500, 1000000", "1, 1"})
-    void slowLinksKeepReplicating(long latencyMs, long bytesPerMs) {
-        cluster = ClusterDriver.simulated(1).roles("broker", "broker", "broker", "controller").start();
+    @CsvSource({"2500, 1000000, 0, 2", "1, 1, 1000, 2", "1, 1, 0, 1"})
+    void slowLinksKeepReplicating(long latencyMs, long bytesPerMs, int chunkedPermille, int slowFollowers) {
+        cluster = ClusterDriver.simulated(1).roles("broker", "broker", "broker", "controller")
+                .options(SimOptions.calm().withLinkConditions(0, chunkedPermille)).start();
         network = cluster.world().network();
         TopicClient topic = topic("orders", 1, 2, 3);
         SimNode leader = cluster.node(1).machine();
         long divisor = Math.max(1, cluster.world().options().network().bytesPerMilli() / bytesPerMs);
         long latencyNanos = Nanos.ofMillis(latencyMs);
-        for (SimNode follower : List.of(cluster.node(2).machine(), cluster.node(3).machine())) {
+        for (int i = 0; i < slowFollowers; i++) {
+            SimNode follower = cluster.node(2 + i).machine();
             network.setLatency(leader, follower, latencyNanos, latencyNanos);
             network.setLatency(follower, leader, latencyNanos, latencyNanos);
             network.degrade(leader, follower, 1, divisor, FOREVER_NANOS);
