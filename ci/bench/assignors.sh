@@ -18,8 +18,7 @@ bench_prepare
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# Only this benchmark calls Seedlog's classes, so it is compiled apart from the other benchmarks.
-class_path="$work:$BENCH_CLASSPATH:net-real/cli/target/lib/*"
+class_path="$work:$BENCH_CLASSPATH"
 "${java}c" -proc:none -encoding UTF-8 -d "$work" -cp "$class_path" ci/src/test/java/dev/seedlog/ci/bench/assignors/*.java
 "$java" "${KAFKA_BROKER_OPTIONS[@]}" -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp "$class_path" \
     dev.seedlog.ci.bench.assignors.AssignorBenchmark

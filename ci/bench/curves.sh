@@ -14,8 +14,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
 source ci/lib/common.sh
-# shellcheck source=ci/lib/node.sh
-source ci/lib/node.sh
 # shellcheck source=ci/bench/kafka.sh
 source ci/bench/kafka.sh
 
@@ -34,13 +32,7 @@ done
 out=target/bench
 mkdir -p "$out"
 work=$(mktemp -d)
-node=$work/none
-
-clean_up() {
-    node_end_if_alive "$node"
-    rm -rf "$work"
-}
-trap clean_up EXIT
+trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 counts_of() {
@@ -52,15 +44,7 @@ counts_of() {
 
 measure() {
     local target=$1 curve=$2 count=$3 figures
-    node=$work/$target-$curve-$count
-    bench_use_target "$target"
-    node_take_port; local broker_port=$port
-    node_take_port
-    node_start "$node" "$broker_port" "$port"
-    figures=$("$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
-        dev.seedlog.ci.bench.Curve localhost "$broker_port" "$(<"$node/pid")" "$curve" "$count" "$records" \
-        2>"$node/client") || node_fail "$node" "$target, $count $curve"
-    node_end_if_alive "$node"
+    figures=$(bench_scenario "$work" curves "$target" "$curve" "$count" "$records")
     printf '%s\t%s\t%s\t%s\n' "$target" "$curve" "$count" "${figures/ /$'\t'}" >>"$out/curves.tsv"
     printf '%-8s %6s %-12s %8s us/record produced %8s produced and consumed\n' "$target" "$count" "$curve" $figures
 }

@@ -14,12 +14,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
 source ci/lib/common.sh
-# shellcheck source=ci/lib/node.sh
-source ci/lib/node.sh
 # shellcheck source=ci/bench/kafka.sh
 source ci/bench/kafka.sh
-# shellcheck source=ci/bench/three.sh
-source ci/bench/three.sh
 
 rounds=3 target=seedlog cases=()
 while (($# > 0)); do
@@ -32,44 +28,15 @@ while (($# > 0)); do
     shift
 done
 ((${#cases[@]} > 0)) || cases=(leader controller both follower)
-[[ $target == seedlog || $target == kafka ]] || fail "'$target' is neither seedlog nor kafka"
 
 out=target/bench
 mkdir -p "$out"
 work=$(mktemp -d)
-nodes=()
-
-clean_up() {
-    for node in "${nodes[@]}"; do node_end_if_alive "$node"; done
-    rm -rf "$work"
-}
-trap clean_up EXIT
+trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
-bench_use_target "$target"
-launcher=bin/seedlog
-[[ $target == seedlog ]] || launcher=kafka
 bench_prepare
-three_configure "$work" "$launcher"
-for id in 1 2 3; do
-    nodes+=("$work/node-$id")
-    three_start "$work/node-$id" "$launcher"
-done
-three_await "$work"
-for ((round = 1; round <= rounds; round++)); do
-    for each in "${cases[@]}"; do
-        gap=$("$java" -Xmx256M -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
-            -cp "$BENCH_CLASSPATH" dev.seedlog.ci.bench.Failover \
-            "$bootstrap" "$each" "$work" "$each-$round" 2>"$work/client") \
-            || { cat "$work/client" >&2; for node in "${nodes[@]}"; do node_show "$node"; done; fail "$each"; }
-        printf '%s\t%s\t%s\t%s\n' "$round" "$target" "$each" "$gap" >>"$out/failover.tsv"
-        echo "round $round, $target, $each killed: no acknowledgement for $gap ms"
-        for node in "${nodes[@]}"; do
-            if ! node_alive "$node"; then
-                lines=$(wc -l <"$node/out")
-                three_start "$node" "$launcher"
-                node_await_ready "$node" "$lines"
-            fi
-        done
+bench_scenario "$work" failover "$target" "$rounds" "${cases[@]}" | tee -a "$out/failover.tsv" \
+    | while read -r round _ role gap; do
+        echo "round $round, $target, $role killed: no acknowledgement for $gap ms"
     done
-done

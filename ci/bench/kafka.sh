@@ -5,7 +5,6 @@
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 # Each broker is measured with the heap that its own scripts choose.
 unset KAFKA_HEAP_OPTS
-CLUSTER_ID=5L6g3nShT-eMCtK--X86sw
 
 # The heap and the collector of Kafka's own scripts. The broker only logs warnings and its start.
 KAFKA_BROKER_OPTIONS=(-Xmx1G -Xms1G -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35
@@ -16,6 +15,7 @@ KAFKA_BROKER_OPTIONS=(-Xmx1G -Xms1G -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20
 # they have changed. It builds Seedlog and its class archive, so nothing is built during a measurement.
 bench_prepare() {
     local kafka=target/bench/tools.classpath classes=target/bench/classes sources=ci/src/test/java/dev/seedlog/ci/bench
+    bin/seedlog start --help >/dev/null
     mkdir -p target/bench
     if [[ ! $kafka -nt ci/clients/kafka-tools/pom.xml ]]; then
         ./mvnw -q -B -ntp -f ci/clients/kafka-tools/pom.xml dependency:build-classpath "-Dmdep.outputFile=$PWD/$kafka" \
@@ -23,48 +23,25 @@ bench_prepare() {
     fi
     NODE_KAFKA_CLASSPATH=$(<"$kafka")
     export NODE_KAFKA_CLASSPATH
-    # shellcheck disable=SC2034
-    BENCH_CLASSPATH=$PWD/$classes:$NODE_KAFKA_CLASSPATH
-    if [[ ! -d $classes || -n $(find $sources "$kafka" -newer "$classes") ]]; then
+    # Kafka comes before the process driver, so that Kafka's clients get their own library versions, such as SLF4J 1.7.
+    BENCH_CLASSPATH="$PWD/$classes:$NODE_KAFKA_CLASSPATH:$PWD/sim/cli/target/lib/*"
+    if [[ ! -d $classes || -n $(find $sources sim/cli/target/lib "$kafka" -newer "$classes") ]]; then
         rm -rf "$classes" "$classes.new"
-        "${java}c" -J-Xmx512m -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d "$classes.new" -cp "$NODE_KAFKA_CLASSPATH" \
-            $sources/*.java
+        "${java}c" -J-Xmx512m -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d "$classes.new" -cp "$BENCH_CLASSPATH" \
+            -proc:none $sources/*.java
         mv "$classes.new" "$classes"
     fi
-    bin/seedlog start --help >/dev/null
 }
 
-# bench_use_target kafka|seedlog: selects the system that ci/lib/node.sh runs from now on
-bench_use_target() {
-    case $1 in
-        kafka)
-            export SEEDLOG_CI_TARGET=kafka
-            # shellcheck disable=SC2034
-            NODE_KAFKA_OPTIONS=("${KAFKA_BROKER_OPTIONS[@]}")
-            ;;
-        seedlog) unset SEEDLOG_CI_TARGET ;;
-        *) fail "'$1' is neither kafka nor seedlog" ;;
-    esac
+# exec_bench_java FOLDER JAVA_ARGUMENT...: replaces this subshell with a program that starts its clusters in FOLDER
+exec_bench_java() {
+    exec setpriv --pdeathsig TERM "$java" --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED -Dfile.encoding=UTF-8 \
+        -Dsun.stdout.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dorg.slf4j.simpleLogger.defaultLogLevel=off \
+        "-Dbench.work=$1" "-Dbench.kafka.options=${KAFKA_BROKER_OPTIONS[*]}" -cp "$BENCH_CLASSPATH" "${@:2}"
 }
 
-# kafka_format PROPERTIES
-kafka_format() {
-    "$java" -Xmx256m -cp "$NODE_KAFKA_CLASSPATH" kafka.tools.StorageTool format --cluster-id "$CLUSTER_ID" --config "$1"
-}
-
-# cpu_seconds PID...: user and system time of the processes until now
-cpu_seconds() {
-    local pid stat ticks=0
-    for pid in "$@"; do
-        stat=$(<"/proc/$pid/stat")
-        ticks=$((ticks + $(awk '{ print $12 + $13 }' <<<"${stat##*) }")))
-    done
-    awk -v ticks="$ticks" -v hz="$(getconf CLK_TCK)" 'BEGIN { printf "%.2f", ticks / hz }'
-}
-
-# resident_mb PID...: the sum of their resident memory
-resident_mb() {
-    local pid
-    for pid in "$@"; do awk '/^VmRSS/ { print $2 }' "/proc/$pid/status"; done \
-        | awk '{ kib += $1 } END { printf "%.0f", kib / 1024 }'
-}
+# bench_scenario FOLDER SCENARIO kafka|seedlog [PARAMETER]...: runs a scenario of ScenarioRunner.java on a new cluster
+bench_scenario() (
+    [[ $3 == kafka || $3 == seedlog ]] || fail "'$3' is neither kafka nor seedlog"
+    exec_bench_java "$1" -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 dev.seedlog.ci.bench.ScenarioRunner "${@:2}"
+)

@@ -52,11 +52,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # A signal for this script alone must also reach the benchmark, which then prints what it has.
-setpriv --pdeathsig TERM "$java" -Xms512m -Xmx512m -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -Dfile.encoding=UTF-8 \
-    -Dsun.stdout.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dorg.slf4j.simpleLogger.defaultLogLevel=off \
-    "-Dbench.work=$work" "-Dbench.kafka.options=${KAFKA_BROKER_OPTIONS[*]}" \
+exec_bench_java "$work" -Xms512m -Xmx512m -XX:+UseG1GC -XX:MaxGCPauseMillis=20 \
     "-Dbench.commit=$(git describe --always --dirty 2>/dev/null || echo unknown)" \
-    -cp "$BENCH_CLASSPATH" dev.seedlog.ci.bench.Benchmark "$@" &
+    dev.seedlog.ci.bench.Benchmark "$@" &
 benchmark=$!
 trap 'kill "$benchmark" 2>/dev/null || true; wait "$benchmark" || exit' INT TERM
 wait "$benchmark"

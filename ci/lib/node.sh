@@ -23,7 +23,7 @@ NODE_SETTINGS=(
     group.{consumer,streams}.min.heartbeat.interval.ms=500
     group.{consumer,streams}.min.session.timeout.ms=10000
 )
-# Options of the JVM that runs Apache Kafka, for a quick start. Benchmarks use others.
+# Options of the JVM that runs Apache Kafka, for a quick start.
 NODE_KAFKA_OPTIONS=(-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1)
 NODE_READY_SECONDS=${NODE_READY_SECONDS:-60}
 NODE_STOP_SECONDS=${NODE_STOP_SECONDS:-30}

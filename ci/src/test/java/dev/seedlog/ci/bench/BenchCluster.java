@@ -3,51 +3,26 @@ package dev.seedlog.ci.bench;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** The nodes of a target, each a process on this host. Every partition has a replica on every node. */
 abstract class BenchCluster {
-
-    /** Outgoing connections take their ports from a higher range. */
-    private static int nextPort = 20_000 + new Random().nextInt(9_000);
 
     final BenchTarget target;
     final int nodes;
     /** The partitions of each topic. */
     final int partitions;
     final NodeProcesses processes = new NodeProcesses();
-    /** The ports of each node: for clients, and for the other nodes. */
-    final int[] clientPorts;
-    final int[] peerPorts;
-    private final Path folder;
 
-    BenchCluster(BenchTarget target, int nodes, int partitions, Path folder) {
+    BenchCluster(BenchTarget target, int nodes, int partitions) {
         this.target = target;
         this.nodes = nodes;
         this.partitions = partitions;
-        this.folder = folder;
-        this.clientPorts = freePorts(nodes);
-        this.peerPorts = freePorts(nodes);
-    }
-
-    static int[] freePorts(int count) {
-        return IntStream.generate(() -> nextPort++).filter(BenchCluster::isFree).limit(count).toArray();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /**
@@ -64,21 +39,15 @@ abstract class BenchCluster {
     abstract void deleteTopic(String topic) throws Exception;
 
     InetSocketAddress leaderOf(int partition) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPorts[partition % nodes]);
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(partition % nodes));
     }
 
-    /** The folder of a node, which has its output and its data directory. */
-    Path folderOf(int node) throws IOException {
-        return Files.createDirectories(folder.resolve("node-" + (node + 1)));
-    }
+    /** The plaintext client port of a node. Nodes are numbered from 0. */
+    abstract int portOf(int node);
 
-    Path dataOf(int node) throws IOException {
-        return Files.createDirectories(folderOf(node).resolve("data"));
-    }
+    abstract Path dataOf(int node);
 
-    void startNode(int node, List<String> command) throws IOException {
-        processes.start(command, folderOf(node).resolve("out"));
-    }
+    abstract Path logOf(int node);
 
     /** Fails unless each node has so many bytes of a topic in its files. */
     void checkStored(String topic, long bytes) throws IOException {
@@ -108,14 +77,12 @@ abstract class BenchCluster {
     /** Prints the end of each node's output. */
     void showOutput() throws IOException {
         for (int node = 0; node < processes.pids().size(); node++) {
-            List<String> lines = Files.readAllLines(folderOf(node).resolve("out"));
+            List<String> lines = Files.readAllLines(logOf(node));
             System.err.println("--- the last lines of node " + (node + 1) + " of " + target.label());
             lines.subList(Math.max(0, lines.size() - 15), lines.size()).forEach(System.err::println);
         }
     }
 
     /** Kills the nodes. */
-    void close() {
-        processes.kill();
-    }
+    abstract void close();
 }

@@ -1,8 +1,14 @@
 package dev.seedlog.ci.bench;
 
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.NodeImplementation;
+import dev.seedlog.sim.driver.ProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +67,24 @@ record BenchTarget(String name, String label, Kind kind, Path launcher, List<Str
     BenchTarget with(String newLabel, List<String> more) {
         return new BenchTarget(name, newLabel, kind, launcher,
                 Stream.concat(settings.stream(), more.stream()).toList());
+    }
+
+    /** Returns a builder for a cluster of this target. Kafka gets the JVM options in {@code ci/bench/kafka.sh}. */
+    ProcessCluster.Builder clusterIn(Path directory) {
+        NodeImplementation implementation = switch (kind) {
+            case KAFKA -> NodeImplementation.kafka(label, System.getenv("NODE_KAFKA_CLASSPATH"),
+                    List.of(System.getProperty("bench.kafka.options").split(" ")));
+            case SEEDLOG -> NodeImplementation.seedlog(launcher);
+            case FLOOR -> throw new IllegalArgumentException("the floor is not a broker");
+        };
+        // Formatting may build another checkout, and a restart may recover thousands of partitions.
+        return ClusterDriver.processes(directory, implementation).timeout(Duration.ofMinutes(5));
+    }
+
+    /** The {@link #settings} by name. */
+    Map<String, String> overrides() {
+        return settings.stream().map(setting -> setting.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (earlier, later) -> later));
     }
 
     boolean isFloor() {

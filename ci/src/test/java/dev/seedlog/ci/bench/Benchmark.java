@@ -1,5 +1,7 @@
 package dev.seedlog.ci.bench;
 
+import dev.seedlog.sim.driver.ChildProcesses;
+import dev.seedlog.sim.driver.ClusterFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ObjDoubleConsumer;
 import java.util.stream.IntStream;
 
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class Benchmark {
 
-    /** The folder of the nodes, which ci/bench/run.sh creates and deletes. */
+    /** The folder of the nodes, which the calling script creates and deletes. */
     static final Path WORK = Path.of(System.getProperty("bench.work"));
 
     /** A cluster is warm when its JIT compilers take less than this share of its CPU time, in a round of all cases. */
@@ -26,7 +27,7 @@ public final class Benchmark {
     private static final int USAGE = 2;
 
     private final Options options;
-    private final List<BenchCluster> clusters = new CopyOnWriteArrayList<>();
+    private final List<BenchCluster> clusters = new ArrayList<>();
     private final long startNanos = System.nanoTime();
     private volatile boolean ending;
 
@@ -65,7 +66,7 @@ public final class Benchmark {
             }
             Figures.complete();
             return true;
-        } catch (Exception e) {
+        } catch (Exception | ClusterFailure e) {
             if (!ending) {
                 e.printStackTrace();
                 for (BenchCluster cluster : clusters) {
@@ -76,10 +77,9 @@ public final class Benchmark {
         }
     }
 
-    /** Reports what was measured, also after a failure or a signal. */
+    /** Reports what was measured, also after a failure or a signal. {@link ChildProcesses} kills the nodes. */
     private void end() {
         ending = true;
-        clusters.forEach(BenchCluster::close);
         try {
             BenchReport.write(new Figures(), options.publish);
         } catch (IOException e) {
@@ -181,7 +181,7 @@ public final class Benchmark {
     private void profile(BenchCluster cluster, String command, String argument) throws Exception {
         if (options.profiles != null && cluster.target.kind() == BenchTarget.Kind.SEEDLOG) {
             Files.createDirectories(options.profiles);
-            NodeProcesses.run(List.of(Path.of(NodeProcesses.JAVA).resolveSibling("jcmd").toString(), "-J-Xmx128m",
+            NodeProcesses.run(List.of(ChildProcesses.jdkTool("jcmd"), "-J-Xmx128m",
                     cluster.processes.pids().get(0), command, "name=bench", argument));
         }
     }

@@ -1,13 +1,9 @@
 package dev.seedlog.ci.bench;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.file.Files;
+import dev.seedlog.sim.driver.ProcessCluster;
+import dev.seedlog.sim.driver.ProcessNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -35,33 +30,49 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** Nodes of Apache Kafka or Seedlog, each a broker and a controller. Both systems get the same configuration. */
 final class BrokerCluster extends BenchCluster {
 
-    private static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
+    private static final String LISTENERS = "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0";
     /** A cluster is stopped while the others are measured. It must not take that for a failure. */
-    private static final List<String> LONG_TIMEOUTS = List.of("broker.session.timeout.ms=3600000",
-            "controller.quorum.fetch.timeout.ms=3600000", "replica.lag.time.max.ms=3600000",
-            "replica.socket.timeout.ms=3600000");
+    private static final Map<String, String> LONG_TIMEOUTS = Map.of("broker.session.timeout.ms", "3600000",
+            "controller.quorum.fetch.timeout.ms", "3600000", "replica.lag.time.max.ms", "3600000",
+            "replica.socket.timeout.ms", "3600000");
     /** Each measurement creates and deletes a topic. These settings shorten the waits for both. */
-    private static final List<String> SHORT_WAITS = List.of("log.segment.delete.delay.ms=50",
-            "log.initial.task.delay.ms=50", "replica.fetch.backoff.ms=50", "group.initial.rebalance.delay.ms=0",
-            "offsets.topic.num.partitions=5", "transaction.state.log.num.partitions=5",
-            "share.coordinator.state.topic.num.partitions=5", "group.share.heartbeat.interval.ms=1000",
-            "group.share.min.heartbeat.interval.ms=1000");
+    private static final Map<String, String> SHORT_WAITS = Map.of("log.segment.delete.delay.ms", "50",
+            "log.initial.task.delay.ms", "50", "replica.fetch.backoff.ms", "50", "group.initial.rebalance.delay.ms",
+            "0",
+            "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5",
+            "share.coordinator.state.topic.num.partitions", "5", "group.share.heartbeat.interval.ms", "1000",
+            "group.share.min.heartbeat.interval.ms", "1000");
 
-    private final int[] tlsPorts = freePorts(nodes);
-    private final List<List<String>> commands = new ArrayList<>();
+    private final ProcessCluster driver;
     private Admin admin;
     private int topics;
 
-    BrokerCluster(BenchTarget target, int nodes, int partitions, Path folder) {
-        super(target, nodes, partitions, folder);
+    BrokerCluster(BenchTarget target, int nodes, int partitions, Path folder) throws Exception {
+        super(target, nodes, partitions);
+        String replicas = String.valueOf(nodes);
+        String minIsr = String.valueOf(Math.min(2, nodes));
+        var builder = target.clusterIn(folder).brokers(nodes).configs(LONG_TIMEOUTS).configs(SHORT_WAITS)
+                .config("listeners", LISTENERS)
+                .config("default.replication.factor", replicas)
+                .config("min.insync.replicas", minIsr)
+                .config("offsets.topic.replication.factor", replicas)
+                .config("transaction.state.log.replication.factor", replicas)
+                .config("transaction.state.log.min.isr", minIsr)
+                .config("share.coordinator.state.topic.replication.factor", replicas)
+                .config("share.coordinator.state.topic.min.isr", minIsr);
+        if (target.hasTls()) {
+            builder.config("listeners", LISTENERS + ",SSL://127.0.0.1:0")
+                    .config("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL")
+                    .config("ssl.keystore.location", TlsEngine.keyStore().toString())
+                    .config("ssl.keystore.type", "PKCS12")
+                    .config("ssl.keystore.password", TlsEngine.PASSWORD);
+        }
+        driver = builder.configs(target.overrides()).build();
     }
 
     @Override
     long start() throws Exception {
-        for (int node = 0; node < nodes; node++) {
-            String config = Files.write(folderOf(node).resolve("server.properties"), settingsOf(node)).toString();
-            commands.add(target.kind() == BenchTarget.Kind.KAFKA ? formatKafka(config) : formatSeedlog(config));
-        }
+        driver.format();
         long elapsedNanos;
         // The producer exists before the nodes do.
         try (var producer = eagerProducer()) {
@@ -70,7 +81,7 @@ final class BrokerCluster extends BenchCluster {
             producer.send(new ProducerRecord<>("first", new byte[100])).get();
             elapsedNanos = System.nanoTime() - startNanos;
         }
-        admin = Admin.create(Map.of("bootstrap.servers", addresses(clientPorts)));
+        admin = Admin.create(Map.of("bootstrap.servers", addresses("PLAINTEXT")));
         // Two of three nodes acknowledge the first record, but later topics need leaders on all of them.
         await("all brokers are unfenced", () -> admin.describeCluster().nodes().get().size() == nodes);
         if (target.hasAcls()) {
@@ -80,50 +91,28 @@ final class BrokerCluster extends BenchCluster {
     }
 
     /** Starts the processes of formatted nodes. */
-    void startNodes() throws IOException {
-        for (int node = 0; node < nodes; node++) {
-            startNode(node, commands.get(node));
-        }
+    void startNodes() {
+        driver.nodes().forEach(node -> processes.add(node.start().pid()));
     }
 
-    private List<String> settingsOf(int node) throws Exception {
-        String voters = IntStream.range(0, nodes).mapToObj(each -> (each + 1) + "@127.0.0.1:" + peerPorts[each])
-                .collect(Collectors.joining(","));
-        int minIsr = Math.min(2, nodes);
-        List<String> settings = new ArrayList<>(List.of("process.roles=broker,controller", "node.id=" + (node + 1),
-                "controller.listener.names=CONTROLLER", "controller.quorum.voters=" + voters,
-                "listeners=PLAINTEXT://127.0.0.1:" + clientPorts[node] + ",CONTROLLER://127.0.0.1:" + peerPorts[node]
-                        + (target.hasTls() ? ",SSL://127.0.0.1:" + tlsPorts[node] : ""),
-                "log.dirs=" + dataOf(node), "default.replication.factor=" + nodes, "min.insync.replicas=" + minIsr,
-                "offsets.topic.replication.factor=" + nodes, "transaction.state.log.replication.factor=" + nodes,
-                "transaction.state.log.min.isr=" + minIsr, "share.coordinator.state.topic.min.isr=" + minIsr,
-                "share.coordinator.state.topic.replication.factor=" + nodes));
-        settings.addAll(LONG_TIMEOUTS);
-        settings.addAll(SHORT_WAITS);
-        settings.addAll(target.settings());
-        if (target.hasTls()) {
-            settings.addAll(List.of("ssl.keystore.location=" + TlsEngine.keyStore(), "ssl.keystore.type=PKCS12",
-                    "ssl.keystore.password=" + TlsEngine.PASSWORD,
-                    "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL"));
-        }
-        return settings;
+    void killNodes() {
+        driver.nodes().forEach(ProcessNode::kill);
+        processes.clear();
     }
 
-    /** Formats a node, and returns the command that starts it with the JVM options of ci/bench/kafka.sh. */
-    private static List<String> formatKafka(String config) {
-        StorageTool.execute(new String[] {"format", "--cluster-id", CLUSTER_ID, "--config", config},
-                new PrintStream(OutputStream.nullOutputStream()));
-        List<String> command = new ArrayList<>(List.of(NodeProcesses.JAVA));
-        command.addAll(List.of(System.getProperty("bench.kafka.options").split(" ")));
-        command.addAll(List.of("-cp", System.getenv("NODE_KAFKA_CLASSPATH"), "kafka.Kafka", config));
-        return command;
+    @Override
+    int portOf(int node) {
+        return driver.node(node + 1).address().port();
     }
 
-    /** Formats a node, and returns the command that starts it. The launcher builds what is missing now, not then. */
-    private List<String> formatSeedlog(String config) throws IOException, InterruptedException {
-        String launcher = target.launcher().toString();
-        NodeProcesses.run(List.of(launcher, "format", "--cluster-id", CLUSTER_ID, "--config", config));
-        return List.of(launcher, "start", "--config", config);
+    @Override
+    Path dataOf(int node) {
+        return driver.node(node + 1).dataDirectory();
+    }
+
+    @Override
+    Path logOf(int node) {
+        return driver.node(node + 1).logFile();
     }
 
     private void allowEverything() throws Exception {
@@ -201,7 +190,7 @@ final class BrokerCluster extends BenchCluster {
 
     private Map<String, Object> withConnection(Map<String, Object> settings) throws Exception {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put("bootstrap.servers", addresses(target.hasTls() ? tlsPorts : clientPorts));
+        all.put("bootstrap.servers", addresses(target.hasTls() ? "SSL" : "PLAINTEXT"));
         if (target.hasTls()) {
             all.putAll(Map.of("security.protocol", "SSL", "ssl.truststore.location", TlsEngine.keyStore().toString(),
                     "ssl.truststore.password", TlsEngine.PASSWORD, "ssl.truststore.type", "PKCS12"));
@@ -209,8 +198,8 @@ final class BrokerCluster extends BenchCluster {
         return all;
     }
 
-    private static String addresses(int[] ports) {
-        return Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+    private String addresses(String listener) {
+        return driver.nodes().stream().map(node -> node.address(listener).toString()).collect(Collectors.joining(","));
     }
 
     @Override
@@ -218,6 +207,6 @@ final class BrokerCluster extends BenchCluster {
         if (admin != null) {
             admin.close(Duration.ZERO);
         }
-        super.close();
+        driver.close();
     }
 }

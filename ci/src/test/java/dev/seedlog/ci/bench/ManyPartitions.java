@@ -46,12 +46,12 @@ public final class ManyPartitions {
                         .map(name -> Collections.singleton(new NewTopic(name, partitions, replicas)))
                         .map(topic -> admin.createTopics(topic).all()).toList();
                 KafkaFuture.allOf(created.toArray(KafkaFuture[]::new)).get();
-                System.out.println("created " + millisSince(startNanos));
+                System.out.println("created-ms " + millisSince(startNanos));
             }
             awaitLed(admin, names, partitions);
-            System.out.println("led " + millisSince(startNanos));
+            System.out.println("led-ms " + millisSince(startNanos));
             produce(producer, names, partitions);
-            System.out.println("acknowledged " + millisSince(startNanos));
+            System.out.println("acknowledged-ms " + millisSince(startNanos));
         }
     }
 

@@ -1,10 +1,8 @@
 package dev.seedlog.ci.bench;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -15,11 +13,9 @@ import java.util.stream.Stream;
 /** The processes of a cluster, and what Linux has counted for all of them together. */
 final class NodeProcesses {
 
-    static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
     private static final double TICKS_PER_SECOND = 100;
 
-    private final List<Process> processes = new CopyOnWriteArrayList<>();
+    private final List<String> pids = new CopyOnWriteArrayList<>();
     /** The CPU time of each thread. The JVM ends idle compilers, and their time must still count. */
     private final Map<Path, Double> compilerSeconds = new HashMap<>();
     private final Map<Path, Double> workerSeconds = new HashMap<>();
@@ -48,18 +44,19 @@ final class NodeProcesses {
         return output;
     }
 
-    /** Starts a process that the kernel kills when the calling thread ends, so that no node outlives a benchmark. */
-    void start(List<String> command, Path output) throws IOException {
-        List<String> tied = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL"));
-        tied.addAll(command);
-        processes.add(new ProcessBuilder(tied).redirectInput(new File("/dev/null")).redirectErrorStream(true)
-                .redirectOutput(output.toFile()).start());
+    void add(long pid) {
+        pids.add(Long.toString(pid));
+    }
+
+    void clear() {
+        pids.clear();
     }
 
     List<String> pids() {
-        return processes.stream().map(process -> Long.toString(process.pid())).toList();
+        return List.copyOf(pids);
     }
 
+    /** Signals all processes together. Fails if a process has exited. */
     void signal(String name) throws IOException, InterruptedException {
         run(List.of("sh", "-c", "kill -" + name + " " + String.join(" ", pids())));
     }
@@ -109,11 +106,5 @@ final class NodeProcesses {
     static String field(Path file, String name) throws IOException {
         return Files.readAllLines(file).stream().filter(line -> line.startsWith(name)).findFirst()
                 .map(line -> line.substring(line.indexOf(':') + 1).strip()).orElse("unknown");
-    }
-
-    void kill() {
-        processes.forEach(Process::destroyForcibly);
-        processes.forEach(process -> process.onExit().join());
-        processes.clear();
     }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.ci.bench;
 
+import dev.seedlog.sim.driver.ChildProcesses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ final class TlsEngine {
     static Path keyStore() throws IOException, InterruptedException {
         Path store = Benchmark.WORK.resolve("store.p12");
         if (!Files.exists(store)) {
-            NodeProcesses.run(List.of(Path.of(NodeProcesses.JAVA).resolveSibling("keytool").toString(), "-J-Xmx128m",
+            NodeProcesses.run(List.of(ChildProcesses.jdkTool("keytool"), "-J-Xmx128m",
                     "-genkeypair",
                     "-alias", "node", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=localhost", "-ext",
                     "san=ip:127.0.0.1", "-storetype", "PKCS12", "-keystore", store.toString(), "-storepass", PASSWORD));

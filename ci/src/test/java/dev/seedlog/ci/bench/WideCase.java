@@ -67,7 +67,7 @@ final class WideCase {
         growth.record(Measure.MEMORY, cluster.processes.residentMegabytes());
 
         Measurement restart = measurements.apply("a start after SIGKILL, until all topics accept records");
-        cluster.processes.kill();
+        cluster.killNodes();
         restart.begin();
         cluster.startNodes();
         awaitServed(topics, TOPIC_PARTITIONS);
