@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The TLS, SCRAM and ACL configuration of {@link MigrationCheck}. All nodes share a self-signed certificate. The user
- * admin is a super user, alice runs the workload, and eve has no ACLs.
+ * The TLS, SCRAM and ACL configuration of {@link RollingMigrationCheck}. All nodes share a self-signed certificate. The
+ * user admin is a super user, alice runs the workload, and eve has no ACLs.
  */
 final class MigrationSecurity {
 

@@ -39,7 +39,7 @@ public final class ProcessNode implements ClusterNode {
     private final Topology.Member member;
     private final Path directory;
     private final RealNodeSettings settings;
-    private final ProcessOutput output;
+    private final NodeLogFile output;
     private NodeImplementation implementation;
     /** The latest server or format process; null before the first launch. */
     private @Nullable Process process;
@@ -53,7 +53,7 @@ public final class ProcessNode implements ClusterNode {
         this.member = member;
         this.directory = cluster.directory().resolve("node-" + member.id());
         this.settings = settings;
-        this.output = new ProcessOutput(logFile());
+        this.output = new NodeLogFile(logFile());
         this.implementation = implementation;
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The file that collects the standard output and standard error of a node's successive processes. */
-final class ProcessOutput {
+final class NodeLogFile {
 
     private static final int TAIL_BYTES = 16_384;
     private static final int TAIL_LINES = 15;
@@ -22,7 +22,7 @@ final class ProcessOutput {
     /** The file position of the first line that has not been searched yet. */
     private long position;
 
-    ProcessOutput(Path file) {
+    NodeLogFile(Path file) {
         this.file = file;
     }
 

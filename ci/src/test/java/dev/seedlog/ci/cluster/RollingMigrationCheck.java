@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <p>Run by {@code ci/cluster/migrate.sh}. Arguments: the working directory, {@code kafka} or {@code seedlog}, the
  * Kafka version or Git revision, and the workload seed.
  */
-public final class MigrationCheck {
+public final class RollingMigrationCheck {
 
     /** How long the clients run against each combination of nodes. */
     private static final Duration STEP = Duration.ofSeconds(5);
@@ -60,7 +60,7 @@ public final class MigrationCheck {
     private record ShareProgress(int sent, int firstNotAccepted) {
     }
 
-    private MigrationCheck(ProcessCluster cluster) {
+    private RollingMigrationCheck(ProcessCluster cluster) {
         this.cluster = cluster;
         this.tools = new ClusterTools(cluster, Map.of("SEEDLOG_COMMAND_CONFIG", propertiesOf("admin")));
     }
@@ -76,7 +76,7 @@ public final class MigrationCheck {
                 .timeout(Duration.ofMinutes(2));
         MigrationSecurity.configure(builder, directory);
         try (ProcessCluster cluster = builder.start()) {
-            MigrationCheck check = new MigrationCheck(cluster);
+            RollingMigrationCheck check = new RollingMigrationCheck(cluster);
             check.startWorkload(arguments[3], isKafka);
             if (isKafka && hasShareGroups(version)) {
                 check.startShareGroup(version);
