@@ -92,6 +92,14 @@ groups:
           description: >-
             Acknowledged records may have been lost. Keep the *.truncated-*-stray files, which may hold the only copy.
             See specs/guides/alerts.md.
+      - alert: SeedlogShardStalled
+        expr: kafka_server_kafkaserver_stalledshardcount > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} stalled shards"
+          description: >-
+            Check the disk that the broker's log names. See specs/guides/alerts.md.
       - alert: SeedlogDiskFull
         expr: kafka_log_logmanager_usablebytes / kafka_log_logmanager_totalbytes < 0.1
         for: 5m

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * specs/FAULTS.md lists the rare paths that seeds force, and the probes, with their classes. The list of sim is the
+ * specs/RARE_PATHS.md lists the rare paths that seeds force, and the probes, with their classes. The list of sim is the
  * same.
  */
 class RarePathsAreListedTest {
@@ -26,7 +26,7 @@ class RarePathsAreListedTest {
     private static final Pattern PROBE_ROW =
             Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\| (expected|rare|violation) \\|\n");
 
-    private final String document = read(Project.ROOT.resolve("specs/FAULTS.md"));
+    private final String document = read(Project.ROOT.resolve("specs/RARE_PATHS.md"));
     private final String known =
             read(Project.ROOT.resolve("sim/src/main/resources/dev/seedlog/sim/plan/rare-paths.txt"));
 
