@@ -25,7 +25,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
 
     /** The size of a prefetch: enough for several fetches. */
     static final int AHEAD_BYTES = 4 * 1024 * 1024;
-    /** The maximum number of prefetches in progress for one log. */
+    /** The maximum number of queued or running prefetches for one log. */
     static final int MAX_PENDING = 16;
     /** A prefetched range stays usable for at least this long, so that readers progress under any load. */
     private static final long MIN_LIFETIME_NANOS = Nanos.ofSeconds(1);
@@ -36,7 +36,6 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     private final Runnable onPrefetched;
     private final List<Range> ranges = new ArrayList<>(0);
     private @Nullable Timer expiry;
-    private boolean awaitsQueue;
     /** Whether fault injection makes the current lookup treat recent appends as evicted. */
     private boolean distrustsAppends;
     /** The file that the current lookup is scanning forward, and the positions of its first and latest read. */
@@ -135,32 +134,26 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         if (ranges.stream().anyMatch(range -> range.covers(file, needed))
                 || ranges.stream().filter(range -> range.arrival == null).count() == MAX_PENDING) {
             return;
-        } else if (log.context.prefetchQueue().isFull()) {
-            awaitQueue();
-            return;
         }
         long end = Math.min(to, file.size());
         if (end > from) {
             log.context.probes().hit("log.read.prefetched");
             Range range = new Range(file, from, to == ENTIRE_FILE ? to : end);
             ranges.add(range);
-            FileRegion region = file.region(from, (int) Math.min(Integer.MAX_VALUE, end - from));
-            log.context.prefetchQueue().prefetch(file, region, failure -> arrived(range, failure));
-            region.release();
+            log.context.prefetchQueue().submit(() -> start(range), failure -> arrived(range, failure));
         }
     }
 
-    /** Lets the readers try again when other prefetches have ended. */
-    private void awaitQueue() {
-        if (!awaitsQueue) {
-            awaitsQueue = true;
-            log.context.prefetchQueue().await(() -> {
-                awaitsQueue = false;
-                if (!log.closed) {
-                    onPrefetched.run();
-                }
-            });
+    /** The file may have been deleted or truncated while the prefetch was queued. */
+    private void start(Range range) {
+        long bytes = PageCache.isOpen(range.file) ? Math.min(range.to, range.file.size()) - range.from : 0;
+        if (bytes <= 0) {
+            arrived(range, null);
+            return;
         }
+        FileRegion region = range.file.region(range.from, (int) Math.min(Integer.MAX_VALUE, bytes));
+        log.context.prefetchQueue().prefetch(range.file, region, failure -> arrived(range, failure));
+        region.release();
     }
 
     private void arrived(Range range, @Nullable DiskException failure) {

@@ -22,12 +22,10 @@ public final class CheckpointFile {
     private boolean writing;
     private @Nullable FileReplacement replacement;
 
-    /** Creates a checkpoint file. {@code content} is called at the start of each write to supply the bytes. */
-    public CheckpointFile(Disk disk, String directory, String name, Supplier<byte[]> content) {
-        this(DiskQueue.unlimited(disk), directory, name, content);
-    }
-
-    /** Creates a checkpoint file whose writes are subject to the queue's concurrency limit. */
+    /**
+     * Creates a checkpoint file whose writes are subject to the queue's concurrency limit. {@code content} is called at
+     * the start of each write to supply the bytes.
+     */
     public CheckpointFile(DiskQueue queue, String directory, String name, Supplier<byte[]> content) {
         this(done -> FileReplacement.start(queue, directory, name, content.get(), done));
     }

@@ -47,7 +47,7 @@ public final class DiskQueue {
     }
 
     /** Whether the limit of running operations is reached. */
-    public boolean isFull() {
+    private boolean isFull() {
         return running >= maxRunning;
     }
 
@@ -91,14 +91,6 @@ public final class DiskQueue {
     private void retry() {
         isRetryScheduled = false;
         startWaiting();
-    }
-
-    /** Runs the callback when the queue has capacity again. Call only while the queue is full. */
-    public void await(Runnable onSpace) {
-        waiting.add(() -> {
-            onSpace.run();
-            return true;
-        });
     }
 
     /** Starts a flush. The caller must have ensured that the queue has capacity. */

@@ -265,4 +265,8 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
             }
         }
     }
+
+    boolean isClosed() {
+        return closed;
+    }
 }

@@ -88,4 +88,9 @@ public final class PageCache {
             guard.beforeRead(file, position, lengthBytes);
         }
     }
+
+    /** Whether a file that was passed to a {@link ReadGuard} is still part of its log. */
+    public static boolean isOpen(DiskFile file) {
+        return file instanceof LogFile logFile && !logFile.isClosed();
+    }
 }

@@ -54,6 +54,15 @@ class DescriptorsTest extends SingleNodeTest {
                 .toArray(FetchRequest.FetchPartition[]::new));
     }
 
+    /** A response omits the partitions that are still being prefetched, first their indexes and then their batches. */
+    private FetchResponse fetchAllFromDisk(long offset) {
+        for (int prefetch = 0; prefetch < 2; prefetch++) {
+            DataPath.fetch(client, fetchAll(offset));
+            cluster.runFor(Duration.ofSeconds(1));
+        }
+        return DataPath.fetch(client, fetchAll(offset));
+    }
+
     private static void assertAllBeginAt(long offset, FetchResponse response) {
         assertEquals(Collections.nCopies(PARTITIONS, offset),
                 DataPath.partitions(response).stream().map(each -> DataPath.baseOffsets(each).get(0)).toList());
@@ -124,7 +133,7 @@ class DescriptorsTest extends SingleNodeTest {
         cluster.awaitUntil(() -> DataPath.partitions(DataPath.fetch(client, fetchAll(0))).stream()
                 .allMatch(partition -> partition.highWatermark() == 1));
 
-        assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
+        assertAllBeginAt(0, fetchAllFromDisk(0));
         assertEquals(0, node.disk().descriptors().rejectedOpens());
     }
 
@@ -138,7 +147,7 @@ class DescriptorsTest extends SingleNodeTest {
         node.unstickDisk().stop().powerCut();
         startAgain();
 
-        assertAllBeginAt(1, DataPath.fetch(client, fetchAll(1)));
+        assertAllBeginAt(1, fetchAllFromDisk(1));
         assertEquals(0, node.disk().descriptors().rejectedOpens());
     }
 
@@ -152,7 +161,7 @@ class DescriptorsTest extends SingleNodeTest {
         }
         node.disk().descriptors().limit(5 * PARTITIONS);
         createTopic("another", 1);
-        assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
+        assertAllBeginAt(0, fetchAllFromDisk(0));
         assertEquals(0, node.disk().descriptors().rejectedOpens());
         node.disk().descriptors().limit(10_000);
     }
@@ -169,7 +178,7 @@ class DescriptorsTest extends SingleNodeTest {
         node.stop().powerCut();
         startAgain();
 
-        assertAllBeginAt(1, DataPath.fetch(client, fetchAll(1)));
+        assertAllBeginAt(1, fetchAllFromDisk(1));
     }
 
     @Test
@@ -200,6 +209,6 @@ class DescriptorsTest extends SingleNodeTest {
         node.disk().descriptors().vacate();
         node.stop().powerCut();
         startAgain();
-        assertAllBeginAt(3, DataPath.fetch(client, fetchAll(3)));
+        assertAllBeginAt(3, fetchAllFromDisk(3));
     }
 }
