@@ -11,7 +11,7 @@ class ForwardingNetworkTest {
     @Test
     void everythingButConnectIsForwarded() {
         for (Method method : Network.class.getMethods()) {
-            if (!method.getName().equals("connect")) {
+            if (!method.getName().startsWith("connect")) {
                 assertDoesNotThrow(() -> ForwardingNetwork.class.getDeclaredMethod(method.getName(),
                         method.getParameterTypes()));
             }

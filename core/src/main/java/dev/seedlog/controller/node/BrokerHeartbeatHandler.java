@@ -164,7 +164,7 @@ public final class BrokerHeartbeatHandler {
     private void replaceUnreachableLeaders(BrokerHeartbeatRequest request, BrokerSession session, DecisionPoint at) {
         UnreachableBrokersField report = UnreachableBrokersField.in(request);
         session.recordUnreachable(report == null ? List.of()
-                : report.brokerIds().stream().filter(image.cluster()::isActive).toList());
+                : report.brokerIds().stream().filter(image.cluster()::isActive).toList(), at.nowNanos());
         if (report != null && records.isEmpty()) {
             records.addAll(new LeaderReachability(image, changes, sessions).elect(request.brokerId(), at.nowNanos()));
         }

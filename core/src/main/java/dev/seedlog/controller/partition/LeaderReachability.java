@@ -32,6 +32,11 @@ public final class LeaderReachability {
      * leader, so a leader that has vanished entirely still gets its session timeout.
      */
     private static final long MAX_HEARTBEAT_AGE_NANOS = Nanos.ofSeconds(4);
+    /**
+     * How long a successor must have been reachable. When a link is repaired, the two sides withdraw their reports at
+     * different times, and an election in between would discard the acks=1 records of the entire outage.
+     */
+    private static final long MIN_REACHABLE_NANOS = Nanos.ofSeconds(30);
 
     private final MetadataImage image;
     private final LeadershipChanges changes;
@@ -51,7 +56,7 @@ public final class LeaderReachability {
         for (TopicImage topic : image.topics().byId().values()) {
             topic.partitions().forEach((number, partition) -> {
                 if (sessions.cannotReach(reporter, partition.leader()) && isHealthy.test(partition.leader())) {
-                    MetadataRecord record = replaceLeader(topic, number, partition, isHealthy);
+                    MetadataRecord record = replaceLeader(topic, number, partition, isHealthy, nowNanos);
                     if (record != null) {
                         records.add(record);
                         replaced.add(partition.leader());
@@ -67,7 +72,7 @@ public final class LeaderReachability {
     }
 
     private @Nullable MetadataRecord replaceLeader(TopicImage topic, int number, PartitionImage partition,
-            IntPredicate isHealthy) {
+            IntPredicate isHealthy, long nowNanos) {
         int leader = partition.leader();
         List<Integer> live = partition.replicas().stream()
                 .filter(changes.inOnlineDirectory(partition, image.cluster()::isActive)::test).toList();
@@ -78,7 +83,9 @@ public final class LeaderReachability {
             return null;
         }
         IntPredicate mayLead = id -> id != leader && live.contains(id) && partition.isInSyncOrEligible(id)
-                && live.stream().filter(other -> !sessions.cannotReach(other, id)).count() >= Math.max(2, minIsr);
+                && live.stream().filter(other -> !sessions.failedToReachSince(other, id,
+                nowNanos - MIN_REACHABLE_NANOS))
+                        .count() >= Math.max(2, minIsr);
         MetadataRecord record = changes.changer(topic, partition, mayLead)
                 .isr(partition.isr().stream().filter(id -> id != leader).toList()).change(topic.id(), number);
         return record != null && mayLead.test(((PartitionChangeRecord) record.value()).leader()) ? record : null;

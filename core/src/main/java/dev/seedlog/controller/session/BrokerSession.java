@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ public final class BrokerSession {
     private long changeEndOffset;
     private boolean givenUp;
     private boolean isStalled;
+    /** When each broker was last reported as unreachable. */
+    private final Map<Integer, Long> unreachableNanos = new TreeMap<>();
     private Set<Integer> unreachable = new TreeSet<>();
     /** When the broker last reported a stall or the end of a stall. Empty if it never has. */
     private OptionalLong lastStallNanos = OptionalLong.empty();
@@ -52,8 +55,13 @@ public final class BrokerSession {
     }
 
     /** Records the brokers that a heartbeat reports as unreachable. */
-    public void recordUnreachable(List<Integer> brokerIds) {
+    public void recordUnreachable(List<Integer> brokerIds, long nowNanos) {
+        brokerIds.forEach(id -> unreachableNanos.put(id, nowNanos));
         unreachable = new TreeSet<>(brokerIds);
+    }
+
+    boolean failedToReachSince(int brokerId, long nanos) {
+        return cannotReach(brokerId) || unreachableNanos.getOrDefault(brokerId, nanos) - nanos > 0;
     }
 
     boolean cannotReach(int brokerId) {

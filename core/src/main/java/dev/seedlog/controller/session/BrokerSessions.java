@@ -116,6 +116,12 @@ public final class BrokerSessions {
         return session != null && session.cannotReach(otherId);
     }
 
+    /** Like {@link #cannotReach}, but includes withdrawn reports after the given time. */
+    public boolean failedToReachSince(int brokerId, int otherId, long nanos) {
+        BrokerSession session = heard(brokerId);
+        return session != null && session.failedToReachSince(otherId, nanos);
+    }
+
     /** Whether a broker's last heartbeat reported a stalled shard. */
     public boolean isStalled(int brokerId) {
         BrokerSession session = heard(brokerId);

@@ -48,6 +48,8 @@ final class ResolvingConnection implements Connection {
     private CloseReason lastFailure = CloseReason.UNREACHABLE;
     /** The attempt that succeeded. */
     private @Nullable Connection connection;
+    /** The connected address, if it was a last known address that DNS has yet to confirm. */
+    private @Nullable String unconfirmed;
     private boolean isClosed;
 
     /** @param onResult receives the reason for a failure, or null when the connection is established */
@@ -76,13 +78,27 @@ final class ResolvingConnection implements Connection {
     }
 
     private void onResolved() {
-        if (!tryNextAddress()) {
+        if (connection != null || !tryNextAddress()) {
             // The owner must not be called before connect() has returned.
             next.startIn(0);
         }
     }
 
+    /** The address may belong to another node by now, whose error responses would never end the connection. */
+    private void confirmAddress() {
+        if (!host.hasLookupFailed()) {
+            endSetup();
+            if (!host.inOrder().contains(unconfirmed)) {
+                fail(CloseReason.RESET);
+            }
+        }
+    }
+
     private void advance() {
+        if (connection != null) {
+            confirmAddress();
+            return;
+        }
         boolean isWaiting = tryNextAddress() || attempts.isEmpty() && host.isLookingUp()
                 || attempts.values().stream().anyMatch(attempt -> attempt.failure == null);
         if (!isWaiting) {
@@ -171,6 +187,7 @@ final class ResolvingConnection implements Connection {
     @Override
     public void closeAfterSends(CloseReason why) {
         requireNonNull(connection).closeAfterSends(why);
+        endSetup();
         isClosed = true;
     }
 
@@ -178,6 +195,7 @@ final class ResolvingConnection implements Connection {
     public void close(CloseReason why) {
         if (connection != null) {
             connection.close(why);
+            endSetup();
         } else if (!isClosed) {
             if (why != CloseReason.DONE && why != CloseReason.SHUTDOWN) {
                 onResult.accept(describeFailure());
@@ -214,6 +232,10 @@ final class ResolvingConnection implements Connection {
             attempts.remove(address);
             endSetup();
             host.prefer(address);
+            if (host.isLookingUp() || host.hasLookupFailed()) {
+                unconfirmed = address;
+                resolve();
+            }
             onResult.accept(null);
             if (!waiting.trySendTo(socket)) {
                 fail(CloseReason.OVER_LIMIT);
@@ -247,6 +269,7 @@ final class ResolvingConnection implements Connection {
                 lastFailure = why;
                 advance();
             } else {
+                endSetup();
                 owner.onClosed(why);
             }
         }

@@ -1,11 +1,13 @@
 package dev.seedlog.specs.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -67,11 +69,20 @@ class UnreachableLeaderTest {
         assertLeaderStays(1);
     }
 
-    @Test
-    void twoBrokersThatCannotReachEachOtherDoNotAlternate() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4, 6, 8})
+    void twoBrokersThatCannotReachEachOtherDoNotAlternate(int extraSeconds) {
         start(30_000, 2, 1, 2);
         cluster.node(1).isolateFromBrokers();
         cluster.awaitLeader("orders", 0, 2);
         assertLeaderStays(2);
+
+        assertEquals(ErrorCode.NONE, topic.produce(2, (short) 1));
+        cluster.runFor(Duration.ofSeconds(extraSeconds));
+        cluster.heal();
+        cluster.awaitLeader("orders", 0, 1);
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        cluster.runFor(Duration.ofSeconds(1));
+        assertEquals(3, topic.read(1).size(), "the repair must not discard the acks=1 record");
     }
 }
