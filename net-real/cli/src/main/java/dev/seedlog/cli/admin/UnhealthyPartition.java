@@ -84,7 +84,7 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
      */
     static List<UnhealthyPartition> withoutMoves(ClientSession session, List<UnhealthyPartition> found,
             Duration maxWait) {
-        if (found.stream().noneMatch(each -> each.problem() == Problem.UNDER_REPLICATED)) {
+        if (found.stream().noneMatch(UnhealthyPartition::isOnlyOutOfSync)) {
             return found;
         }
         var moves = session.start("list the reassignments", PlacementCalls.reassignments(), maxWait);
@@ -102,8 +102,12 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
                 }
             }
         }
-        return found.stream().filter(each -> each.problem() != Problem.UNDER_REPLICATED
+        return found.stream().filter(each -> !each.isOnlyOutOfSync()
                 || lagging.contains(new TopicPartition(each.topic(), each.state().partitionIndex()))).toList();
+    }
+
+    private boolean isOnlyOutOfSync() {
+        return problem == Problem.UNDER_REPLICATED || problem == Problem.UNDER_MIN_ISR;
     }
 
     /** Returns null for a healthy partition. */
