@@ -72,7 +72,8 @@ public final class GrayFailureCheck {
 
     private void run() throws Exception {
         cluster.createTopic(TOPIC, PARTITIONS, NODES);
-        var workload = new BackgroundWorkload(cluster, new ClusterTools(cluster, Map.of()), "1", List.of());
+        var workload = new BackgroundWorkload(cluster, new ClusterTools(cluster, Map.of()), "1",
+                isSeedlog ? List.of() : List.of("--kafka"));
         IntStream.range(0, PARTITIONS).forEach(partition -> writers.add(new SequenceWriter(cluster, TOPIC, partition)));
         awaitRecovery("startup");
         endure("DNS outage", hosts.stopNameServer());
