@@ -84,7 +84,7 @@ public final class LeaderReachability {
         }
         IntPredicate mayLead = id -> id != leader && live.contains(id) && partition.isInSyncOrEligible(id)
                 && live.stream().filter(other -> !sessions.failedToReachSince(other, id,
-                nowNanos - MIN_REACHABLE_NANOS))
+                        nowNanos - MIN_REACHABLE_NANOS))
                         .count() >= Math.max(2, minIsr);
         MetadataRecord record = changes.changer(topic, partition, mayLead)
                 .isr(partition.isr().stream().filter(id -> id != leader).toList()).change(topic.id(), number);
