@@ -38,7 +38,7 @@ public abstract class ForwardingNetwork implements Network {
     }
 
     @Override
-    public final Listener share(HostPort at, Acceptor acceptor) {
+    public final ListenerShare share(HostPort at, Acceptor acceptor) {
         return network.share(at, acceptor);
     }
 

@@ -30,7 +30,7 @@ public interface Network {
      * @param at the bound address of the other listener
      * @throws NetworkException if no shard of this node listens there
      */
-    default Listener share(HostPort at, Acceptor acceptor) {
+    default ListenerShare share(HostPort at, Acceptor acceptor) {
         throw new NetworkException("no shard of this node listens at " + at, null);
     }
 

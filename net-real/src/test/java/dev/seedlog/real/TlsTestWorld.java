@@ -6,6 +6,7 @@ import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
+import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
@@ -45,7 +46,7 @@ final class TlsTestWorld extends RealTestWorld {
         }
 
         @Override
-        public Listener share(HostPort at, Acceptor acceptor) {
+        public ListenerShare share(HostPort at, Acceptor acceptor) {
             return network.share(at, acceptor);
         }
 

@@ -7,6 +7,7 @@ import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
+import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.store.ObjectStore;
@@ -59,7 +60,7 @@ final class ShardNetwork implements Network {
     }
 
     @Override
-    public Listener share(HostPort at, Acceptor acceptor) {
+    public ListenerShare share(HostPort at, Acceptor acceptor) {
         SimListener first = network.listener(process, at.port());
         if (first == null) {
             throw new NetworkException("no shard of this node listens at " + at, null);

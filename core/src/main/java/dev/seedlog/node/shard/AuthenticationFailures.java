@@ -3,9 +3,9 @@ package dev.seedlog.node.shard;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
-import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.ForwardingConnectionHandler;
 import dev.seedlog.env.ForwardingNetwork;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.ShardEnv;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,41 +90,25 @@ public final class AuthenticationFailures {
     }
 
     /** Records a connection's authentication result, and forwards all callbacks to the original handler. */
-    private final class Observer implements ConnectionHandler {
+    private final class Observer extends ForwardingConnectionHandler {
 
         private final String address;
-        private final ConnectionHandler owner;
 
         private Observer(String address, ConnectionHandler owner) {
+            super(owner);
             this.address = address;
-            this.owner = owner;
         }
 
         @Override
         public void onConnected() {
             record(address, null);
-            owner.onConnected();
-        }
-
-        @Override
-        public void onBytes(DirectBuffer buffer, int offset, int length) {
-            owner.onBytes(buffer, offset, length);
-        }
-
-        @Override
-        public void onWritable() {
-            owner.onWritable();
+            super.onConnected();
         }
 
         @Override
         public void onRejected(String reason) {
             record(address, reason);
-            owner.onRejected(reason);
-        }
-
-        @Override
-        public void onClosed(CloseReason why) {
-            owner.onClosed(why);
+            super.onRejected(reason);
         }
     }
 }

@@ -47,7 +47,7 @@ final class UnusedHeap implements NodeHeap {
 
     private void lend() {
         if (shards.self() == shards.controlLoop()) {
-            // The control loop has no such state, and its budget shrinks like that of an average shard.
+            // The control loop has no such state, so its budget shrinks by the average state size per shard.
             stateBytes = shards.addTo(NodeTotal.STATE, 0) / shards.count();
         } else {
             long before = stateBytes;

@@ -7,7 +7,7 @@ import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.env.Listener;
+import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
@@ -62,7 +62,7 @@ public final class ConnectionManager {
     private final MemoryBudget budget;
     private final Timer idleCheck;
     private final Timer deadlineCheck;
-    private final List<Listener> listeners = new ArrayList<>();
+    private final List<ListenerShare> listeners = new ArrayList<>();
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private final UnidentifiedConnections strangers = new UnidentifiedConnections();
     /** The strangers on the listener of brokers for which no other connection was closed yet. */
@@ -152,7 +152,7 @@ public final class ConnectionManager {
         opened(env.network().share(at, connection -> accept(connection, listenerName)));
     }
 
-    private HostPort opened(Listener listener) {
+    private HostPort opened(ListenerShare listener) {
         listeners.add(listener);
         armIdleCheck();
         return listener.boundTo();
@@ -192,7 +192,7 @@ public final class ConnectionManager {
 
     /** Closes the listeners, and the connections after their responses were sent. */
     public void close() {
-        listeners.forEach(Listener::close);
+        listeners.forEach(ListenerShare::close);
         listeners.clear();
         idleCheck.stop();
         deadlineCheck.stop();

@@ -8,6 +8,7 @@ import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.ForwardingConnectionHandler;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -207,12 +207,13 @@ final class ResolvingConnection implements Connection {
     }
 
     /** A connection attempt to one address. */
-    private final class Attempt implements ConnectionHandler {
+    private final class Attempt extends ForwardingConnectionHandler {
         private final String address;
         private final Connection socket;
         private @Nullable CloseReason failure;
 
         private Attempt(String address) {
+            super(owner);
             this.address = address;
             this.socket = env.network().connectResolved(to, address, tls, this);
         }
@@ -245,21 +246,6 @@ final class ResolvingConnection implements Connection {
             if (waiting.hasRejected() && !isClosed) {
                 owner.onWritable();
             }
-        }
-
-        @Override
-        public void onBytes(DirectBuffer buffer, int offset, int length) {
-            owner.onBytes(buffer, offset, length);
-        }
-
-        @Override
-        public void onWritable() {
-            owner.onWritable();
-        }
-
-        @Override
-        public void onRejected(String reason) {
-            owner.onRejected(reason);
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.Listener;
+import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.NetworkException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +41,7 @@ public abstract class SharedListenersContract extends WorldTest {
         return new Peer();
     }
 
-    private Listener share(int shard) {
+    private ListenerShare share(int shard) {
         return on(shards.get(shard), env -> env.network().share(first.boundTo(), accepted -> {
             Peer peer = responding(shard);
             peer.opened(accepted);
@@ -89,7 +90,7 @@ public abstract class SharedListenersContract extends WorldTest {
 
     @Test
     void aShareThatIsClosedLeavesTheOthersAsTheyAre() {
-        Listener closed = share(1);
+        ListenerShare closed = share(1);
         share(2);
         run(shards.get(1), env -> closed.close());
         for (int i = 0; i < 6; i++) {

@@ -198,6 +198,21 @@ public final class ConnectionFixture {
                 public void close() {
                     acceptor = null;
                 }
+
+                @Override
+                public void hold() {
+                    throw new AssertionError("only the control loop steers connections");
+                }
+
+                @Override
+                public void distributeTo(List<Integer> shards) {
+                    throw new AssertionError("only the control loop steers connections");
+                }
+
+                @Override
+                public void disconnectAll() {
+                    throw new AssertionError("only the control loop steers connections");
+                }
             };
         }
 

@@ -9,6 +9,7 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.DocumentHandler;
 import dev.seedlog.env.Listener;
+import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.store.ObjectStore;
@@ -96,7 +97,7 @@ public final class RealNetwork implements Network {
     }
 
     @Override
-    public Listener share(HostPort at, Acceptor acceptor) {
+    public ListenerShare share(HostPort at, Acceptor acceptor) {
         SharedListener shared = listeners.find(at);
         if (shared == null) {
             throw new NetworkException("no shard of this node listens at " + at, null);

@@ -1,14 +1,14 @@
 package dev.seedlog.real.network;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.env.Listener;
+import dev.seedlog.env.ListenerShare;
 import dev.seedlog.real.base.Inbox;
 import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /** Lets a shard (event loop) serve some of the connections that another shard's listener accepts. */
-final class ShardAcceptor implements Listener, SharedListener.Share {
+final class ShardAcceptor implements ListenerShare, SharedListener.Share {
 
     private final SharedListener shared;
     private final SharedListeners listeners;
