@@ -75,7 +75,7 @@ public final class BrokerHeartbeatHandler {
     public BrokerHeartbeatHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions) {
         this.image = image;
         this.sessions = sessions;
-        this.changes = new LeadershipChanges(image, schema);
+        this.changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
     }
 
     /**

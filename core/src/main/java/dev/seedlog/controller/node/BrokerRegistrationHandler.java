@@ -96,7 +96,7 @@ public final class BrokerRegistrationHandler {
         List<BrokerFeature> features = features(request);
         List<MetadataRecord> records = new ArrayList<>();
         if (!sameProcess) {
-            LeadershipChanges changes = new LeadershipChanges(image, schema);
+            LeadershipChanges changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
             sessions.registering(at.nowNanos());
             List<Uuid> restored = existing == null ? List.of() : restoredDirectories(request, existing);
             records.addAll(hasLostNothing(request, existing) && restored.isEmpty()

@@ -37,6 +37,7 @@ public final class LeadershipChanges {
     private final ConfigSchema schema;
     private final PartitionChangeBuilder.Rules rules;
     private final Set<Integer> inMaintenance;
+    private @Nullable BrokerSessions health;
     private @Nullable TopicRules lastAsked;
 
     /** The configurations of a topic that leader elections depend on. */
@@ -54,6 +55,18 @@ public final class LeadershipChanges {
         this.schema = schema;
         this.rules = new PartitionChangeBuilder.Rules(image.metadataVersion(),
                 image.features().eligibleLeaderReplicasEnabled());
+    }
+
+    /** Makes elections choose a stalled or unreachable broker only if no other replica has every record. */
+    public LeadershipChanges avoidingUnhealthy(BrokerSessions sessions) {
+        health = sessions;
+        return this;
+    }
+
+    private boolean isUnhealthy(int broker, PartitionImage partition, IntPredicate isLive) {
+        BrokerSessions sessions = health;
+        return sessions != null && (sessions.isStalled(broker)
+                || partition.isr().stream().anyMatch(id -> isLive.test(id) && sessions.cannotReach(id, broker)));
     }
 
     /** Removes a broker from all ISRs, because it is fenced or shuts down. */
@@ -305,7 +318,8 @@ public final class LeadershipChanges {
 
     private PartitionChangeBuilder newBuilder(TopicImage topic, PartitionImage partition, IntPredicate mayLead) {
         return new PartitionChangeBuilder(partition, rules, mayLead, minIsr(topic.name()))
-                .leadsLast(inMaintenance::contains)
+                .leadsLast(id -> inMaintenance.contains(id)
+                        || id != partition.leader() && isUnhealthy(id, partition, mayLead))
                 .canConfirm(id -> requireNonNull(image.cluster().broker(id)).isSeedlog());
     }
 

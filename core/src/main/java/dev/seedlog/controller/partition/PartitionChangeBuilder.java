@@ -141,9 +141,9 @@ public final class PartitionChangeBuilder {
         return this;
     }
 
-    /** Sets the brokers in maintenance. They lead only while no other replica with every record can. */
-    PartitionChangeBuilder leadsLast(IntPredicate isInMaintenance) {
-        leadsLast = isInMaintenance;
+    /** Sets the brokers that lead only while no other replica with every record can, as during maintenance. */
+    PartitionChangeBuilder leadsLast(IntPredicate isAvoided) {
+        leadsLast = isAvoided;
         return this;
     }
 
@@ -282,8 +282,8 @@ public final class PartitionChangeBuilder {
 
     /** The best leader that has every acknowledged record, or {@link PartitionImage#NO_LEADER}. */
     private int cleanLeader() {
-        int outsideMaintenance = firstOf(replica -> isClean(replica) && !leadsLast.test(replica));
-        return outsideMaintenance == PartitionImage.NO_LEADER ? firstOf(this::isClean) : outsideMaintenance;
+        int best = firstOf(replica -> isClean(replica) && !leadsLast.test(replica));
+        return best == PartitionImage.NO_LEADER ? firstOf(this::isClean) : best;
     }
 
     /** The preferred leader in its election, else the present leader, else the first replica that is suitable. */

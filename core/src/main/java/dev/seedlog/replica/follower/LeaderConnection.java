@@ -59,6 +59,8 @@ final class LeaderConnection {
     private long lastSendNanos;
     /** The start of the first connection attempt since the last successful connection or fetch. */
     private OptionalLong connectingSinceNanos = OptionalLong.empty();
+    /** Whether the peer closed the last connection without responding, as a proxy without a backend does. */
+    private boolean wasDropped;
     private long backoffNanos;
 
     LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, int leaderId) {
@@ -129,7 +131,7 @@ final class LeaderConnection {
     boolean isUnreachable() {
         return connectingSinceNanos.isPresent()
                 && env.clock().nanoTime() - connectingSinceNanos.getAsLong() >= UNREACHABLE_NANOS
-                && (current == null || !current.isConnected || current.channel.silenceNanos() >= silenceLimitNanos);
+                && (current == null || !current.isNegotiated || current.channel.silenceNanos() >= silenceLimitNanos);
     }
 
     /** Called for each fetch response. A timely response shows that the leader is not slow. */
@@ -217,6 +219,13 @@ final class LeaderConnection {
         @Override
         public void onConnected() {
             isConnected = true;
+            if (!wasDropped) {
+                onReached();
+            }
+        }
+
+        private void onReached() {
+            wasDropped = false;
             connectingSinceNanos = OptionalLong.empty();
             backoffNanos = 0;
         }
@@ -224,6 +233,7 @@ final class LeaderConnection {
         @Override
         public void onNegotiated() {
             isNegotiated = true;
+            onReached();
             if (this == replacement) {
                 silenceCheck.startIn(0);
             }
@@ -236,6 +246,7 @@ final class LeaderConnection {
 
         @Override
         public void onClosed(CloseReason why) {
+            wasDropped |= isConnected && !isNegotiated && (why == CloseReason.PEER_CLOSED || why == CloseReason.RESET);
             if (this == current) {
                 current = replacement;
             }

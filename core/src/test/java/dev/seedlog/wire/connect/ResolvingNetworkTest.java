@@ -27,9 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResolvingNetworkTest implements Network, ConnectionHandler {
     private final FakeClock clock = new FakeClock();
@@ -89,6 +92,22 @@ class ResolvingNetworkTest implements Network, ConnectionHandler {
         advance(10_000);
         assertEquals(Map.of(), attempts);
         assertEquals(List.of(), failures);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,", "b,RESET"})
+    void aConnectionToTheLastKnownAddressEndsUnlessDnsConfirmsIt(String resolved, CloseReason expected) {
+        network.findAddresses("peer", found -> {});
+        resolve("a");
+        open();
+        advance(300);
+        attempts.get("a").accept();
+
+        resolve(resolved);
+        advance(50);
+
+        assertEquals(expected, attempts.get("a").closedWhy());
+        assertEquals(Stream.ofNullable(expected).toList(), failures);
     }
 
     private Connection open() {

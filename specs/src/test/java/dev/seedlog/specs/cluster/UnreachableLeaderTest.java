@@ -26,7 +26,7 @@ class UnreachableLeaderTest {
                 .config("replica.lag.time.max.ms", String.valueOf(lagMs))
                 .config("leader.imbalance.check.interval.seconds", "2").start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(replicas).minInsyncReplicas(minIsr));
-        topic.produceAll(1, 2);
+        topic.produceAll(replicas[0], 2);
     }
 
     private void assertLeaderStays(int leader) {
@@ -84,5 +84,31 @@ class UnreachableLeaderTest {
         cluster.awaitIsr("orders", 0, List.of(1, 2));
         cluster.runFor(Duration.ofSeconds(1));
         assertEquals(3, topic.read(1).size(), "the repair must not discard the acks=1 record");
+    }
+
+    @Test
+    void aLaterFailoverAvoidsTheUnreachableBroker() {
+        start(30_000, 2, 1, 2, 3);
+        cluster.world().network().changeAddress(cluster.node(1).machine(), Nanos.ofSeconds(40));
+        cluster.awaitLeader("orders", 0, 2);
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+
+        cluster.node(2).beginStop();
+        cluster.awaitUntil(() -> !cluster.isrOf("orders", 0).contains(2));
+
+        assertEquals(3, cluster.leaderOf("orders", 0).id());
+    }
+
+    /** To the followers, the connection limit looks like a proxy that cannot reach its backend. */
+    @Test
+    void aLeaderWhoseConnectionsCloseImmediatelyIsReplaced() {
+        start(30_000, 2, 2, 3);
+        cluster.node(1).config("max.connections.per.ip.overrides",
+                cluster.node(2).host() + ":0," + cluster.node(3).host() + ":0").restart();
+
+        topic = TopicClient.create(cluster, TopicSpec.named("payments").replicas(1, 2, 3).minInsyncReplicas(2));
+
+        WritePauses.assertBelow(cluster, List.of(topic), 14, 12);
+        cluster.node(1).config("max.connections.per.ip.overrides", null).restart();
     }
 }

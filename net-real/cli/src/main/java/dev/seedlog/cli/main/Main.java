@@ -45,7 +45,11 @@ public final class Main {
         String ttl = "networkaddress.cache.ttl";
         if (Security.getProperty(ttl) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(ttl, "1");
-            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+            String negativeTtl = "networkaddress.cache.negative.ttl";
+            // The JDK's java.security file contains this default.
+            if ("10".equals(Security.getProperty(negativeTtl))) {
+                Security.setProperty(negativeTtl, "1");
+            }
         }
     }
 
