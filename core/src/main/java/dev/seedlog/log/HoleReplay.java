@@ -60,6 +60,13 @@ final class HoleReplay implements ProducerReplay.Observer {
         return replay != null && replay.startOffset() < log.segments.first().baseOffset();
     }
 
+    /** See {@link ProducerReplay#announceReads}. */
+    void announceReads() {
+        if (replay != null) {
+            replay.announceReads();
+        }
+    }
+
     /**
      * Replays a slice of the current segment, and returns true at the end of the segment.
      *
@@ -74,6 +81,7 @@ final class HoleReplay implements ProducerReplay.Observer {
             replacement = staged.contains(segment) ? null : segment.newTemporaryIndexes(log.config);
             replay = new ProducerReplay(log.context, segments, producers, log.snapshots, nextOffset,
                     log.offsets.compactedBelow(), endOffset()).observedBy(this);
+            return false;
         }
         if (!replay.advance()) {
             return false;

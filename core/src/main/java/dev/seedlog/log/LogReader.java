@@ -57,6 +57,11 @@ final class LogReader {
         return coldReads.withoutBlocking(lookup);
     }
 
+    /** See {@link PageCacheTracker#tryLoad}. */
+    boolean tryLoad(Runnable lookup, Runnable retry) {
+        return coldReads.tryLoad(lookup, retry);
+    }
+
     /** See {@link PageCacheTracker#readAhead}. */
     int readAhead(int segmentNumber, int position) {
         return coldReads.readAhead(segmentNumber, position);

@@ -36,8 +36,8 @@ final class LogStorage {
         this.appender = new LogAppender(state, flushes, turnWrites, () -> listener.onWritten(log));
         this.deletes = new DelayedDeletes(state);
         this.retention = new Retention(state, flushes, appender, deletes, () -> !isAppendable());
-        this.truncation = new LogTruncation(state, flushes, appender, retention, this::onTruncated);
         this.reader = new LogReader(state, this::onReadable);
+        this.truncation = new LogTruncation(state, flushes, appender, reader, retention, this::onTruncated);
         this.lookup = new LogLookup(this);
         this.checkpointing = new LogCheckpointing(this);
         this.cleanup = new LogCleanup(this);

@@ -49,6 +49,7 @@ final class LogTruncation {
     private final LogState log;
     private final FlushTracker flushes;
     private final LogAppender appender;
+    private final LogReader reader;
     private final Retention retention;
     private final TruncatedRecords truncated;
     private final Runnable onTruncated;
@@ -68,10 +69,12 @@ final class LogTruncation {
     private @Nullable CorruptFileException obstacle;
 
     /** {@code onTruncated} is called when a truncation is durable. */
-    LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, Retention retention, Runnable onTruncated) {
+    LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, LogReader reader, Retention retention,
+            Runnable onTruncated) {
         this.log = log;
         this.flushes = flushes;
         this.appender = appender;
+        this.reader = reader;
         this.retention = retention;
         this.truncated = new TruncatedRecords(log);
         this.onTruncated = onTruncated;
@@ -264,14 +267,24 @@ final class LogTruncation {
         replay();
     }
 
+    private void scheduleReplay(long generation) {
+        if (generation == log.truncations) {
+            step = this::replay;
+            stepTimer.startIn(0);
+        }
+    }
+
     private void replay() {
+        long generation = log.truncations;
         try {
+            if (!reader.tryLoad(replay::announceReads, () -> scheduleReplay(generation))) {
+                return;
+            }
             if (replay.advance()) {
                 log.producers.onHighWatermark(log.offsets.highWatermark());
-                onDone(log.truncations, null);
+                onDone(generation, null);
             } else {
-                step = this::replay;
-                stepTimer.startIn(0);
+                scheduleReplay(generation);
             }
         } catch (DiskException e) {
             log.context.health().fail("reading " + log.directory, e);

@@ -35,6 +35,8 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     private final LogState log;
     private final Runnable onPrefetched;
     private final List<Range> ranges = new ArrayList<>(0);
+    /** Background work that waits for the next prefetch to complete. */
+    private final List<Runnable> retries = new ArrayList<>(0);
     private @Nullable Timer expiry;
     /** Whether fault injection makes the current lookup treat recent appends as evicted. */
     private boolean distrustsAppends;
@@ -73,6 +75,26 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         scanned = null;
         expire();
         return log.context.pageCache().guarded(this, lookup);
+    }
+
+    /**
+     * Whether the data that a lookup reads is cached. If it is not, {@code retry} runs after a prefetch, possibly
+     * before this method returns.
+     */
+    boolean tryLoad(Runnable lookup, Runnable retry) {
+        try {
+            return withoutBlocking(() -> {
+                lookup.run();
+                return true;
+            });
+        } catch (NotLoadedException e) {
+            if (ranges.stream().anyMatch(range -> range.arrival == null)) {
+                retries.add(retry);
+            } else {
+                retry.run();
+            }
+            return false;
+        }
     }
 
     @Override
@@ -170,6 +192,9 @@ final class PageCacheTracker implements PageCache.ReadGuard {
             expiry = log.context.timers().create("prefetch expiry", this::expire);
         }
         expiry.startIn(PageCache.LIFETIME_NANOS);
+        List<Runnable> due = List.copyOf(retries);
+        retries.clear();
+        due.forEach(Runnable::run);
         onPrefetched.run();
     }
 

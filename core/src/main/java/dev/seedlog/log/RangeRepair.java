@@ -321,7 +321,8 @@ public final class RangeRepair {
                 end();
             } else if (isWaitingForSnapshots()) {
                 storage.flushes.awaitSnapshots(() -> timer.startIn(0));
-            } else {
+            } else if (state != State.REPLAYING
+                    || storage.reader.tryLoad(requireNonNull(replay)::announceReads, () -> timer.startIn(0))) {
                 step();
             }
         } catch (DiskException e) {

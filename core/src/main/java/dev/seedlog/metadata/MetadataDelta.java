@@ -55,6 +55,11 @@ public final class MetadataDelta {
         return delta;
     }
 
+    /** Returns the difference between this delta's first image and a later image. */
+    public MetadataDelta extendedTo(MetadataImage later) {
+        return between(before, later, applier);
+    }
+
     /**
      * Applies a record.
      *

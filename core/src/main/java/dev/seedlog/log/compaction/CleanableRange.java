@@ -37,7 +37,8 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
             if (config.minLagMs() > 0 && segment.maxTimestampMs() > nowMs - config.minLagMs()) {
                 limit = Math.min(limit, segment.baseOffset());
             }
-            long firstMs = segment.firstBatchTimestampMs();
+            // The first timestamp may need a disk read, and matters only if a record can be overdue.
+            long firstMs = config.maxLagMs() < nowMs ? segment.firstBatchTimestampMs() : 0;
             oldestDirtyMs = firstMs > 0 ? Math.min(oldestDirtyMs, firstMs) : oldestDirtyMs;
         }
         // Segments are compacted as a whole.

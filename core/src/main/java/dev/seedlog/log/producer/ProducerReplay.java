@@ -108,13 +108,20 @@ public final class ProducerReplay {
         return startOffset;
     }
 
+    /** Declares what the next step will read, so that a caller on a serving shard can prefetch that data. */
+    public void announceReads() {
+        if (!isDone()) {
+            Segment segment = segments.get(segmentNumber);
+            context.pageCache().beforeRead(segment.file(), located ? position : segment.positionBefore(nextOffset),
+                    2 * BATCHES_IN_SLICE * BYTES_OF_A_BATCH);
+        }
+    }
+
     /** Performs the next step, and returns true when the replay is complete. */
     public boolean advance() {
-        int left = BATCHES_IN_SLICE;
-        while (nextOffset < endOffset && segmentNumber < segments.size()) {
+        if (!isDone()) {
             Segment segment = segments.get(segmentNumber);
-            left = replay(segment, left);
-            if (left == 0) {
+            if (!replay(segment)) {
                 return false;
             }
             segmentNumber++;
@@ -122,7 +129,11 @@ public final class ProducerReplay {
             resumeAfterHole(segment);
             noteMissing();
         }
-        return true;
+        return isDone();
+    }
+
+    private boolean isDone() {
+        return nextOffset >= endOffset || segmentNumber >= segments.size();
     }
 
     /**
@@ -157,18 +168,18 @@ public final class ProducerReplay {
         return missing;
     }
 
-    /** Replays up to {@code batches} batches. Returns the unused budget if the segment is finished, otherwise 0. */
-    private int replay(Segment segment, int batches) {
+    /** Replays a slice of a segment, and returns whether the segment is finished. */
+    private boolean replay(Segment segment) {
         if (!located) {
             if (!segment.locate(nextOffset, 0)) {
                 passTo(segment, endOffset);
-                return batches;
+                return true;
             }
             position = context.scan().position();
             located = true;
         }
         BatchScan scan = segment.scan(position, BatchScan.SCAN_BYTES);
-        int left = batches;
+        int left = BATCHES_IN_SLICE;
         while (left > 0) {
             BatchScan.Step step = scan.next();
             if (step == BatchScan.Step.INVALID) {
@@ -197,7 +208,7 @@ public final class ProducerReplay {
             nextOffset = scan.batch().nextOffset();
             left = Math.max(0, left - 1 - (needsCheck ? scan.batch().sizeBytes() / BYTES_OF_A_BATCH : 0));
         }
-        return left;
+        return left > 0;
     }
 
     private void passTo(Segment segment, long offset) {

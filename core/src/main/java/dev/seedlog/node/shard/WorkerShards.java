@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ public final class WorkerShards {
     private final NodeDirectories directories;
     private final ConnectionAdmission admission;
     private final MetadataGate gate;
+    private final List<ShardMetadataFeed> feeds;
     /** The progress of each worker that is still recovering logs. */
     private final Map<Integer, String> loading = new TreeMap<>();
     /** The number of workers that have not yet acknowledged the current step. */
@@ -54,6 +56,8 @@ public final class WorkerShards {
         this.directories = directories;
         this.admission = admission;
         this.gate = new MetadataGate(mailbox.count());
+        this.feeds = IntStream.range(0, mailbox.count())
+                .mapToObj(shard -> new ShardMetadataFeed(change -> mailbox.send(shard, change))).toList();
     }
 
     /** Tells the workers to recover their logs. */
@@ -103,7 +107,7 @@ public final class WorkerShards {
     public void onMetadata(MetadataImage image, MetadataDelta delta, long offset) {
         if (following) {
             long change = gate.changed(!delta.removedTopics().isEmpty());
-            mailbox.sendToOthers(new ShardControlMessage.Changed(image, delta, offset, change));
+            feeds.forEach(feed -> feed.offer(new ShardControlMessage.Changed(image, delta, offset, change)));
         }
     }
 
@@ -119,7 +123,7 @@ public final class WorkerShards {
 
     /** Tells the workers to start serving clients. */
     public void serve() {
-        mailbox.sendToOthers(new ShardControlMessage.Serve());
+        sendAfterMetadata(new ShardControlMessage.Serve());
     }
 
     /** Tells the workers that a log directory is offline. */
@@ -133,7 +137,7 @@ public final class WorkerShards {
         following = false;
         closing = true;
         gate.open();
-        mailbox.sendToOthers(new ShardControlMessage.Close());
+        sendAfterMetadata(new ShardControlMessage.Close());
         endIfAllDid();
     }
 
@@ -147,8 +151,13 @@ public final class WorkerShards {
         following = false;
         failing = true;
         gate.open();
-        mailbox.sendToOthers(new ShardControlMessage.FlushResponses());
+        sendAfterMetadata(new ShardControlMessage.FlushResponses());
         endIfAllDid();
+    }
+
+    private void sendAfterMetadata(ShardControlMessage message) {
+        feeds.forEach(ShardMetadataFeed::flush);
+        mailbox.sendToOthers(message);
     }
 
     private void begin(Runnable done) {
@@ -184,6 +193,7 @@ public final class WorkerShards {
         } else if (mail instanceof ShardControlMessage.ResponsesFlushed) {
             oneDid(true);
         } else if (mail instanceof ShardControlMessage.Applied applied) {
+            feeds.get(from).onApplied();
             gate.seen(from, applied.number());
         } else if (mail instanceof ShardControlMessage.Arrived client) {
             admit(from, client);

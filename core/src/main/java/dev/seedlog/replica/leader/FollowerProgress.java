@@ -79,7 +79,11 @@ final class FollowerProgress {
 
     /** Whether it is too early to propose this follower again. */
     boolean isBackingOff(long nowNanos) {
-        return ineligibleNanos.isPresent() && nowNanos - ineligibleNanos.getAsLong() < INELIGIBLE_BACKOFF_NANOS;
+        return wasIneligibleWithin(INELIGIBLE_BACKOFF_NANOS, nowNanos);
+    }
+
+    boolean wasIneligibleWithin(long periodNanos, long nowNanos) {
+        return ineligibleNanos.isPresent() && nowNanos - ineligibleNanos.getAsLong() < periodNanos;
     }
 
     /** Stops the high watermark from waiting for this follower until the follower has caught up again. */

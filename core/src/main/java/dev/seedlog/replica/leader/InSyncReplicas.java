@@ -231,11 +231,15 @@ final class InSyncReplicas {
         return min;
     }
 
-    /** Whether the high watermark waits for a follower. */
+    /**
+     * Whether the high watermark waits for a follower. It does not wait for a follower that the controller has recently
+     * rejected: if one shard of that broker has stalled, the follower's shard may be next.
+     */
     boolean counts(FollowerProgress follower, long logEnd) {
         return isInMaximal(follower.brokerId())
                 || follower.isCaughtUp(logEnd, context.nowNanos(), context.lagNanos()) && mayJoin(follower)
-                        && !follower.isLowOnSpace();
+                        && !follower.isLowOnSpace()
+                        && !follower.wasIneligibleWithin(context.lagNanos(), context.nowNanos());
     }
 
     /** The followers in the committed ISR that have {@code offset}, or whose log ends there. */

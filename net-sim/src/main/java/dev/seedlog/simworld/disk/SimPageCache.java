@@ -16,6 +16,7 @@ public final class SimPageCache {
     private final Set<Page> pages = new LinkedHashSet<>();
     private final SortedSet<String> coldReads = new TreeSet<>();
     private long maxPages;
+    private long coldPages;
 
     private record Page(SimFile file, long number) {
     }
@@ -24,6 +25,7 @@ public final class SimPageCache {
     public void reset(long capacityBytes) {
         maxPages = capacityBytes / PAGE_BYTES;
         coldReads.clear();
+        coldPages = 0;
         evictAll();
     }
 
@@ -36,25 +38,32 @@ public final class SimPageCache {
         return List.copyOf(coldReads);
     }
 
+    /** The number of uncached pages that shards have read. */
+    public long coldPages() {
+        return coldPages;
+    }
+
     /** Records a synchronous read. */
     public void read(SimFile file, String path, long position, int length) {
-        if (!load(file, position, length)) {
+        int misses = load(file, position, length);
+        coldPages += misses;
+        if (misses > 0) {
             coldReads.add(path);
         }
     }
 
-    /** Records a write or a prefetch. Returns whether all its pages were already cached. */
-    public boolean load(SimFile file, long position, int length) {
-        boolean wasCached = true;
+    /** Records a write or a prefetch. Returns the number of pages that were not cached. */
+    public int load(SimFile file, long position, int length) {
+        int misses = 0;
         long end = Math.min(file.size(), position + length);
         for (long number = position / PAGE_BYTES; maxPages > 0 && number * PAGE_BYTES < end; number++) {
             Page page = new Page(file, number);
-            wasCached &= pages.remove(page);
+            misses += pages.remove(page) ? 0 : 1;
             pages.add(page);
             if (pages.size() > maxPages) {
                 pages.remove(pages.iterator().next());
             }
         }
-        return wasCached;
+        return misses;
     }
 }

@@ -186,4 +186,52 @@ class FrozenDiskTest {
         cluster.runFor(Duration.ofSeconds(20));
         assertEquals(1, cluster.leaderOf("orders", 0).id());
     }
+
+    @Test
+    void aSecondStalledShardCausesNoSecondPause() {
+        start(3, 4);
+        TopicClient first = topicIn(FROZEN, "a", 2, 1, 2, 3);
+        TopicClient second = topicIn(FROZEN, "b", 2, 1, 2, 3);
+        cluster.node(3).disk().devices().freeze(FROZEN + "/a-0");
+        first.produceAll(1, 1);
+        WritePauses.assertBelow(cluster, List.of(second), 2, 1);
+
+        cluster.node(3).disk().devices().freeze(FROZEN);
+
+        WritePauses.assertBelow(cluster, List.of(second), 10, 1);
+    }
+
+    @Test
+    void aShardCatchesUpWithTheMetadataChangesThatItMissed() {
+        start(3, 1);
+        TopicClient topic = topicIn(FROZEN, "orders", 2, 1, 2, 3);
+        cluster.node(3).disk().devices().freeze(FROZEN);
+        topic.produceAll(1, 1);
+        List<String> created = IntStream.range(0, 40).mapToObj(i -> "topic" + i).toList();
+        created.forEach(name -> TopicRequests.createTopicThrough(cluster.node(1), name));
+
+        cluster.node(3).disk().devices().thaw();
+        cluster.runFor(Duration.ofSeconds(1));
+
+        created.forEach(name -> TopicClient.of(cluster, name).produceAll(cluster.leaderOf(name, 0).id(), 1));
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+    }
+
+    @Test
+    void aTruncationPrefetchesTheBatchesThatItReplays() {
+        start(3, 1);
+        TopicClient topic = topicIn(HEALTHY, "orders", 2, 1, 2, 3);
+        topic.produceAll(1, 1_000);
+        cluster.node(1).isolateFromBrokers();
+        topic.produce(1, (short) 1);
+        cluster.awaitLeader("orders", 0, 2);
+        cluster.node(1).disk().pageCache().reset(1 << 20);
+
+        cluster.heal();
+
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+        // Only the search for the truncation point reads synchronously.
+        long coldPages = cluster.node(1).disk().pageCache().coldPages();
+        assertTrue(coldPages <= 8, coldPages + " pages");
+    }
 }
