@@ -113,7 +113,9 @@ final class LogListing {
             return false;
         }
         log.epochsChecksum = LeaderEpochCache.checksum(log.epochs.entries());
-        log.epochsCheckedBelow = isCurrent ? hints.recoveryPoint() : 0;
+        // A backup may have been taken before the checkpoint listed the epochs of its last batches.
+        boolean isRestored = hints.clean() && !hints.wasClosed(log.snapshots);
+        log.epochsCheckedBelow = isCurrent && !isRestored ? hints.recoveryPoint() : 0;
         return true;
     }
 

@@ -150,6 +150,25 @@ class IncompleteReplicasTest {
         assertBothHaveAllRecords(topic);
     }
 
+    /**
+     * Seed 176056620015. A live backup can contain batches of a leader epoch that its checkpoint does not list yet.
+     * Mistaking those batches for corruption hid the loss until a later restart.
+     */
+    @Test
+    void aLiveBackupWithAStaleEpochCheckpointIsReportedAtTheFirstStart() {
+        TopicClient topic = filledTopic(Map.of("segment.ms", "3600000"), 1, 2);
+        Runnable restore = disk(1).backUp(LOG);
+        topic.produceAll(1, 5);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
+        restore.run();
+        start(1);
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(NO_LEADER, topic.describe(3).leaderId());
+        start(2);
+        topic.awaitAllRead();
+    }
+
     /** The backup was taken while the broker ran. The controller has restarted since it stored the epoch. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
