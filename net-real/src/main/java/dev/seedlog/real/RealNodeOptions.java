@@ -21,6 +21,7 @@ import dev.seedlog.real.network.SocketSettings;
 public record RealNodeOptions(String name, int shards, int mailboxSlots, int receiveSlabBytes, int sendLimitBytes,
         int flushThreads, SocketSettings sockets, FileAccess fileAccess) {
 
+    private static final int KAFKA_BUFFER_BYTES = 102_400;
     private static final int KIBI = 1024;
     /** With so much memory, a shard's shares hold its pools, a part of an upload, and a follower's response. */
     private static final long SHARD_MEMORY_BYTES = 244L * KIBI * KIBI;
@@ -49,12 +50,22 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
     public static RealNodeOptions of(NodeConfig node) {
         Config config = node.config();
         // Without seedlog.shards, the number of shards depends on the host.
+        int shards = node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine);
+        // Kafka has a replication connection per fetcher, and Seedlog per shard. The total window must not shrink.
+        int scale = (config.getInt(BrokerConfigKeys.NUM_REPLICA_FETCHERS) - 1) / shards + 1;
         return named("node-" + node.nodeId())
-                .withShards(node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine))
+                .withShards(shards)
                 .withFileAccess(FileAccess.of(config))
-                .withSockets(new SocketSettings(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES),
-                        config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES),
+                .withSockets(new SocketSettings(
+                        bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES), scale),
+                        bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES), scale),
                         config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));
+    }
+
+    /** Kafka's sample configuration repeats the default, so that value does not count as the operator's choice. */
+    private static int bufferBytes(int configured, int scale) {
+        return configured <= 0 || configured == KAFKA_BUFFER_BYTES ? -1
+                : (int) Math.min(Integer.MAX_VALUE, (long) configured * scale);
     }
 
     /** The default shard count: half the cores on a small host, otherwise all but two; fewer if the heap is small. */

@@ -23,10 +23,17 @@ class RealNodeOptionsTest {
 
     @Test
     void socketsAndShardsAreAsConfigured() {
-        assertEquals(new SocketSettings(102_400, 102_400, 50), options(new TreeMap<>()).sockets());
+        assertEquals(new SocketSettings(-1, -1, 50), options(new TreeMap<>()).sockets());
         RealNodeOptions options = options(new TreeMap<>(Map.of("socket.send.buffer.bytes", "7",
                 "socket.receive.buffer.bytes", "8", "socket.listen.backlog.size", "9", "seedlog.shards", "5")));
         assertEquals(new SocketSettings(7, 8, 9), options.sockets());
         assertEquals(5, options.shards());
+    }
+
+    @Test
+    void fixedBuffersMakeUpForFewerFetchers() {
+        RealNodeOptions options = options(new TreeMap<>(Map.of("socket.send.buffer.bytes", "1000",
+                "socket.receive.buffer.bytes", "102400", "num.replica.fetchers", "8", "seedlog.shards", "3")));
+        assertEquals(new SocketSettings(3_000, -1, 50), options.sockets());
     }
 }

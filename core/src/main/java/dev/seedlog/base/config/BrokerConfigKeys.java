@@ -129,6 +129,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey NODE_ID = key("node.id");
     public static final ConfigKey NUM_PARTITIONS = key("num.partitions");
     public static final ConfigKey NUM_REPLICA_ALTER_LOG_DIRS_THREADS = key("num.replica.alter.log.dirs.threads");
+    public static final ConfigKey NUM_REPLICA_FETCHERS = key("num.replica.fetchers");
     public static final ConfigKey OFFSETS_RETENTION_CHECK_INTERVAL_MS = key("offsets.retention.check.interval.ms");
     public static final ConfigKey OFFSETS_RETENTION_MINUTES = key("offsets.retention.minutes");
     public static final ConfigKey OFFSET_METADATA_MAX_BYTES = key("offset.metadata.max.bytes");
