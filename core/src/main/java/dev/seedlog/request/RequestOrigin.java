@@ -3,6 +3,7 @@ package dev.seedlog.request;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.wire.WireMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -143,6 +144,11 @@ public abstract class RequestOrigin {
 
     /** Adds a request to the order of responses. */
     public abstract void begin(RequestContext context);
+
+    /** Sends a response that does not complete the request, unless the response would have to wait. */
+    public boolean trySendInterim(RequestContext context, WireMessage response) {
+        return false;
+    }
 
     /** A request is complete. */
     public abstract void onResponse(RequestContext context);

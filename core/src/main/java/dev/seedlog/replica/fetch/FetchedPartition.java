@@ -285,4 +285,10 @@ public final class FetchedPartition {
         }
         return data;
     }
+
+    /** Whether a follower's next fetch would only confirm this result's high watermark, and change nothing else. */
+    boolean hasOnlyHighWatermark() {
+        return !mustBeInResponse() && read != null && read.sizeBytes() == 0 && read.mayGrow() && !read.cold()
+                && logStartOffset <= requested.wanted().logStartOffset();
+    }
 }

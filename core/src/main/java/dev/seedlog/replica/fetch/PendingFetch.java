@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *       that a client with a small limit can make progress.
  * </ol>
  *
+ * <p>A new high watermark is urgent for a follower. If that is all there is to report, it goes out as an interim
+ * response and the fetch keeps waiting, so that the next records do not have to wait for the follower's next fetch.
+ *
  * <p>Authorization is checked on every read, because the ACLs may change and a later request may add partitions to the
  * session while this fetch waits.
  *
@@ -57,6 +60,7 @@ public final class PendingFetch implements Waiter {
     private boolean reading;
     /** Set once the fetch has completed or been abandoned. */
     private boolean done;
+    private long otherShardsNanos;
 
     /** Receives the result of a fetch. */
     public interface Receiver {
@@ -68,6 +72,11 @@ public final class PendingFetch implements Waiter {
          * @param otherShardsNanos the time that other shards spent reading
          */
         void onComplete(List<FetchedPartition> found, long otherShardsNanos);
+
+        /** Sends new high watermarks without completing the fetch. Returns false if that is not possible. */
+        default boolean trySendInterim(List<FetchedPartition> found) {
+            return false;
+        }
 
         /** Called when a resumed fetch throws an unexpected exception. The receiver must abandon the fetch. */
         void onFailure(Throwable cause);
@@ -94,18 +103,25 @@ public final class PendingFetch implements Waiter {
      */
     public boolean begin() {
         session.setReader(reader, partitions.acls());
+        askOtherShards();
+        onOwnResult(partitions.readFirst(ownReads()));
+        return done;
+    }
+
+    private void askOtherShards() {
         if (shards.count() > 1) {
             for (CrossShardSession remote : session.distribute(shards)) {
                 others.add(remote.fetch(reader, limits, this::onRemoteResult));
             }
         }
-        ShardFetchResult own = partitions.readFirst(ownReads());
+    }
+
+    private void onOwnResult(ShardFetchResult own) {
         if (hasAllResults()) {
             completeOrWait(own);
         } else {
             own.release();
         }
-        return done;
     }
 
     private void onRemoteResult() {
@@ -135,7 +151,7 @@ public final class PendingFetch implements Waiter {
     /** Called when every shard has returned a result. */
     private void completeOrWait(ShardFetchResult own) {
         if (isEnough(own) || wait == null && !beginToWait(own)) {
-            complete(own);
+            respond(own, false);
             return;
         }
         own.release();
@@ -189,9 +205,9 @@ public final class PendingFetch implements Waiter {
     private void resume(boolean hasExpired) {
         try {
             if (hasExpired) {
-                complete(readAgain());
+                respond(readAgain(), true);
             } else {
-                completeOrWait(readAgain());
+                onOwnResult(readAgain());
             }
         } catch (RuntimeException | StackOverflowError e) {
             receiver.onFailure(e);
@@ -222,9 +238,11 @@ public final class PendingFetch implements Waiter {
         return waitMs;
     }
 
-    private void complete(ShardFetchResult own) {
-        end();
+    private void respond(ShardFetchResult own, boolean hasExpired) {
         List<FetchedPartition> found = others.isEmpty() ? own.partitions() : inOrder(own);
+        others.forEach(other -> otherShardsNanos += other.workNanos());
+        others.clear();
+        boolean mayContinue = !hasExpired && hasOnlyHighWatermarks(found);
         partitions.countRead(reader, own);
         limitBytes(found);
         partitions.countSent(reader, found);
@@ -237,16 +255,20 @@ public final class PendingFetch implements Waiter {
             }
             setIdleIfCaughtUp(partition);
         }
-        session.part().onComplete(this);
-        receiver.onComplete(returned, otherShardsNanos());
+        if (mayContinue && !returned.isEmpty() && receiver.trySendInterim(returned)) {
+            askOtherShards();
+            onOwnResult(readAgain());
+        } else {
+            end();
+            session.part().onComplete(this);
+            receiver.onComplete(returned, otherShardsNanos);
+        }
     }
 
-    private long otherShardsNanos() {
-        long nanos = 0;
-        for (CrossShardFetch other : others) {
-            nanos += other.workNanos();
-        }
-        return nanos;
+    private boolean hasOnlyHighWatermarks(List<FetchedPartition> found) {
+        return reader.isFollower() && incremental && session.id() != FetchSession.NOT_KEPT
+                && limits.maxWaitMs() > 0 && limits.minBytes() > 0
+                && found.stream().allMatch(FetchedPartition::hasOnlyHighWatermark);
     }
 
     private boolean mustReturn(FetchedPartition found) {

@@ -3,6 +3,9 @@ package dev.seedlog.replica.follower;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.replica.served.LowDiskSpaceSignal;
+import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.AcceptsInterimField;
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchRequest.FetchPartition;
 import dev.seedlog.wire.message.FetchRequest.FetchTopic;
@@ -17,6 +20,8 @@ import java.util.Map;
 
 /** Builds the requests that a follower sends to its leader, using the latest API versions. */
 final class FollowerRequests {
+
+    private static final List<UnknownTaggedField> ACCEPTS_INTERIM = Extension.fields(new AcceptsInterimField());
 
     private final FollowerSettings settings;
 
@@ -47,7 +52,7 @@ final class FollowerRequests {
                 .maxWaitMs(Math.min(settings.waitMs(), maxWaitMs))
                 .minBytes(settings.minBytes()).maxBytes(settings.responseMaxBytes())
                 .sessionId(sessionId).sessionEpoch(sessionEpoch).topics(topics).forgottenTopicsData(forgottenTopics)
-                .build();
+                .unknownTaggedFields(ACCEPTS_INTERIM).build();
     }
 
     private FetchPartition position(FollowedPartition partition) {

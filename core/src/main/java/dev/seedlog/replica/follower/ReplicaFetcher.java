@@ -56,7 +56,7 @@ final class ReplicaFetcher {
     private final LeaderConnection connection;
     private final OffsetLocator locator;
     private final FollowerSession session;
-    private final ReconnectPolicy redials;
+    private final ReconnectPolicy reconnects;
     private final FollowerThrottle throttle;
     private final BrokerTopicMetrics metrics;
     private final Meter requests;
@@ -94,7 +94,7 @@ final class ReplicaFetcher {
         this.connection = new LeaderConnection(env, buffers, settings, leaderId);
         this.locator = new OffsetLocator(connection, messages, new Located());
         this.session = new FollowerSession(messages);
-        this.redials = new ReconnectPolicy(env);
+        this.reconnects = new ReconnectPolicy(env);
         this.throttle = new FollowerThrottle(throttle, env.timers());
         this.backoffTimer = env.timers().create("follower backoff", this::endBackoffs);
         // After the timer fires, endTurn() sends the fetch.
@@ -228,7 +228,7 @@ final class ReplicaFetcher {
         if (inFlight || !flushing.isEmpty() || partitions.isEmpty() || !connection.isUsable()) {
             return;
         }
-        if (redials.tryBegin()) {
+        if (reconnects.tryBegin()) {
             connection.openReplacement();
         }
         if (connection.tryReplace()) {
@@ -264,7 +264,7 @@ final class ReplicaFetcher {
     }
 
     private void take(FetchResponse response) {
-        redials.onResponse(response);
+        reconnects.onResponse(response);
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             LOG.debug("A fetch failed: {}", error);
@@ -275,6 +275,11 @@ final class ReplicaFetcher {
             }
             return;
         }
+        takePartitions(response);
+        session.responded(response.sessionId(), partitions.values());
+    }
+
+    private void takePartitions(FetchResponse response) {
         for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
             for (FetchResponse.PartitionData data : topic.partitions()) {
                 FollowedPartition partition =
@@ -285,7 +290,6 @@ final class ReplicaFetcher {
                 }
             }
         }
-        session.responded(response.sessionId(), partitions.values());
     }
 
     private void takeOrFail(FollowedPartition partition, FetchResponse.PartitionData data) {
@@ -419,6 +423,12 @@ final class ReplicaFetcher {
             inFlight = false;
             connection.onFetched();
             take(FetchResponse.read(body, version));
+        }
+
+        @Override
+        public void onInterimResponse(WireReader body, short version) {
+            env.probes().hit("replica.interim-response");
+            takePartitions(FetchResponse.read(body, version));
         }
 
         @Override

@@ -16,6 +16,7 @@ import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.metrics.ListenerMetrics;
 import dev.seedlog.server.sasl.SaslListener;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.frame.FrameAssembler;
 import dev.seedlog.wire.frame.FrameHandler;
 import dev.seedlog.wire.frame.FrameSizeException;
@@ -349,6 +350,18 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             // The response waits for earlier ones, or for the client.
             context.hold(ResponseMemory.of(context.response(), context.version(), maxRequestBytes()));
         }
+    }
+
+    @Override
+    public boolean trySendInterim(RequestContext context, WireMessage response) {
+        // Completing the request is better if later requests are waiting behind it.
+        if (inFlight.size() != 1 || inFlight.peek() != context || account.isExhausted()
+                || !host.sender().sendInterim(connection, metrics.connections().traffic(), context, response)) {
+            return false;
+        }
+        measure();
+        host.sent(this);
+        return true;
     }
 
     /** The connection was accepted: starts to read. */

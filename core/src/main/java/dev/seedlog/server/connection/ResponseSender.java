@@ -13,7 +13,11 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.MessageTooLargeException;
+import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireWriter;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.InterimField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ResponseHeader;
 import java.util.List;
@@ -31,6 +35,7 @@ final class ResponseSender {
             List.of(Api.LIST_GROUPS, Api.LIST_TRANSACTIONS, Api.LIST_CONFIG_RESOURCES);
     /** The encoding buffer grows in steps, and is copied into the send queue. */
     private static final int ENCODING_FACTOR = 3;
+    private static final List<UnknownTaggedField> INTERIM = Extension.fields(new InterimField());
 
     private final WireWriter writer;
     /** Node-wide memory for encoding a large listing. */
@@ -90,6 +95,13 @@ final class ResponseSender {
         return send(connection, traffic);
     }
 
+    /** Queues a small response that does not complete its request. Returns false if the send buffer is full. */
+    boolean sendInterim(Connection connection, TrafficMeter traffic, RequestContext context, WireMessage response) {
+        writer.wrap(encoded, 0);
+        write(context, ResponseHeader.builder().unknownTaggedFields(INTERIM), response);
+        return send(connection, traffic);
+    }
+
     /** Releases a response that is not sent. */
     void discard(RequestContext context) {
         ResponseRegions.release(context.response());
@@ -103,7 +115,8 @@ final class ResponseSender {
     private boolean encode(RequestContext context) {
         while (true) {
             try {
-                write(context);
+                writer.wrap(encoded, 0).limitMemory(reserveFor(context));
+                write(context, ResponseHeader.builder(), requireNonNull(context.response()));
                 return true;
             } catch (MessageTooLargeException e) {
                 discard(context);
@@ -131,12 +144,11 @@ final class ResponseSender {
         return Math.max(limitBytes, reservation.bytes());
     }
 
-    private void write(RequestContext context) {
+    private void write(RequestContext context, ResponseHeader.Builder header, WireMessage response) {
         short headerVersion = context.api().responseHeaderVersion(context.version());
-        writer.wrap(encoded, 0).limitMemory(reserveFor(context));
         int frame = writer.beginFrame();
-        ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
-        requireNonNull(context.response()).write(writer, context.version());
+        header.correlationId(context.correlationId()).build().write(writer, headerVersion);
+        response.write(writer, context.version());
         writer.endFrame(frame);
         writer.addTo(outbound.clear());
     }

@@ -23,6 +23,7 @@ import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.server.service.LeaderHints;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.AcceptsInterimField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.OtherShardField;
 import dev.seedlog.wire.message.FetchRequest;
@@ -84,6 +85,7 @@ public final class FetchHandler {
         context.isOfFollower(reader.isFollower());
         FetchLimits limits = new FetchLimits(Math.min(request.maxBytes(), maxBytes(context, reader)),
                 request.minBytes(), request.maxWaitMs());
+        boolean acceptsInterim = reader.isFollower() && AcceptsInterimField.isIn(request);
         PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, reader, limits,
                 new PendingFetch.Receiver() {
                     @Override
@@ -96,6 +98,12 @@ public final class FetchHandler {
                         context.respond(response(context, sessionId, found, logsGrants)
                                 .unknownTaggedFields(isMisplaced ? Extension.fields(new OtherShardField()) : List.of())
                                 .build());
+                    }
+
+                    @Override
+                    public boolean trySendInterim(List<FetchedPartition> found) {
+                        return acceptsInterim && context.connection().trySendInterim(context,
+                                response(context, sessionId, found, false).build());
                     }
 
                     @Override

@@ -17,6 +17,7 @@ import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
+import dev.seedlog.wire.extension.InterimField;
 import dev.seedlog.wire.message.RequestHeader;
 import dev.seedlog.wire.message.ResponseHeader;
 import java.util.ArrayDeque;
@@ -143,16 +144,23 @@ public final class RequestChannel {
     }
 
     private boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {
-        Pending responded = pending.poll();
+        Pending responded = null;
         try {
             reader.wrap(buffer, offset, lengthBytes);
-            if (responded == null || readHeader(responded) != responded.correlationId) {
+            Pending oldest = pending.peek();
+            ResponseHeader header = oldest == null ? null : readHeader(oldest);
+            if (oldest == null || header == null || header.correlationId() != oldest.correlationId) {
                 LOG.warn("Closing the connection to {}: unexpected response", connection.remote());
-                fail(responded);
+                close(CloseReason.PROTOCOL_ERROR);
                 return false;
             }
-            startTimeout();
-            responded.handler.onResponse(reader, responded.version);
+            if (InterimField.isIn(header)) {
+                oldest.handler.onInterimResponse(reader, oldest.version);
+            } else {
+                responded = pending.poll();
+                startTimeout();
+                oldest.handler.onResponse(reader, oldest.version);
+            }
         } catch (WireFormatException e) {
             LOG.warn("Closing the connection to {}: malformed response: {}", connection.remote(), e.getMessage());
             fail(responded);
@@ -162,8 +170,8 @@ public final class RequestChannel {
         return !closed;
     }
 
-    private int readHeader(Pending responded) {
-        return ResponseHeader.read(reader, responded.api.responseHeaderVersion(responded.version)).correlationId();
+    private ResponseHeader readHeader(Pending responded) {
+        return ResponseHeader.read(reader, responded.api.responseHeaderVersion(responded.version));
     }
 
     private void fail(@Nullable Pending responded) {

@@ -4,7 +4,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.wire.WireReader;
 
 /**
- * Receives the result of one request. Exactly one method is called, once, except that a malformed response causes
+ * Receives the result of one request. Exactly one call completes the request, except that a malformed response causes
  * {@code onResponse} to be followed by {@code onLost}.
  */
 public interface ResponseHandler {
@@ -25,5 +25,9 @@ public interface ResponseHandler {
     /** A {@link PeerChannel} did not send the request, because the peer would not understand it. */
     default void onUnsupported(String problem) {
         onLost(CloseReason.PROTOCOL_ERROR);
+    }
+
+    /** An interim response arrived, which does not complete the request. Only a request that asks for them gets any. */
+    default void onInterimResponse(WireReader body, short version) {
     }
 }
