@@ -1,6 +1,8 @@
 package dev.seedlog.real.network;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,6 +23,8 @@ final class TlsBuffers {
     private final ByteBuffer received = ByteBuffer.allocate(RECEIVED_BYTES);
     private final ByteBuffer sent = ByteBuffer.allocate(SENT_BYTES);
     private final UnsafeBuffer sentBytes = new UnsafeBuffer(sent.array());
+    /** Replaces the JDK's temporary direct buffers, which at this size are allocated and zeroed for every call. */
+    private final ByteBuffer staging = ByteBuffer.allocateDirect(Math.max(RECEIVED_BYTES, SENT_BYTES));
     private final ByteBuffer region = ByteBuffer.allocateDirect(REGION_BYTES);
     private final ByteBuffer[] regionViews = {region};
     private final ByteBuffer[] decrypted = new ByteBuffer[2];
@@ -37,6 +41,18 @@ final class TlsBuffers {
     /** Encrypted input; empty. */
     ByteBuffer received() {
         return received.clear();
+    }
+
+    /** Reads from a socket into {@link #received()}, and returns false at the end of the stream. */
+    boolean read(SocketChannel channel) throws IOException {
+        int read = channel.read(staging.clear().limit(received.remaining()));
+        received.put(staging.flip());
+        return read >= 0;
+    }
+
+    /** Writes the bytes before the position of {@link #sent()}, and returns how many the socket took. */
+    int write(SocketChannel channel) throws IOException {
+        return channel.write(staging.clear().put(sent.array(), 0, sent.position()).flip());
     }
 
     /** Encrypted output; empty. */

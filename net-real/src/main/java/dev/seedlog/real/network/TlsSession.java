@@ -139,7 +139,7 @@ final class TlsSession implements SocketOutput {
             buffers.free(kept);
             kept = null;
         }
-        ended |= channel.read(in) < 0;
+        ended |= !buffers.read(channel);
         in.flip();
         if (engine == null && in.hasRemaining()) {
             engine = context.serverEngine();
@@ -334,9 +334,9 @@ final class TlsSession implements SocketOutput {
                 }
                 taken += result.bytesConsumed();
             }
-            channel.write(out.flip());
-            if (out.hasRemaining()) {
-                unsent.append(buffers.sentBytes(), out.position(), out.remaining());
+            int written = buffers.write(channel);
+            if (written < out.position()) {
+                unsent.append(buffers.sentBytes(), written, out.position() - written);
             }
         }
         return taken;
