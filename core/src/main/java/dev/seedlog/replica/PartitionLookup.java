@@ -188,4 +188,9 @@ public final class PartitionLookup {
     private static boolean byId(Uuid topicId, @Nullable String topic) {
         return topic == null || topic.isEmpty() && !topicId.isZero();
     }
+
+    /** See {@link ReplicaManager#afterNotifications}. */
+    public void afterNotifications(Runnable task) {
+        replicas.afterNotifications(task);
+    }
 }

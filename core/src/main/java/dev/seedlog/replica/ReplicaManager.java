@@ -26,6 +26,7 @@ import dev.seedlog.replica.leader.LeaderContext;
 import dev.seedlog.replica.metrics.IsrMeters;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -66,6 +67,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
     private final Set<Replica> moved = new LinkedHashSet<>();
     /** A reusable copy of {@code moved}, because completing a request can change more logs. */
     private final List<Replica> waking = new ArrayList<>();
+    private final ArrayDeque<Runnable> afterWaking = new ArrayDeque<>();
     private final Replication replication;
     private final DirectoryMoves moves;
     private final IncompleteReplicas incomplete;
@@ -324,6 +326,15 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         }
     }
 
+    /** Runs a task once all changed partitions have notified their waiting requests, which may be immediately. */
+    void afterNotifications(Runnable task) {
+        if (waking.isEmpty()) {
+            task.run();
+        } else {
+            afterWaking.add(task);
+        }
+    }
+
     private void write() {
         directories.writeAll();
         while (!moved.isEmpty()) {
@@ -334,6 +345,9 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
                 roles.wake(waking.get(i));
             }
             waking.clear();
+            while (!afterWaking.isEmpty()) {
+                afterWaking.poll().run();
+            }
             // Completed requests may have appended again.
             directories.writeAll();
         }

@@ -37,6 +37,7 @@ final class CrossShardFetch {
         this.shard = shard;
         this.limits = request.limits();
         this.listener = listener;
+        this.newest = request.assumesIdle() ? ShardFetchResult.IDLE : null;
         this.id = shards.fetch(shard, request, this::onResult);
     }
 
@@ -84,15 +85,15 @@ final class CrossShardFetch {
         return result;
     }
 
-    /** Reuses this object for the session's next fetch, if it is parked and the limits are unchanged. */
-    boolean tryResume(FetchLimits nextLimits, Runnable nextListener) {
-        if (state != State.PARKED || !nextLimits.equals(limits)) {
-            return false;
-        }
+    /** Whether the session's next fetch can reuse this object. */
+    boolean canResume(FetchLimits nextLimits) {
+        return state == State.PARKED && nextLimits.equals(limits);
+    }
+
+    void resume(Runnable nextListener) {
         state = State.OPEN;
         listener = nextListener;
         workNanos = 0;
-        return true;
     }
 
     /** Prevents reuse by later fetches. */

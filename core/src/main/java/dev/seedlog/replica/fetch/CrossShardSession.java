@@ -44,18 +44,39 @@ final class CrossShardSession {
         forgotten.add(target);
     }
 
-    /** Asks the shard to read for a new fetch. {@code onResult} is called asynchronously for each result. */
-    CrossShardFetch fetch(FetchReader reader, FetchLimits limits, Runnable onResult) {
+    /** Whether a new fetch must send a message to the shard. */
+    boolean needsRequest(FetchReader reader, FetchLimits limits) {
         boolean isDue = reader.isFollower()
                 && session.lastFetchNanos() - sentNanos >= Nanos.ofMillis(limits.maxWaitMs()) / FOLLOWER_SILENCE_PART;
-        if (last != null && changed.isEmpty() && forgotten.isEmpty() && !isDue && last.tryResume(limits, onResult)) {
+        return last == null || !changed.isEmpty() || !forgotten.isEmpty() || isDue || !last.canResume(limits);
+    }
+
+    /** Whether the client has just moved to the end of partitions, so that the shard probably has no records. */
+    private boolean hasCaughtUp() {
+        for (SessionPartition.Position position : changed) {
+            if (position.sentHighWatermark() < 0 || position.wanted().fetchOffset() < position.sentHighWatermark()) {
+                return false;
+            }
+        }
+        return !changed.isEmpty();
+    }
+
+    /**
+     * Asks the shard to read for a new fetch. {@code onResult} is called asynchronously for each result.
+     *
+     * @param willWait whether the fetch will wait unless this shard has records. An empty result would then wake the
+     *     session's shard for nothing
+     */
+    CrossShardFetch fetch(FetchReader reader, FetchLimits limits, boolean willWait, Runnable onResult) {
+        if (last != null && !needsRequest(reader, limits)) {
+            last.resume(onResult);
             return last;
         }
 
         retireLast();
         last = new CrossShardFetch(shards, shard,
                 new ShardFetchRequest(session.id(), session.isIncremental(), changed, forgotten, reader, limits,
-                        session.order()),
+                        session.order(), willWait && hasCaughtUp()),
                 onResult);
         changed = new ArrayList<>();
         forgotten = new ArrayList<>();

@@ -104,6 +104,10 @@ public final class PartitionReader {
         return result;
     }
 
+    void afterNotifications(Runnable task) {
+        lookup.afterNotifications(task);
+    }
+
     /** The current ACLs. */
     AclsImage acls() {
         return lookup.grants().acls();

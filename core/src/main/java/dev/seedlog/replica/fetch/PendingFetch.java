@@ -7,7 +7,9 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,17 +105,22 @@ public final class PendingFetch implements Waiter {
      */
     public boolean begin() {
         session.setReader(reader, partitions.acls());
-        askOtherShards();
-        onOwnResult(partitions.readFirst(ownReads()));
+        readAllShards(() -> partitions.readFirst(ownReads()));
         return done;
     }
 
-    private void askOtherShards() {
-        if (shards.count() > 1) {
-            for (CrossShardSession remote : session.distribute(shards)) {
-                others.add(remote.fetch(reader, limits, this::onRemoteResult));
-            }
+    private void readAllShards(Supplier<ShardFetchResult> readOwn) {
+        Collection<CrossShardSession> remotes = shards.count() > 1 ? session.distribute(shards) : List.of();
+        ShardFetchResult own = readOwn.get();
+        int requests = 0;
+        for (CrossShardSession remote : remotes) {
+            requests += remote.needsRequest(reader, limits) ? 1 : 0;
         }
+        boolean willWait = requests == 1 && incremental && limits.maxWaitMs() > 0 && !own.isEnough(limits.minBytes());
+        for (CrossShardSession remote : remotes) {
+            others.add(remote.fetch(reader, limits, willWait, this::onRemoteResult));
+        }
+        onOwnResult(own);
     }
 
     private void onOwnResult(ShardFetchResult own) {
@@ -173,7 +180,7 @@ public final class PendingFetch implements Waiter {
             resume(true);
         });
         wait.startIn(Nanos.ofMillis(waitMs));
-        rereads = new Rereads(timers, () -> resume(false));
+        rereads = new Rereads(partitions, timers, () -> resume(false));
         session.part().await(this);
         return true;
     }
@@ -256,8 +263,7 @@ public final class PendingFetch implements Waiter {
             setIdleIfCaughtUp(partition);
         }
         if (mayContinue && !returned.isEmpty() && receiver.trySendInterim(returned)) {
-            askOtherShards();
-            onOwnResult(readAgain());
+            readAllShards(this::readAgain);
         } else {
             end();
             session.part().onComplete(this);

@@ -5,30 +5,40 @@ import dev.seedlog.env.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules another read for a waiting fetch when one of its partitions changes. After the first few changes, all
- * changes in an event loop iteration are coalesced into one read. Each read covers all of the fetch's partitions, so
- * the work would otherwise be quadratic in the number of partitions.
+ * Schedules another read for a waiting fetch when one of its partitions changes. The read waits until all partitions
+ * of the same write have reported their changes. Otherwise the first partition would complete the fetch, and the other
+ * partitions would need another round trip.
+ *
+ * <p>After the first few reads, all changes in an event loop iteration are coalesced. Each read covers all of the
+ * fetch's partitions, so the work would otherwise be quadratic in the number of partitions.
  */
 final class Rereads {
     /** Most fetches are complete after an append and the advance of the high watermark. */
     private static final int IMMEDIATE_READS = 3;
 
+    private final PartitionReader partitions;
     private final Timers timers;
     private final Runnable read;
     private int immediateReads;
+    private boolean isQueued;
     /** Null until a read is deferred. */
     private @Nullable Timer next;
 
-    Rereads(Timers timers, Runnable read) {
+    Rereads(PartitionReader partitions, Timers timers, Runnable read) {
+        this.partitions = partitions;
         this.timers = timers;
         this.read = read;
     }
 
-    /** Reads immediately, or in the next event loop iteration. */
+    /** Reads in this event loop iteration or the next. */
     void request() {
+        if (isQueued) {
+            return;
+        }
         if (immediateReads < IMMEDIATE_READS) {
             immediateReads++;
-            read.run();
+            isQueued = true;
+            partitions.afterNotifications(this::readIfQueued);
             return;
         }
         if (next == null) {
@@ -39,8 +49,16 @@ final class Rereads {
         }
     }
 
+    private void readIfQueued() {
+        if (isQueued) {
+            isQueued = false;
+            read.run();
+        }
+    }
+
     /** Cancels a deferred read. */
     void stop() {
+        isQueued = false;
         if (next != null) {
             next.stop();
         }

@@ -23,6 +23,7 @@ public final class ShardFetch implements Waiter {
     private final FetchLimits limits;
     private final FetchOrder order;
     private final boolean isIncremental;
+    private final boolean isAssumedIdle;
     private final Clock clock;
     private final CopiesInTransit copies;
     private final RequestFailures failures;
@@ -41,8 +42,9 @@ public final class ShardFetch implements Waiter {
         this.limits = request.limits();
         this.order = request.order();
         this.isIncremental = request.isIncremental();
+        this.isAssumedIdle = request.assumesIdle();
         this.clock = clock;
-        this.rereads = new Rereads(timers, this::readAgain);
+        this.rereads = new Rereads(partitions, timers, this::readAgain);
         this.copies = copies;
         this.failures = failures;
         this.onResult = onResult;
@@ -55,7 +57,10 @@ public final class ShardFetch implements Waiter {
         WorkTime time = new WorkTime(clock);
         ShardFetchResult first = read(true);
         part.await(this);
-        send(first, watch(first, limits.maxWaitMs() > 0 || first.coldWaitMs() > 0), time);
+        outlook = watch(first, limits.maxWaitMs() > 0 || first.coldWaitMs() > 0);
+        if (!isAssumedIdle || outlook != Outlook.IDLE) {
+            send(first, outlook, time);
+        }
     }
 
     /** Stops sending results. */

@@ -6,7 +6,7 @@ import org.agrona.MutableDirectBuffer;
 /**
  * A reference-counted receive buffer that other shards are using. Each of those shards may modify its part of the
  * buffer during the event loop iteration in which it receives the buffer, and then releases its reference. Only the
- * shard that owns the buffer accesses this object's fields.
+ * shard that owns the buffer changes this object.
  */
 public final class RetainedBuffer {
 
@@ -25,6 +25,10 @@ public final class RetainedBuffer {
 
     MutableDirectBuffer buffer() {
         return buffer;
+    }
+
+    public int sizeBytes() {
+        return buffer.capacity();
     }
 
     void retainAgain() {

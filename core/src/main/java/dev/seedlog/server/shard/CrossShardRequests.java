@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /** Sends client requests to other shards, and handles the requests that other shards send to this shard. */
 public final class CrossShardRequests {
 
+    /** Buffers up to this size go back with the response, so that the other shard is not woken just for them. */
+    private static final int MAX_DEFERRED_BYTES = 128 * 1024;
+
     private final ShardMailbox mailbox;
     private final RequestPipeline own;
     private final Clock clock;
@@ -201,6 +204,7 @@ public final class CrossShardRequests {
             if (source != null) {
                 source.abandon();
             }
+            mailbox.sendWaiting(from);
         } else if (mail instanceof RequestMessage.Returned back) {
             back.retainedFrames().forEach(retainedFrames::returned);
         }
@@ -253,9 +257,20 @@ public final class CrossShardRequests {
         mailed.clear();
         for (int shard = 0; shard < borrowed.size(); shard++) {
             if (!borrowed.get(shard).isEmpty()) {
-                mailbox.send(shard, new RequestMessage.Returned(List.copyOf(borrowed.get(shard))));
+                mailbox.sendWithNext(shard, new RequestMessage.Returned(List.copyOf(borrowed.get(shard))));
+                if (served.get(shard).isEmpty() || sizeBytes(borrowed.get(shard)) > MAX_DEFERRED_BYTES) {
+                    mailbox.sendWaiting(shard);
+                }
                 borrowed.get(shard).clear();
             }
         }
+    }
+
+    private static long sizeBytes(List<RetainedBuffer> buffers) {
+        long bytes = 0;
+        for (int i = 0; i < buffers.size(); i++) {
+            bytes += buffers.get(i).sizeBytes();
+        }
+        return bytes;
     }
 }

@@ -28,7 +28,7 @@ class IdlePartitionsTest {
     private static final Duration LAG_LIMIT = Duration.ofSeconds(2);
 
     @AutoClose
-    private final SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller")
+    private final SimulatedCluster cluster = ClusterDriver.simulated(2).roles("broker", "broker", "controller")
             .config("seedlog.shards", "4").config("replica.lag.time.max.ms", String.valueOf(LAG_LIMIT.toMillis()))
             .start();
     private final WireClient producer = cluster.node(1).connect();
@@ -111,7 +111,7 @@ class IdlePartitionsTest {
 
         IntStream.range(0, 100).forEach(i -> produce(i % 4));
 
-        assertTrue(redials > 0);
+        assertTrue(redials > 0, "with this seed, all fetchers started on the right shards");
         assertEquals(redials, cluster.world().probes().count("replica.redial"));
         assertEquals(1 + 4,
                 cluster.node(1).metrics().get("kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions"),
