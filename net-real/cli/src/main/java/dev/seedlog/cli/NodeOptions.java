@@ -27,6 +27,20 @@ public class NodeOptions {
             description = "The data directory, instead of log.dirs; created if it does not exist.")
     private @Nullable Path dataDirectory;
 
+    /** Sets one of the options above without picocli. Returns false if the option is unknown or must not repeat. */
+    final boolean trySet(String option, String value) {
+        if (option.equals("--override")) {
+            overrides.add(value);
+        } else if (option.equals("--config") && configFile == null) {
+            configFile = Path.of(value);
+        } else if (option.equals("--dir") && dataDirectory == null) {
+            dataDirectory = Path.of(value);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
     /** The file server.properties, if there is one. */
     @Nullable Path file() {
         return configFile;

@@ -1,5 +1,7 @@
 package dev.seedlog.cli;
 
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
@@ -7,7 +9,10 @@ import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.logging.LogOutput;
 import java.io.PrintWriter;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -70,21 +75,44 @@ public final class StartCommand implements Callable<Integer> {
         this.environment = environment;
     }
 
+    /**
+     * Runs the command without picocli if it has only a configuration file and the options that service managers
+     * use. Initializing picocli takes a large part of a node's startup time, because the JVM cannot archive picocli's
+     * Java 5 class files.
+     *
+     * @param arguments the arguments after {@code start}
+     * @return the exit status; empty if picocli must parse the arguments, with a new instance of this class
+     */
+    public OptionalInt tryRunDirectly(List<String> arguments, PrintWriter err) {
+        for (Iterator<String> next = arguments.iterator(); next.hasNext();) {
+            String word = next.next();
+            boolean isOption = word.startsWith("-");
+            String value = isOption && next.hasNext() ? next.next() : word;
+            if (value.startsWith("-") || !options.trySet(isOption ? word : "--config", value)) {
+                return OptionalInt.empty();
+            }
+        }
+        return OptionalInt.of(run(err));
+    }
+
     @Override
     public Integer call() {
-        PrintWriter err = spec.commandLine().getErr();
         if (daemon) {
             throw new ParameterException(spec.commandLine(), "-daemon must be the first option");
         }
+        return run(spec.commandLine().getErr());
+    }
+
+    private int run(PrintWriter err) {
         NodeConfig config;
         try {
             config = options.configure(environment, err).withSasl(new SystemJaasFile());
             AllowedUrls.check(config);
         } catch (ConfigException e) {
-            e.problems().forEach(problem -> err.println(spec.qualifiedName() + ": " + problem));
+            e.problems().forEach(problem -> err.println("seedlog start: " + problem));
             return ExitStatus.USAGE;
         } catch (IllegalStateException e) {
-            err.println(spec.qualifiedName() + ": " + e.getMessage());
+            err.println("seedlog start: " + e.getMessage());
             return ExitStatus.USAGE;
         }
         LogOutput.nodeId(config.nodeId());

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,29 @@ class StartCommandTest {
         assertEquals(ExitStatus.OK, start(file.toString(), "--override", "message.max.bytes=4"), err.toString());
         assertEquals(2, started.config().getInt(BrokerConfigKeys.NUM_PARTITIONS));
         assertEquals(4, started.config().getInt(BrokerConfigKeys.MESSAGE_MAX_BYTES));
+    }
+
+    @Test
+    void commonArgumentsNeedNoPicocli() throws IOException {
+        Path file = config("num.partitions=2");
+        assertEquals(OptionalInt.of(ExitStatus.OK),
+                startDirectly(file.toString(), "--override", "node.id=7", "--dir", folder.toString()));
+        assertEquals(2, started.config().getInt(BrokerConfigKeys.NUM_PARTITIONS));
+        assertEquals(7, started.nodeId());
+        assertEquals(List.of(folder.toString()), started.logDirs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "--dir", "--dir --help", "a b", "a --config b", "--dir a --dir b", "--port 1"})
+    void picocliGetsAllOtherArguments(String arguments) {
+        assertEquals(OptionalInt.empty(), startDirectly(arguments.split(" ")));
+    }
+
+    private OptionalInt startDirectly(String... arguments) {
+        return new StartCommand((config, stopWhenReady) -> {
+            started = config;
+            return ExitStatus.OK;
+        }, environment).tryRunDirectly(List.of(arguments), new PrintWriter(err));
     }
 
     @Test

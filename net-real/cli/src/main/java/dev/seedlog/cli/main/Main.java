@@ -2,6 +2,7 @@ package dev.seedlog.cli.main;
 
 import dev.seedlog.cli.ClusterCommand;
 import dev.seedlog.cli.DiscardCorruptCommand;
+import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.FormatCommand;
 import dev.seedlog.cli.InfoCommand;
 import dev.seedlog.cli.RandomUuidCommand;
@@ -23,9 +24,13 @@ import dev.seedlog.cli.records.ConsumeCommand;
 import dev.seedlog.cli.records.ProduceCommand;
 import dev.seedlog.cli.records.TopicCommand;
 import dev.seedlog.cli.tier.TierCommand;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.security.Security;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** The entry point for all commands except the simulator commands. A node never loads the simulator. */
@@ -37,7 +42,20 @@ public final class Main {
     /** Runs the command and exits with its status. */
     public static void main(String[] arguments) {
         shortenDnsCache();
+        if (arguments.length > 0 && arguments[0].equals("start")) {
+            tryStart(List.of(arguments).subList(1, arguments.length)).ifPresent(System::exit);
+        }
         System.exit(SeedlogCommand.execute(SeedlogCommand.commandLine(commands(), arguments), arguments));
+    }
+
+    private static OptionalInt tryStart(List<String> arguments) {
+        PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
+        try {
+            return new StartCommand().tryRunDirectly(arguments, err);
+        } catch (RuntimeException | Error e) {
+            e.printStackTrace(err);
+            return OptionalInt.of(ExitStatus.FAILURE);
+        }
     }
 
     /** By default the JVM caches an address for 30 s, but a node can restart with a new address much sooner. */

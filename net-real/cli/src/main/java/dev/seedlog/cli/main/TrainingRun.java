@@ -31,6 +31,7 @@ public final class TrainingRun {
     public static void main(String[] arguments) {
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(ExitStatus.FAILURE));
+        TlsTraining.run();
         Map<String, Supplier<Object>> commands = Main.commands();
         commands.put("start", () -> new StartCommand(TrainingRun::runClients));
         System.exit(run(commands, "start", "--stop-when-ready", "--dir", arguments[0],
