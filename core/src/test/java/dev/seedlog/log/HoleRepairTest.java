@@ -234,7 +234,7 @@ class HoleRepairTest {
 
     private void truncateLastBatch() {
         log.truncateTo(END - 1);
-        world.turns(20);
+        world.runForMs(20);
         disk.all(LOG).keySet().stream().filter(path -> path.endsWith(LogFileNames.STRAY)).forEach(disk::delete);
     }
 

@@ -119,6 +119,14 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
         }
     }
 
+    /** Runs turns that are a millisecond apart, so that work which continues on a timer makes progress. */
+    public void runForMs(int durationMs) {
+        for (int i = 0; i < durationMs; i++) {
+            nowMs++;
+            turn();
+        }
+    }
+
     public PartitionLog create() {
         return directory.create(PARTITION, TOPIC_ID, config, this);
     }

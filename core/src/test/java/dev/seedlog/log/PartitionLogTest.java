@@ -161,7 +161,7 @@ class PartitionLogTest {
         UnsafeBuffer batch = Batches.at(1).records(1, 1);
         assertThrows(InvariantViolation.class, () -> LogWorld.append(log, batch, 4));
         assertTrue(log.recoveryPoint() <= 48);
-        world.turns(5);
+        world.runForMs(10);
         assertEquals(1, world.appendable);
         LogWorld.append(log, batch, 4);
         world.turn();
@@ -278,7 +278,7 @@ class PartitionLogTest {
         int magicOfSecond = disk.content(path).length / 10 + 16;
         change(path, magicOfSecond, 0);
         assertTrue(log.truncateTo(40));
-        world.turns(10);
+        world.runForMs(10);
         assertFalse(log.isAppendable());
         assertNull(world.offline, "one log is damaged, not the directory");
         assertThrows(CorruptFileException.class, log::checkTruncation);

@@ -46,7 +46,7 @@ class TruncatedRecordsTest {
     }
 
     private List<Long> quarantine() {
-        writer.world.turns(20);
+        writer.world.runForMs(20);
         assertTrue(writer.log.isAppendable());
         disk.cutPower(new SeededRandom(1));
         return offsetsIn(LogFileNames.STRAY);
@@ -77,7 +77,7 @@ class TruncatedRecordsTest {
     void aSecondTruncationTakesOverFromThePendingOne() {
         for (int turns = 0; turns < 10; turns++) {
             logCommittedUpTo(6).truncateTo(3);
-            writer.world.turns(turns);
+            writer.world.runForMs(turns);
             writer.log.truncateTo(0);
             assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), quarantine());
         }
@@ -99,7 +99,7 @@ class TruncatedRecordsTest {
             logCommittedUpTo(6).requestFlush();
             writer.world.turns(10);
             writer.log.truncateTo(seed % 2);
-            writer.world.turns(seed / 10);
+            writer.world.runForMs(seed / 10);
             disk.cutPower(new SeededRandom(seed));
             assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), offsetsIn(LogFileNames.LOG, LogFileNames.STRAY));
         }

@@ -24,7 +24,8 @@ record Maintenance(List<MetadataRecord> elections, List<String> notes) {
     /** @param next has the brokers that are in maintenance after the change */
     static Maintenance of(ControllerState controller, BalancerImage next, int brokerId) {
         List<MetadataRecord> elections =
-                new LeadershipChanges(controller.image(), controller.schema(), next).maintenanceChanged(brokerId);
+                new LeadershipChanges(controller.image(), controller.schema(), next)
+                        .avoidingUnhealthy(controller.sessions()).maintenanceChanged(brokerId);
         Set<TopicPartitionId> moved = new TreeSet<>();
         for (MetadataRecord election : elections) {
             PartitionChangeRecord change = (PartitionChangeRecord) election.value();

@@ -61,7 +61,7 @@ public final class AlterPartitionHandler {
         this.sessions = sessions;
         this.acceptsResignations = acceptsResignations;
         this.image = image;
-        this.changes = new LeadershipChanges(image, schema);
+        this.changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
     }
 
     Decision<MetadataRecord, AlterPartitionResponse> decide(AlterPartitionRequest request) {

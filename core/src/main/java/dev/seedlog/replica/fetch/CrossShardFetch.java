@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.replica.fetch.ShardFetchRequest.Kind;
 import dev.seedlog.replica.fetch.ShardFetchResult.Outlook;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class CrossShardFetch {
         this.shard = shard;
         this.limits = request.limits();
         this.listener = listener;
-        this.newest = request.assumesIdle() ? ShardFetchResult.IDLE : null;
+        this.newest = request.kind() == Kind.ASSUMED_IDLE ? ShardFetchResult.IDLE : null;
         this.id = shards.fetch(shard, request, this::onResult);
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.replica.fetch;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.replica.fetch.ShardFetchRequest.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +52,8 @@ final class CrossShardSession {
         return last == null || !changed.isEmpty() || !forgotten.isEmpty() || isDue || !last.canResume(limits);
     }
 
-    /** Whether the client has just moved to the end of partitions, so that the shard probably has no records. */
-    private boolean hasCaughtUp() {
+    /** Whether a consumer has just moved to the end of partitions, so that the shard probably has no records. */
+    boolean hasCaughtUp() {
         for (SessionPartition.Position position : changed) {
             if (position.sentHighWatermark() < 0 || position.wanted().fetchOffset() < position.sentHighWatermark()) {
                 return false;
@@ -61,13 +62,8 @@ final class CrossShardSession {
         return !changed.isEmpty();
     }
 
-    /**
-     * Asks the shard to read for a new fetch. {@code onResult} is called asynchronously for each result.
-     *
-     * @param willWait whether the fetch will wait unless this shard has records. An empty result would then wake the
-     *     session's shard for nothing
-     */
-    CrossShardFetch fetch(FetchReader reader, FetchLimits limits, boolean willWait, Runnable onResult) {
+    /** Asks the shard to read for a fetch. {@code onResult} is called asynchronously for each result. */
+    CrossShardFetch fetch(FetchReader reader, FetchLimits limits, Kind kind, Runnable onResult) {
         if (last != null && !needsRequest(reader, limits)) {
             last.resume(onResult);
             return last;
@@ -76,7 +72,7 @@ final class CrossShardSession {
         retireLast();
         last = new CrossShardFetch(shards, shard,
                 new ShardFetchRequest(session.id(), session.isIncremental(), changed, forgotten, reader, limits,
-                        session.order(), willWait && hasCaughtUp()),
+                        session.order(), kind),
                 onResult);
         changed = new ArrayList<>();
         forgotten = new ArrayList<>();

@@ -4,12 +4,12 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.replica.fetch.ShardFetchRequest.Kind;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,20 +105,23 @@ public final class PendingFetch implements Waiter {
      */
     public boolean begin() {
         session.setReader(reader, partitions.acls());
-        readAllShards(() -> partitions.readFirst(ownReads()));
+        readAllShards(Kind.NEW);
         return done;
     }
 
-    private void readAllShards(Supplier<ShardFetchResult> readOwn) {
+    private void readAllShards(Kind kind) {
         Collection<CrossShardSession> remotes = shards.count() > 1 ? session.distribute(shards) : List.of();
-        ShardFetchResult own = readOwn.get();
+        ShardFetchResult own = kind == Kind.NEW ? partitions.readFirst(ownReads()) : readAgain();
         int requests = 0;
         for (CrossShardSession remote : remotes) {
             requests += remote.needsRequest(reader, limits) ? 1 : 0;
         }
-        boolean willWait = requests == 1 && incremental && limits.maxWaitMs() > 0 && !own.isEnough(limits.minBytes());
+        // If a consumer will wait unless a single shard has records, an empty result would wake this shard for nothing.
+        boolean willWait = requests == 1 && incremental && !reader.isFollower() && limits.maxWaitMs() > 0
+                && !own.isEnough(limits.minBytes());
         for (CrossShardSession remote : remotes) {
-            others.add(remote.fetch(reader, limits, willWait, this::onRemoteResult));
+            others.add(remote.fetch(reader, limits, willWait && remote.hasCaughtUp() ? Kind.ASSUMED_IDLE : kind,
+                    this::onRemoteResult));
         }
         onOwnResult(own);
     }
@@ -263,7 +266,7 @@ public final class PendingFetch implements Waiter {
             setIdleIfCaughtUp(partition);
         }
         if (mayContinue && !returned.isEmpty() && receiver.trySendInterim(returned)) {
-            readAllShards(this::readAgain);
+            readAllShards(Kind.CONTINUED);
         } else {
             end();
             session.part().onComplete(this);

@@ -4,6 +4,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.Timers;
 import dev.seedlog.env.WorkTime;
+import dev.seedlog.replica.fetch.ShardFetchRequest.Kind;
 import dev.seedlog.replica.fetch.ShardFetchResult.Outlook;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
@@ -23,7 +24,7 @@ public final class ShardFetch implements Waiter {
     private final FetchLimits limits;
     private final FetchOrder order;
     private final boolean isIncremental;
-    private final boolean isAssumedIdle;
+    private final Kind kind;
     private final Clock clock;
     private final CopiesInTransit copies;
     private final RequestFailures failures;
@@ -42,7 +43,7 @@ public final class ShardFetch implements Waiter {
         this.limits = request.limits();
         this.order = request.order();
         this.isIncremental = request.isIncremental();
-        this.isAssumedIdle = request.assumesIdle();
+        this.kind = request.kind();
         this.clock = clock;
         this.rereads = new Rereads(partitions, timers, this::readAgain);
         this.copies = copies;
@@ -55,10 +56,10 @@ public final class ShardFetch implements Waiter {
     /** Reads for the first time. */
     public void begin() {
         WorkTime time = new WorkTime(clock);
-        ShardFetchResult first = read(true);
+        ShardFetchResult first = read(kind != Kind.CONTINUED);
         part.await(this);
         outlook = watch(first, limits.maxWaitMs() > 0 || first.coldWaitMs() > 0);
-        if (!isAssumedIdle || outlook != Outlook.IDLE) {
+        if (kind != Kind.ASSUMED_IDLE || outlook != Outlook.IDLE) {
             send(first, outlook, time);
         }
     }

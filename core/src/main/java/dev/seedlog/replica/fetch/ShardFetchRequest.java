@@ -9,8 +9,17 @@ import java.util.List;
  * @param sessionId {@link FetchSession#NOT_KEPT} if the shard should keep no state after this fetch
  * @param isIncremental whether the response omits unchanged partitions
  * @param changed the partitions that have since appeared in a client request or response
- * @param assumesIdle whether the sender already assumes that all partitions are idle, and needs no confirmation
  */
 public record ShardFetchRequest(int sessionId, boolean isIncremental, List<SessionPartition.Position> changed,
-        List<FetchTarget> forgotten, FetchReader reader, FetchLimits limits, FetchOrder order, boolean assumesIdle) {
+        List<FetchTarget> forgotten, FetchReader reader, FetchLimits limits, FetchOrder order, Kind kind) {
+
+    /** How the shard starts to serve the request. */
+    public enum Kind {
+        /** A new fetch, which waits for the shard's first result. */
+        NEW,
+        /** A new fetch, which needs no first result if all partitions are idle. */
+        ASSUMED_IDLE,
+        /** A fetch that continues after an interim response. The follower's offsets have been recorded already. */
+        CONTINUED
+    }
 }

@@ -27,7 +27,7 @@ final class FollowerProgress {
     private long lastFetchNanos;
     private boolean everCaughtUp;
     private long caughtUpNanos;
-    /** When the controller last rejected this follower as an ISR member. */
+    /** When the controller last rejected this follower as an ISR member; empty after the backoff. */
     private OptionalLong ineligibleNanos = OptionalLong.empty();
     private boolean hasLeftIsrSinceLastFetch;
     private boolean hitCorruption;
@@ -77,13 +77,12 @@ final class FollowerProgress {
         ineligibleNanos = OptionalLong.of(nowNanos);
     }
 
-    /** Whether it is too early to propose this follower again. */
-    boolean isBackingOff(long nowNanos) {
-        return wasIneligibleWithin(INELIGIBLE_BACKOFF_NANOS, nowNanos);
-    }
-
-    boolean wasIneligibleWithin(long periodNanos, long nowNanos) {
-        return ineligibleNanos.isPresent() && nowNanos - ineligibleNanos.getAsLong() < periodNanos;
+    /**
+     * Whether it is too early to propose this follower again, or to hold the high watermark back for it. Only a fetch
+     * ends the backoff: if one shard of the follower's broker has stalled, this partition's shard may be next.
+     */
+    boolean isBackingOff() {
+        return ineligibleNanos.isPresent();
     }
 
     /** Stops the high watermark from waiting for this follower until the follower has caught up again. */
@@ -110,6 +109,9 @@ final class FollowerProgress {
         } else if (offset < endOffset) {
             // The follower repairs its log, or has lost records. The high watermark must not wait for it.
             everCaughtUp = false;
+        }
+        if (isBackingOff() && nowNanos - ineligibleNanos.getAsLong() >= INELIGIBLE_BACKOFF_NANOS) {
+            ineligibleNanos = OptionalLong.empty();
         }
         hitCorruption &= epoch == brokerEpoch;
         sentBytes = 0;

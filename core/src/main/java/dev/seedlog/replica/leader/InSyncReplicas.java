@@ -231,15 +231,11 @@ final class InSyncReplicas {
         return min;
     }
 
-    /**
-     * Whether the high watermark waits for a follower. It does not wait for a follower that the controller has recently
-     * rejected: if one shard of that broker has stalled, the follower's shard may be next.
-     */
+    /** Whether the high watermark waits for a follower. */
     boolean counts(FollowerProgress follower, long logEnd) {
         return isInMaximal(follower.brokerId())
                 || follower.isCaughtUp(logEnd, context.nowNanos(), context.lagNanos()) && mayJoin(follower)
-                        && !follower.isLowOnSpace()
-                        && !follower.wasIneligibleWithin(context.lagNanos(), context.nowNanos());
+                        && !follower.isLowOnSpace();
     }
 
     /** The followers in the committed ISR that have {@code offset}, or whose log ends there. */
@@ -276,7 +272,7 @@ final class InSyncReplicas {
 
     private boolean mayJoin(FollowerProgress follower) {
         int id = follower.brokerId();
-        return follower.hasFetched() && !follower.isBackingOff(context.nowNanos()) && context.brokers().isActive(id)
+        return follower.hasFetched() && !follower.isBackingOff() && context.brokers().isActive(id)
                 && (follower.brokerEpoch() == FollowerProgress.UNKNOWN
                         || follower.brokerEpoch() == context.brokers().epoch(id));
     }

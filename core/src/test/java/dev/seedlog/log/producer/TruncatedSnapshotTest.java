@@ -20,13 +20,13 @@ class TruncatedSnapshotTest {
     private AppendStatus append(long producerId, int sequence) {
         AppendStatus status = LogWorld.append(log, Batches.at(world.nowMs).producer(producerId, 0, sequence)
                 .records(1, 20), 0).status();
-        world.turns(5);
+        world.runForMs(5);
         return status;
     }
 
     private void truncateTo(long offset) {
         log.truncateTo(offset);
-        world.turns(10);
+        world.runForMs(10);
     }
 
     /**

@@ -42,7 +42,7 @@ class TruncationMarkerTest {
             world.turns(5);
             assertEquals(10, log.recoveryPoint());
             log.truncateTo(5);
-            world.turns(seed % 8);
+            world.runForMs(seed % 8);
             boolean cut = disk.content(LOG).length == 5 * batch().capacity() && !log.isAppendable();
             disk.kill();
             world.start();
