@@ -52,7 +52,7 @@ class LoweredHighWatermarkTest {
         PartitionLog log = world.load();
         log.truncateTo(1);
         while (!log.isAppendable()) {
-            world.turn();
+            world.runForMs(1);
         }
         append(log, 3);
         isCommittedAfterAKill(1, 4);
