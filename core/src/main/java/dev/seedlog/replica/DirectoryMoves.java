@@ -189,6 +189,13 @@ public final class DirectoryMoves {
         return move == null || move.isReplaced() ? null : move.copy();
     }
 
+    /** The bytes that the moves in progress have yet to copy into a directory. */
+    public long incomingBytes(LogStore target) {
+        return moves.values().stream().filter(move -> move.target() == target && !move.isReplaced())
+                .mapToLong(move -> Math.max(0, move.replica().requireLog().sizeBytes() - move.copy().sizeBytes()))
+                .sum();
+    }
+
     /** The directory that should be recorded in the metadata. The replica must have a log. */
     Uuid directoryOf(Replica replica) {
         DirectoryMove move = moves.get(replica.requireLog().partition());

@@ -1,6 +1,7 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.node.CordonedLogDirs;
 import dev.seedlog.env.Probes;
@@ -9,10 +10,16 @@ import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.directory.QuarantineReason;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.storage.DirectoryIds;
+import dev.seedlog.metadata.storage.DiskCapacity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +32,20 @@ public final class LogDirectories {
     private final List<LogStore> all;
     private final int shard;
     private final Map<String, Integer> counts = new LinkedHashMap<>();
+    /** The logs that reassignments are still copying into each directory. */
+    private final Map<LogStore, Set<PartitionLog>> copies = new LinkedHashMap<>();
     private List<String> cordoned = List.of();
+    private int maxDiskPercent = 100;
+
+    /** Why a replica needs a log, which determines the disks that are suitable. */
+    enum Origin {
+        /** The log is not part of a reassignment. Any disk below the usage limit is suitable. */
+        NEW_PARTITION,
+        /** A manual reassignment can start any number of copies, so they are spread in proportion to free space. */
+        REASSIGNMENT,
+        /** The balancer has checked that the replica fits on the disks that {@link DiskCapacity} allows. */
+        BALANCER
+    }
 
     /** The directories in the order of {@code log.dirs}. */
     public LogDirectories(List<? extends LogStore> all) {
@@ -58,8 +78,9 @@ public final class LogDirectories {
         return ids;
     }
 
-    /** Reads which directories are cordoned, that is, closed to new replicas (KIP-1066). */
+    /** Reads the disk usage limit, and which directories are cordoned, that is, closed to new replicas (KIP-1066). */
     public void configure(Config config) {
+        maxDiskPercent = config.getInt(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_DISK_PERCENT);
         cordoned = CordonedLogDirs.of(config, all.stream().map(LogStore::path).toList(), this::absolutePath);
     }
 
@@ -110,40 +131,66 @@ public final class LogDirectories {
     }
 
     /**
-     * Selects the directory for a new log: the assigned directory, or else the directory with the fewest logs. An
-     * offline directory may already contain the partition's log. While any directory is offline, an unassigned
-     * directory is therefore selected only for a replica that can safely start empty.
+     * Selects the directory for a new log: the assigned directory, or else the suitable directory with the fewest
+     * logs. An offline directory may already contain the partition's log. While any directory is offline, an
+     * unassigned directory is therefore selected only for a replica that can safely start empty.
      *
      * @param assigned the directory that the controller assigned, or zero
      * @param mayBeginEmpty whether an empty log is correct even if the replica had records
      * @return null if no directory can be used now
      */
-    @Nullable LogStore place(Uuid assigned, boolean mayBeginEmpty) {
-        LogStore fewest = null;
-        boolean allOnline = true;
+    @Nullable LogStore place(Uuid assigned, boolean mayBeginEmpty, Origin origin) {
+        List<LogStore> candidates = new ArrayList<>(all.size());
         for (int i = 0; i < all.size(); i++) {
             LogStore directory = all.get((shard + i) % all.size());
-            if (!directory.health().isOnline()) {
-                allOnline = false;
-            } else if (directory.requireDirectoryId().equals(assigned)) {
-                return directory;
-            } else if (fewest == null || isBetter(directory, fewest)) {
-                fewest = directory;
+            if (directory.health().isOnline()) {
+                if (directory.requireDirectoryId().equals(assigned)) {
+                    return directory;
+                }
+                candidates.add(directory);
             }
         }
-        return allOnline || mayBeginEmpty && DirectoryIds.isReserved(assigned) ? fewest : null;
+        if (candidates.size() < all.size() && !(mayBeginEmpty && DirectoryIds.isReserved(assigned))) {
+            return null;
+        }
+        // A cordoned directory stays usable, because the controller may have placed the replica before the cordon.
+        prefer(candidates, directory -> !isCordoned(directory));
+        prefer(candidates, directory -> !directory.space().isShort());
+        prefer(candidates, directory -> headroomBytes(directory) >= 0);
+        if (origin != Origin.NEW_PARTITION) {
+            ToLongFunction<LogStore> available = directory -> origin == Origin.BALANCER ? headroomBytes(directory)
+                    : directory.space().freeBytes() / (1 + copiesIn(directory).size());
+            long minBytes = DiskCapacity.guaranteedBytes(candidates.stream().mapToLong(available).max().orElse(0));
+            prefer(candidates, directory -> available.applyAsLong(directory) >= minBytes);
+        }
+        return candidates.stream().min(Comparator.comparingInt(this::count)).orElse(null);
     }
 
-    /**
-     * Ranks cordoned directories last. They stay usable, because the controller may have placed the replica before it
-     * learned of the cordon.
-     */
-    private boolean isBetter(LogStore directory, LogStore other) {
-        if (isCordoned(directory) != isCordoned(other)) {
-            return isCordoned(other);
+    private static void prefer(List<LogStore> candidates, Predicate<LogStore> isPreferred) {
+        if (candidates.stream().anyMatch(isPreferred)) {
+            candidates.removeIf(isPreferred.negate());
         }
-        boolean isOtherShort = other.space().isShort();
-        return directory.space().isShort() == isOtherShort ? count(directory) < count(other) : isOtherShort;
+    }
+
+    /** The usage limit of a directory's disk, according to {@code seedlog.balancer.max.disk.percent}. */
+    public long maxBytes(LogStore directory) {
+        return DiskCapacity.maxBytes(directory.space().totalBytes(), maxDiskPercent);
+    }
+
+    private long headroomBytes(LogStore directory) {
+        return maxBytes(directory) - (directory.space().totalBytes() - directory.space().freeBytes());
+    }
+
+    /** Records whether a reassignment is still copying a log to this broker. */
+    void setCopying(PartitionLog log, boolean isCopying) {
+        copies.values().forEach(logs -> logs.remove(log));
+        if (isCopying) {
+            copiesIn(of(log)).add(log);
+        }
+    }
+
+    private Set<PartitionLog> copiesIn(LogStore directory) {
+        return copies.computeIfAbsent(directory, any -> new LinkedHashSet<>());
     }
 
     /**
@@ -183,6 +230,7 @@ public final class LogDirectories {
 
     /** Records that a log was removed. */
     void removed(PartitionLog log) {
+        setCopying(log, false);
         counts.merge(of(log).path(), -1, Integer::sum);
     }
 

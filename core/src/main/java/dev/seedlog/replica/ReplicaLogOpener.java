@@ -132,7 +132,7 @@ final class ReplicaLogOpener {
     private @Nullable PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition,
             @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
-                replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId));
+                replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId), replicas.originOf(replica));
         if (assigned == null || recovered.hasFailed(name)) {
             unusable(replica, assigned == null ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
             return null;

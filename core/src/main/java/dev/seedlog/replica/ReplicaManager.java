@@ -9,6 +9,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.directory.QuarantineReason;
+import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.ConfigResource;
@@ -78,6 +79,8 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
     private ClusterImage cluster = ClusterImage.EMPTY;
     /** The storage section of the last applied metadata, which lists deleted topics. */
     private StorageImage storage = StorageImage.EMPTY;
+    /** The balancer's state in the last applied metadata. */
+    private BalancerImage balancer = BalancerImage.of(MetadataImage.EMPTY);
     /** Notified about corrupt logs. */
     private CorruptionListener repairs = CorruptionListener.NONE;
     /** Notifies tiered storage when a log is configured or deleted. */
@@ -211,6 +214,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
 
     /** Applies the first complete metadata image. */
     public void start(MetadataImage image) {
+        balancer = BalancerImage.of(image);
         cluster = image.cluster();
         storage = image.storage();
         moves.supported(image.metadataVersion().hasDirectories());
@@ -231,6 +235,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
      */
     public void apply(MetadataImage image, MetadataDelta delta) {
         write();
+        balancer = BalancerImage.of(image);
         cluster = image.cluster();
         storage = image.storage();
         moves.supported(image.metadataVersion().hasDirectories());
@@ -445,8 +450,22 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         if (replica.log() == null) {
             backlog.open(replica);
         } else {
+            directories.setCopying(replica.log(), isCopying(replica));
             roles.update(replica);
         }
+    }
+
+    private boolean isCopying(Replica replica) {
+        PartitionImage partition = replica.metadata();
+        return partition.assignment().adding().containsInt(brokerId) && !partition.isr().containsInt(brokerId);
+    }
+
+    LogDirectories.Origin originOf(Replica replica) {
+        if (!isCopying(replica)) {
+            return LogDirectories.Origin.NEW_PARTITION;
+        }
+        return balancer.moves().containsKey(replica.id()) ? LogDirectories.Origin.BALANCER
+                : LogDirectories.Origin.REASSIGNMENT;
     }
 
     private void open(Replica replica) {
@@ -461,6 +480,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         replica.opened(log);
         byLog.put(log, replica);
         directories.added(log);
+        directories.setCopying(log, isCopying(replica));
         configure(replica);
         long restoredOffset = log.config().tiering().restoredOffset(replica.partition());
         if (restoredOffset > 0 && log.logEndOffset() == 0) {

@@ -73,7 +73,7 @@ final class OpenFile implements DiskFile {
         for (int i = 0; i < count && position == file.size(); i++) {
             disk.appending(path, parts[i]);
         }
-        long fits = file.size() + disk.freeBytes() - position;
+        long fits = file.size() + disk.volumes().freeBytes(path) - position;
         boolean fails = disk.faults().failsWrite(path);
         int written = fails ? disk.prefixOf(length) : (int) Math.max(0, Math.min(length, fits));
         if (written > 0) {

@@ -196,19 +196,19 @@ final class ShardDisk implements Disk {
     @Override
     public long usableBytes(String directory) {
         disk.directory(directory);
-        return disk.measure();
+        return disk.measure(directory);
     }
 
     @Override
     public long totalBytes(String directory) {
         disk.directory(directory);
-        return disk.capacityBytes();
+        return disk.volumes().capacityBytes(directory);
     }
 
     /** A host has one file system. */
     @Override
     public String fileSystemId(String directory) {
-        return "/";
+        return disk.volumes().mountPoint(directory);
     }
 
     @Override

@@ -72,6 +72,7 @@ record ExtensionDefinition(String name, int tag, List<String> carriers, String a
     private static String entryName(String list, JsonNode fields) {
         boolean isOnlyList = fields.properties().stream().filter(field -> field.getValue().isObject()).count() == 1;
         return isOnlyList ? ENTRY
-                : Character.toUpperCase(list.charAt(0)) + list.substring(1).replaceFirst("s$", "") + ENTRY;
+                : Character.toUpperCase(list.charAt(0))
+                        + list.substring(1).replaceFirst("ies$", "y").replaceFirst("s$", "") + ENTRY;
     }
 }

@@ -90,4 +90,16 @@ public final class ClusterCalls {
                                     .map(DescribeLogDirsResponse.DescribeLogDirsTopic::name).distinct().toList());
                 });
     }
+
+    /** The disks and logs of a broker. Apache Kafka does not identify file systems, so it reports no disks. */
+    public static AdminCall<BrokerDisks> disks(AdminCall.Target broker) {
+        return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder().topics(null)
+                .unknownTaggedFields(Extension
+                        .fields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS ? new BrokerStatusWantedField() : null))
+                .build(), (body, version) -> {
+                    DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(new BrokerDisks(response));
+                });
+    }
 }

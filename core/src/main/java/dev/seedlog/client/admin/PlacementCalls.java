@@ -70,13 +70,18 @@ public final class PlacementCalls {
      * started.
      */
     public static AdminCall<Void> moveToDirectory(TopicPartition partition, String directory) {
+        return moveToDirectory(new AdminCall.LeaderOf(partition), partition, directory);
+    }
+
+    /** Starts to move a specific broker's replica to another log directory. */
+    public static AdminCall<Void> moveToDirectory(AdminCall.Target broker, TopicPartition partition, String directory) {
         AlterReplicaLogDirsRequest request = AlterReplicaLogDirsRequest.builder().dirs(List.of(
                 AlterReplicaLogDirsRequest.AlterReplicaLogDir.builder().path(directory).topics(List.of(
                         AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic.builder().name(partition.topic())
                                 .partitions(IntList.of(partition.partition())).build()))
                         .build()))
                 .build();
-        return new SimpleCall<>(Api.ALTER_REPLICA_LOG_DIRS, new AdminCall.LeaderOf(partition), version -> request,
+        return new SimpleCall<>(Api.ALTER_REPLICA_LOG_DIRS, broker, version -> request,
                 (body, version) -> {
                     var response = AlterReplicaLogDirsResponse.read(body, version);
                     for (AlterReplicaLogDirsResponse.AlterReplicaLogDirTopicResult topic : response.results()) {

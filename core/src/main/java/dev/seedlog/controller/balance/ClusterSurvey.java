@@ -158,7 +158,8 @@ final class ClusterSurvey {
         OptionalLong maxBytes =
                 broker.isActive() ? storage.percentOfDisks(id, settings.maxDiskPercent()) : OptionalLong.empty();
         return new BrokerCapacity(id, requireNonNullElse(broker.rack(), ""), availability(id), headroom.limitOf(id),
-                storage.usedBytes(id), Math.min(maxBytes.orElse(Long.MAX_VALUE), BrokerCapacity.UNKNOWN_BYTES));
+                storage.usedBytes(id), Math.min(maxBytes.orElse(Long.MAX_VALUE), BrokerCapacity.UNKNOWN_BYTES),
+                broker.isActive() ? storage.disksOf(id, settings.maxDiskPercent()) : List.of());
     }
 
     /** Whether a broker's replica is in a log directory that has failed. */
@@ -169,6 +170,12 @@ final class ClusterSurvey {
 
     boolean isFull(int id) {
         return image.cluster().isActive(id) && storage.isAbove(id, settings.maxDiskPercent());
+    }
+
+    /** Whether a broker, or the disk that holds its replica of a partition, is above the disk usage limit. */
+    boolean isFull(PartitionImage partition, int id) {
+        return isFull(id) || capacity(id).disks().stream().anyMatch(
+                disk -> disk.futureHeadroomBytes() < 0 && disk.directories().contains(partition.directoryOf(id)));
     }
 
     /** The sizes of this moment. Later reports do not change them. */

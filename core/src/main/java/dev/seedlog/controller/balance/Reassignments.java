@@ -46,6 +46,7 @@ final class Reassignments {
     /** The partitions that this decision has looked at. A second record would be based on an outdated image. */
     private final Set<TopicPartitionId> touched = new TreeSet<>();
     private final Map<Integer, Inflow> inflows = new TreeMap<>();
+    private final Map<Integer, BrokerCapacity> capacities = new TreeMap<>();
     private final List<Move> waiting = new ArrayList<>();
     private BalancerImage state;
     private int running;
@@ -121,7 +122,7 @@ final class Reassignments {
         return !survey.wants(id, move) || move.reason() != ReassignmentReason.REQUESTED
                 && progress.isStalled(id, survey.nowNanos())
                 && move.added().stream().anyMatch(broker -> !partition.isr().containsInt(broker)
-                        && (!survey.image().cluster().isActive(broker) || survey.isFull(broker)
+                        && (!survey.image().cluster().isActive(broker) || survey.isFull(partition, broker)
                                 || survey.isOffline(partition, broker)));
     }
 
@@ -184,10 +185,10 @@ final class Reassignments {
 
     /** Checks the capacity that is free now. The plan also counted capacity that other reassignments will free. */
     private boolean hasSpace(int broker, Move move) {
-        BrokerCapacity capacity = survey.capacity(broker);
+        BrokerCapacity capacity = capacities.computeIfAbsent(broker, survey::capacity);
         return survey.controller().replicaCapacity().replicasOf(broker) + inflow(broker).startedNow < capacity
                 .maxReplicas()
-                && capacity.usedBytes() + inflow(broker).missingBytes + move.sizeBytes() <= capacity.maxBytes();
+                && capacity.canCopy(inflow(broker).missingBytes + move.sizeBytes());
     }
 
     /**

@@ -108,7 +108,7 @@ final class Stalls {
                 return "is waiting for broker " + broker + ", which is down";
             } else if (survey.isOffline(partition, broker)) {
                 return "is waiting for broker " + broker + ", whose log directory is offline";
-            } else if (hasStoppedGaining && survey.isFull(broker)) {
+            } else if (hasStoppedGaining && survey.isFull(partition, broker)) {
                 return "is waiting for broker " + broker + ", whose disks are full";
             }
         }

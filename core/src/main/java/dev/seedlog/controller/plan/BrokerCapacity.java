@@ -1,19 +1,31 @@
 package dev.seedlog.controller.plan;
 
+import dev.seedlog.metadata.storage.DiskCapacity;
+import java.util.List;
+
 /**
  * A broker's state as input to the reassignment planner.
  *
  * @param rack the broker's rack; empty if no rack is configured
  * @param usedBytes the broker's used disk space, including files other than logs
  * @param maxBytes the upper limit for {@code usedBytes}; {@link #UNKNOWN_BYTES} if the broker has reported no disks
+ * @param disks the individual disks; with fewer than two, only the totals apply
  */
 public record BrokerCapacity(int id, String rack, Availability availability, long maxReplicas, long usedBytes,
-        long maxBytes) {
+        long maxBytes, List<DiskCapacity> disks) {
     /** A limit that no plan reaches. */
     public static final long UNKNOWN_BYTES = Long.MAX_VALUE / 2;
 
     /** A broker that has replicas, but no registration. */
     public static BrokerCapacity unregistered(int id, Availability availability) {
-        return new BrokerCapacity(id, "", availability, 0, 0, UNKNOWN_BYTES);
+        return new BrokerCapacity(id, "", availability, 0, 0, UNKNOWN_BYTES, List.of());
+    }
+
+    /** Whether the broker can copy this many bytes now, whichever disks it chooses; see {@link DiskCapacity}. */
+    public boolean canCopy(long bytes) {
+        long bestBytes = disks.stream().mapToLong(DiskCapacity::headroomBytes).max().orElse(0);
+        long incomingBytes = disks.stream().mapToLong(DiskCapacity::incomingBytes).sum();
+        return usedBytes + bytes <= maxBytes
+                && (disks.size() < 2 || incomingBytes + bytes <= DiskCapacity.guaranteedBytes(bestBytes));
     }
 }

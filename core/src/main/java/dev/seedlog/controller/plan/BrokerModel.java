@@ -7,6 +7,7 @@ final class BrokerModel {
     private final BrokerCapacity capacity;
     private final int index;
     private final int rack;
+    private final DiskModel disks;
     private final Int2IntHashMap replicasByTopic = new Int2IntHashMap(0);
     private final Int2IntHashMap leadersByTopic = new Int2IntHashMap(0);
     private int replicas;
@@ -22,6 +23,7 @@ final class BrokerModel {
         this.capacity = capacity;
         this.index = index;
         this.rack = rack;
+        this.disks = new DiskModel(capacity);
         this.usedBytes = capacity.usedBytes();
     }
 
@@ -76,7 +78,7 @@ final class BrokerModel {
     }
 
     boolean hasSpaceFor(long bytes) {
-        return replicas < capacity.maxReplicas() && bytes <= headroomBytes();
+        return replicas < capacity.maxReplicas() && bytes <= headroomBytes() && disks.hasSpaceFor(bytes);
     }
 
     ReassignmentPlan.Load load() {
@@ -96,7 +98,8 @@ final class BrokerModel {
     }
 
     /** Takes space on the disks; a negative number frees it. */
-    void use(long bytes) {
+    void use(PartitionModel partition, long bytes) {
+        disks.use(partition, bytes);
         usedBytes += bytes;
     }
 

@@ -59,9 +59,9 @@ final class ClusterModel {
                     sizes.sizeBytes(image.replicas(), id));
             partition.begin(brokers(image.assignment().target()));
             for (int added : image.assignment().adding()) {
-                broker(added).use(partition.sizeBytes() - sizes.sizeBytes(added, id));
+                broker(added).use(partition, partition.sizeBytes() - sizes.sizeBytes(added, id));
             }
-            image.assignment().removing().forEach(removed -> broker(removed).use(-partition.sizeBytes()));
+            image.assignment().removing().forEach(removed -> broker(removed).use(partition, -partition.sizeBytes()));
             ofTopic.add(partition);
             partitions.add(partition);
             charge(LOAD_WORK);

@@ -114,10 +114,18 @@ final class PartitionModel {
 
     void assign(List<BrokerModel> next, ReassignmentReason why) {
         count(-1);
-        replicas.forEach(broker -> broker.use(-sizeBytes));
+        for (BrokerModel broker : replicas) {
+            if (!next.contains(broker)) {
+                broker.use(this, -sizeBytes);
+            }
+        }
+        for (BrokerModel broker : next) {
+            if (!replicas.contains(broker)) {
+                broker.use(this, sizeBytes);
+            }
+        }
         replicas = next;
         count(1);
-        replicas.forEach(broker -> broker.use(sizeBytes));
         reason = reason == null || why.compareTo(reason) < 0 ? why : reason;
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.controller.plan;
 
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.TopicsImage;
 import java.util.ArrayList;
@@ -103,7 +104,9 @@ public final class Planner {
             changes.add(
                     new ReassignmentPlan.BrokerChange(broker.capacity(), before.get(changes.size()), broker.load()));
         }
-        moves.sort(Comparator.comparing(Move::reason));
+        // Evacuations run in the order of planning, so that small replicas do not take the only disk for a large one.
+        moves.sort(Comparator.comparing(Move::reason)
+                .thenComparingLong(move -> move.reason() == ReassignmentReason.EVACUATION ? -move.sizeBytes() : 0));
         return new ReassignmentPlan(List.copyOf(moves), List.copyOf(hardGoals.obstacles()), changes);
     }
 }

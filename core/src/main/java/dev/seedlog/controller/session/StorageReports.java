@@ -1,8 +1,12 @@
 package dev.seedlog.controller.session;
 
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.storage.DiskCapacity;
 import dev.seedlog.wire.extension.DiskUsageField;
 import dev.seedlog.wire.extension.LogSizesField;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -12,8 +16,6 @@ import java.util.TreeMap;
  * sizes is large, so a broker sends it only when a heartbeat response asks for it. Apache Kafka brokers report neither.
  */
 public final class StorageReports {
-    private static final int PERCENT = 100;
-
     private final Map<Integer, DiskUsageField> disks = new TreeMap<>();
     private final Map<Integer, ReportedSizes> sizes = new TreeMap<>();
     /** The number of requests for sizes since they were last dropped. */
@@ -62,19 +64,36 @@ public final class StorageReports {
     /** The used space of a broker's disks, without logs that it has deleted; 0 if that is unknown. */
     public long usedBytes(int brokerId) {
         DiskUsageField usage = disks.get(brokerId);
-        return usage == null ? 0 : usage.usedBytes() - sizesOf(brokerId).deletedBytes();
+        return usage == null ? 0 : usage.usedBytes() - sizesOf(brokerId).deletedBytes(any -> true);
     }
 
     /** A part of the space of a broker's disks; empty if that is unknown. */
     public OptionalLong percentOfDisks(int brokerId, int percent) {
         DiskUsageField usage = disks.get(brokerId);
         return usage == null || usage.totalBytes() <= 0 ? OptionalLong.empty()
-                : OptionalLong.of((long) ((double) usage.totalBytes() * percent / PERCENT));
+                : OptionalLong.of(DiskCapacity.maxBytes(usage.totalBytes(), percent));
     }
 
     /** Whether a broker's disks are known to be fuller than a limit. */
     public boolean isAbove(int brokerId, int percent) {
         return usedBytes(brokerId) > percentOfDisks(brokerId, percent).orElse(Long.MAX_VALUE);
+    }
+
+    /** The capacity of each of a broker's disks under a usage limit; empty if that is unknown. */
+    public List<DiskCapacity> disksOf(int brokerId, int percent) {
+        DiskUsageField usage = disks.get(brokerId);
+        if (usage == null) {
+            return List.of();
+        }
+        Map<String, List<DiskUsageField.Entry>> byFileSystem = new TreeMap<>();
+        usage.directories()
+                .forEach(each -> byFileSystem.computeIfAbsent(each.fileSystemId(), any -> new ArrayList<>()).add(each));
+        return byFileSystem.values().stream().map(directories -> {
+            List<Uuid> ids = directories.stream().map(DiskUsageField.Entry::id).toList();
+            DiskUsageField.Entry disk = directories.get(0);
+            return new DiskCapacity(ids, DiskCapacity.maxBytes(disk.totalBytes(), percent) - disk.usedBytes(),
+                    sizesOf(brokerId).deletedBytes(ids::contains), sizesOf(brokerId).incomingBytes(ids::contains));
+        }).toList();
     }
 
     void forget(int brokerId) {

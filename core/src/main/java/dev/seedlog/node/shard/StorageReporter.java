@@ -3,6 +3,7 @@ package dev.seedlog.node.shard;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.replica.LogDirectories;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.server.shard.ShardMailbox;
@@ -24,7 +25,7 @@ public final class StorageReporter {
     /** The completion callback of the log size collection in progress, or null if there is none. */
     private @Nullable Runnable whenCollected;
     private @Nullable LogSizesField collected;
-    private DiskUsageField usage = new DiskUsageField(0, 0);
+    private DiskUsageField usage = new DiskUsageField(0, 0, List.of());
 
     public StorageReporter(ShardMailbox mailbox) {
         this.mailbox = mailbox;
@@ -33,9 +34,12 @@ public final class StorageReporter {
     /** The sizes of one shard's logs. */
     static LogSizesField sizesOf(ReplicaManager replicas) {
         return new LogSizesField(
-                replicas.directories().all().stream().mapToLong(each -> each.deleter().pendingBytes()).sum(),
+                replicas.directories().all().stream().filter(each -> each.health().isOnline())
+                        .map(each -> new LogSizesField.DirectoryEntry(each.requireDirectoryId(),
+                                each.deleter().pendingBytes(), replicas.moves().incomingBytes(each)))
+                        .toList(),
                 replicas.all().stream().filter(replica -> replica.log() != null)
-                        .map(replica -> new LogSizesField.Entry(replica.topicId(), replica.partition(),
+                        .map(replica -> new LogSizesField.LogEntry(replica.topicId(), replica.partition(),
                                 replica.requireLog().sizeBytes()))
                         .toList());
     }
@@ -49,15 +53,20 @@ public final class StorageReporter {
                 .filter(each -> each.health().isOnline() && each.space().totalBytes() > 0).toList();
         List<LogStore> open = online.stream().filter(each -> !directories.isCordoned(each)).toList();
         Set<String> fileSystems = new TreeSet<>();
+        List<DiskUsageField.Entry> entries = new ArrayList<>();
         long totalBytes = 0;
         long usedBytes = 0;
         for (LogStore directory : open.isEmpty() ? online : open) {
-            if (fileSystems.add(directory.space().fileSystemId())) {
-                totalBytes += directory.space().totalBytes();
-                usedBytes += directory.space().totalBytes() - directory.space().freeBytes();
+            DirectorySpace space = directory.space();
+            var entry = new DiskUsageField.Entry(directory.requireDirectoryId(), space.fileSystemId(),
+                    space.totalBytes(), space.totalBytes() - space.freeBytes());
+            entries.add(entry);
+            if (fileSystems.add(entry.fileSystemId())) {
+                totalBytes += entry.totalBytes();
+                usedBytes += entry.usedBytes();
             }
         }
-        return new DiskUsageField(totalBytes, usedBytes);
+        return new DiskUsageField(totalBytes, usedBytes, entries);
     }
 
     public void onUsage(DiskUsageField measured) {
@@ -81,7 +90,7 @@ public final class StorageReporter {
     public void onSizes(LogSizesField ofShard) {
         parts.add(ofShard);
         if (parts.size() == mailbox.count()) {
-            collected = new LogSizesField(parts.stream().mapToLong(LogSizesField::deletedBytes).sum(),
+            collected = new LogSizesField(parts.stream().flatMap(part -> part.directories().stream()).toList(),
                     parts.stream().flatMap(part -> part.logs().stream()).toList());
             parts.clear();
             Runnable done = requireNonNull(whenCollected);

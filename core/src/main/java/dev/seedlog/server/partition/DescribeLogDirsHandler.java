@@ -74,7 +74,15 @@ public final class DescribeLogDirsHandler {
             }
         }
         return new BrokerStatus(quarantinedBytes.getAsLong(), authenticationFailures.get(), store.get(), lowOnSpace,
-                states);
+                directories(), states);
+    }
+
+    private List<BrokerStatusField.DirectoryEntry> directories() {
+        return replicas.directories().all().stream().filter(directory -> directory.health().isOnline())
+                .map(directory -> new BrokerStatusField.DirectoryEntry(directory.absolutePath(),
+                        directory.space().fileSystemId(), replicas.directories().maxBytes(directory),
+                        directory.deleter().pendingBytes()))
+                .toList();
     }
 
     /** The response, with the status if the request asks for it. */

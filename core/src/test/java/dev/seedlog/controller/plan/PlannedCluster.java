@@ -38,7 +38,7 @@ final class PlannedCluster {
             Availability availability = Availability.values()[random.nextInt(4) == 0 ? random.nextInt(4) : 0];
             cluster.brokers.put(id, new BrokerCapacity(id, "r" + random.nextInt(racks), availability,
                     random.nextInt(8) == 0 ? 5 + random.nextInt(20) : Long.MAX_VALUE, 0,
-                    random.nextInt(4) == 0 ? random.nextInt(4_000) * MIB : BrokerCapacity.UNKNOWN_BYTES));
+                    random.nextInt(4) == 0 ? random.nextInt(4_000) * MIB : BrokerCapacity.UNKNOWN_BYTES, List.of()));
         }
         for (int topic = random.nextInt(8); topic >= 0; topic--) {
             int used = 1 + random.nextInt(count);
@@ -55,7 +55,7 @@ final class PlannedCluster {
     }
 
     PlannedCluster broker(int id, String rack, Availability availability, long maxBytes) {
-        brokers.put(id, new BrokerCapacity(id, rack, availability, Long.MAX_VALUE, 0, maxBytes));
+        brokers.put(id, new BrokerCapacity(id, rack, availability, Long.MAX_VALUE, 0, maxBytes, List.of()));
         return this;
     }
 
@@ -110,7 +110,7 @@ final class PlannedCluster {
         });
         return new Planner(new TopicsImage(TreePMap.from(byId), TreePMap.empty()),
                 brokers.values().stream().map(each -> new BrokerCapacity(each.id(), each.rack(), each.availability(),
-                        each.maxReplicas(), used.getOrDefault(each.id(), 0L), each.maxBytes())).toList(),
+                        each.maxReplicas(), used.getOrDefault(each.id(), 0L), each.maxBytes(), each.disks())).toList(),
                 new ReportedSizes(), goals, Set.of());
     }
 

@@ -62,6 +62,7 @@ public final class SimDisk {
     private final SimPageCache pageCache = new SimPageCache();
     private final List<Runnable> stuck = new ArrayList<>();
     private final List<SimFile> cut = new ArrayList<>();
+    private final SimVolumes volumes = new SimVolumes(this);
     private long capacityBytes;
     private long usedBytes;
     private long foreignBytes;
@@ -109,6 +110,10 @@ public final class SimDisk {
         capacityBytes = bytes;
     }
 
+    public SimVolumes volumes() {
+        return volumes;
+    }
+
     public SimDescriptors descriptors() {
         return descriptors;
     }
@@ -133,11 +138,11 @@ public final class SimDisk {
     }
 
     /** A program asks for the free space. */
-    public long measure() {
+    public long measure(String directory) {
         if (foreignBytes > 0) {
             context.hits().hit(Hits.Kind.DISK_FULL);
         }
-        return freeBytes();
+        return volumes.freeBytes(directory);
     }
 
     /** The size of all files. */

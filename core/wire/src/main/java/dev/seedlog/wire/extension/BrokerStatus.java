@@ -13,14 +13,16 @@ import java.util.stream.Stream;
  * @param quarantinedBytes the size of the quarantined data; -1 if unknown
  * @param authenticationFailures why the broker failed to authenticate to other nodes, by address
  * @param directoriesLowOnSpace the paths of the log directories that have less free space than their reserve
+ * @param directories the online log directories, with one entry per shard and directory
  * @param replicas the states of the replicas that are neither intact leaders nor in-sync followers
  */
 public record BrokerStatus(long quarantinedBytes, Map<String, String> authenticationFailures, StoreStatus store,
-        List<String> directoriesLowOnSpace, List<BrokerStatusField.ReplicaEntry> replicas) {
+        List<String> directoriesLowOnSpace, List<BrokerStatusField.DirectoryEntry> directories,
+        List<BrokerStatusField.ReplicaEntry> replicas) {
 
     /** The status of a broker that reports none, such as an Apache Kafka broker. */
     public static final BrokerStatus UNKNOWN =
-            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of());
+            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of(), List.of());
 
     /** The status in a response; {@link #UNKNOWN} if the field is absent. */
     public static BrokerStatus in(DescribeLogDirsResponse response) {
@@ -32,7 +34,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         field.authenticationFailures().forEach(each -> failures.put(each.address(), each.reason()));
         return new BrokerStatus(field.quarantinedBytes(), failures, new StoreStatus(field.storeUrl(),
                 field.storeProblem(), field.adoptionCode(), field.failingPartitions(), field.partitionProblems()),
-                field.directoriesLowOnSpace(), field.replicas());
+                field.directoriesLowOnSpace(), field.directories(), field.replicas());
     }
 
     /** The field with this status. */
@@ -42,7 +44,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
                 authenticationFailures.entrySet().stream()
                         .map(each -> new BrokerStatusField.AuthenticationFailureEntry(each.getKey(), each.getValue()))
                         .toList(),
-                replicas);
+                directories, replicas);
     }
 
     /** Combines the statuses of two shards. */
@@ -51,6 +53,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         failures.putAll(other.authenticationFailures);
         return new BrokerStatus(quarantinedBytes + other.quarantinedBytes, failures, store.plus(other.store),
                 Stream.concat(directoriesLowOnSpace.stream(), other.directoriesLowOnSpace.stream()).distinct().toList(),
+                Stream.concat(directories.stream(), other.directories.stream()).toList(),
                 Stream.concat(replicas.stream(), other.replicas.stream()).toList());
     }
 }

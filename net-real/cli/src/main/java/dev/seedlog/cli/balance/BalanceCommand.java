@@ -1,6 +1,8 @@
 package dev.seedlog.cli.balance;
 
 import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.wire.extension.BalancerAction;
@@ -38,5 +40,23 @@ public final class BalanceCommand extends PlannedCommand {
     @Override
     String conclusion() {
         return "balancing is complete";
+    }
+
+    @Override
+    boolean addDirectoryMoves(ClientSession session, ObjectDescription plan) {
+        DiskBalancing disks = new DiskBalancing(session, this::warn);
+        plan.table("LOG DIRECTORY MOVES", disks.summary());
+        return disks.hasMoves();
+    }
+
+    /** Plans again, because the reassignments have changed the disk usage. */
+    @Override
+    void runDirectoryMoves(ClientSession session) {
+        DiskBalancing disks = new DiskBalancing(session, this::warn);
+        if (disks.hasMoves() && !leavesNo(session, move -> move.copiedBytes() > 0)) {
+            throw CommandFailure.failed("cannot even out the disks: balancing was cancelled, or the cluster has changed"
+                    + " and needs more reassignments; run the command again");
+        }
+        disks.execute();
     }
 }

@@ -3,6 +3,7 @@ package dev.seedlog.cli.balance;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.wire.extension.BalancerPlanField;
 import dev.seedlog.wire.extension.BalancerRequestField;
@@ -44,6 +45,16 @@ abstract class PlannedCommand extends ClientCommand {
         return "there is nothing to reassign now";
     }
 
+    /** Adds log directory moves to the plan, and returns whether there are any. */
+    boolean addDirectoryMoves(ClientSession session, ObjectDescription plan) {
+        return false;
+    }
+
+    /** Runs after the controller has reached the goal. */
+    void runDirectoryMoves(ClientSession session) {
+        // Most commands only reassign partitions.
+    }
+
     @Override
     protected void validate() {
         if (detach && !execute) {
@@ -56,21 +67,28 @@ abstract class PlannedCommand extends ClientCommand {
         BalancerPlanField plan = execute ? session.call(action(), BalancerCalls.execute(request()))
                 : session.call("make a plan to " + action(), BalancerCalls.plan(request()));
         int shown = all || isJson() ? plan.moves().size() : Math.min(SHOWN_MOVES, plan.moves().size());
-        print(BalancerViews.plan(plan, shown));
+        ObjectDescription description = BalancerViews.plan(plan, shown);
+        boolean hasDirectoryMoves = addDirectoryMoves(session, description);
+        print(description);
         if (shown < plan.moveCount()) {
             warn(plan.moveCount() - shown + " reassignments are not listed"
                     + (all || isJson() ? "" : "; --all lists them"));
         }
         if (!execute) {
-            warn(plan.moveCount() == 0 ? withoutMoves() : "nothing was changed; --execute starts these reassignments");
+            warn(plan.moveCount() == 0 && !hasDirectoryMoves ? withoutMoves()
+                    : "nothing was changed; --execute starts these reassignments");
         } else if (detach) {
             warn("the controller has accepted the request; 'seedlog balance status' shows the progress");
+            if (hasDirectoryMoves) {
+                warn("the log directory moves were not started; run the command without --detach to start them");
+            }
         } else {
             new ProgressWatch(session, this::warn).until(status -> !BalancerCalls.hasGoal(status, request()));
             if (!isReached(session)) {
                 throw CommandFailure.failed("cannot " + action()
                         + ": it was cancelled, or replaced by a later request; completed reassignments are kept");
             }
+            runDirectoryMoves(session);
             warn(conclusion());
         }
     }

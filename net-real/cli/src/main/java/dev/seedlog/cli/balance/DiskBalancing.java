@@ -1,0 +1,122 @@
+package dev.seedlog.cli.balance;
+
+import dev.seedlog.cli.client.Cell;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Pending;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.BalancerCalls;
+import dev.seedlog.client.admin.BrokerDisks;
+import dev.seedlog.client.admin.BrokerDisks.PlannedMove;
+import dev.seedlog.client.admin.ClusterCalls;
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.SimpleCall;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Plans and runs the log directory moves with which {@code seedlog balance} evens out each broker's disks. */
+final class DiskBalancing {
+    private static final long POLL_MS = 500;
+    private static final int MAX_RUNNING_PER_BROKER = 5;
+
+    private final ClientSession session;
+    private final Consumer<String> printer;
+    private final List<BrokerMoves> brokers = new ArrayList<>();
+
+    private record BrokerMoves(ClusterCalls.Broker broker, Deque<PlannedMove> waiting, List<PlannedMove> running) {
+        boolean isDone() {
+            return waiting.isEmpty() && running.isEmpty();
+        }
+    }
+
+    /** Plans the moves of all brokers that are running and not in maintenance mode. */
+    DiskBalancing(ClientSession session, Consumer<String> printer) {
+        this.session = session;
+        this.printer = printer;
+        List<Integer> inMaintenance =
+                session.call("read the balancer's status", BalancerCalls.status()).inMaintenance();
+        Map<ClusterCalls.Broker, Pending<BrokerDisks>> calls = new LinkedHashMap<>();
+        session.call("list the brokers", ClusterCalls.brokers(SimpleCall.ANY)).stream()
+                .filter(broker -> !broker.isFenced() && !inMaintenance.contains(broker.id()))
+                .forEach(broker -> calls.put(broker, describe(broker)));
+        calls.forEach((broker, call) -> {
+            if (call.error() == ErrorCode.NONE) {
+                brokers.add(new BrokerMoves(broker, new ArrayDeque<>(call.get().plan()), new ArrayList<>()));
+            } else {
+                printer.accept("skipped the disks of broker " + broker.id() + ": " + call.error());
+            }
+        });
+        brokers.removeIf(BrokerMoves::isDone);
+    }
+
+    private Pending<BrokerDisks> describe(ClusterCalls.Broker broker) {
+        return session.start("describe the log directories of broker " + broker.id(),
+                ClusterCalls.disks(new AdminCall.BrokerAt(broker.address())));
+    }
+
+    boolean hasMoves() {
+        return !brokers.isEmpty();
+    }
+
+    /** Summarizes the plan, with one row for each pair of log directories. */
+    Table summary() {
+        Table table = new Table("BROKER", "FROM", "TO", "REPLICAS", "TO COPY");
+        for (BrokerMoves moves : brokers) {
+            moves.waiting.stream()
+                    .collect(Collectors.groupingBy(move -> List.of(move.from(), move.to()), LinkedHashMap::new,
+                            Collectors.summarizingLong(PlannedMove::sizeBytes)))
+                    .forEach((paths, sizes) -> table.add(moves.broker.id(), paths.get(0), paths.get(1),
+                            sizes.getCount(), Cell.ofBytes(sizes.getSum())));
+        }
+        return table;
+    }
+
+    /**
+     * Runs the moves, and waits until they have finished.
+     *
+     * @throws CommandFailure if a move fails, and after Ctrl-C
+     */
+    void execute() {
+        do {
+            brokers.forEach(this::advance);
+            brokers.removeIf(BrokerMoves::isDone);
+            if (!hasMoves()) {
+                return;
+            }
+        } while (session.sleep(POLL_MS));
+        throw new CommandFailure(CommandFailure.Kind.INTERRUPTED,
+                "the running log directory moves continue; run the command again to start the remaining moves");
+    }
+
+    private void advance(BrokerMoves moves) {
+        BrokerDisks disks = describe(moves.broker).get();
+        for (PlannedMove move : moves.running) {
+            if (!disks.isMoving(move.partition()) && disks.isAtSource(move)) {
+                throw CommandFailure.failed("cannot move " + subject(moves, move)
+                        + ": the move was cancelled or has failed; see the broker's log");
+            }
+        }
+        moves.running.removeIf(move -> !disks.isMoving(move.partition()));
+        while (moves.running.size() < MAX_RUNNING_PER_BROKER && !moves.waiting.isEmpty()) {
+            PlannedMove move = moves.waiting.remove();
+            if (disks.isAtSource(move) && !disks.isMoving(move.partition())) {
+                session.change("move " + subject(moves, move), PlacementCalls
+                        .moveToDirectory(new AdminCall.BrokerAt(moves.broker.address()), move.partition(), move.to()));
+                printer.accept("moving " + subject(moves, move));
+                moves.running.add(move);
+            }
+        }
+    }
+
+    private static String subject(BrokerMoves moves, PlannedMove move) {
+        return move.partition() + " to " + move.to() + " on broker " + moves.broker.id();
+    }
+}
