@@ -100,7 +100,7 @@ class LogModelTest {
             model.removeIf(batch -> batch.lastOffset() >= offset);
             epoch++;
         }
-        world.turns(8);
+        world.runForMs(12);
         assertTrue(log.isAppendable());
     }
 

@@ -84,7 +84,7 @@ class TruncationMarkerTest {
         world.turns(3);
         log.truncateTo(1);
         assertTrue(disk.exists(MARKER));
-        world.turns(5);
+        world.runForMs(10);
         assertTrue(log.isAppendable());
         assertFalse(disk.exists(MARKER));
         disk.kill();

@@ -1,6 +1,5 @@
 package dev.seedlog.cli;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
