@@ -40,6 +40,18 @@ exec_bench_java() {
         "-Dbench.work=$1" "-Dbench.kafka.options=${KAFKA_BROKER_OPTIONS[*]}" -cp "$BENCH_CLASSPATH" "${@:2}"
 }
 
+# bench_main JAVA_ARGUMENT...: runs a benchmark with a temporary directory for its clusters. Signals are forwarded, so
+# that an interrupted benchmark can clean up and report partial results.
+bench_main() {
+    bench_prepare
+    work=$(mktemp -d)
+    trap 'rm -rf "$work"' EXIT
+    exec_bench_java "$work" -XX:+UseG1GC -XX:MaxGCPauseMillis=20 "$@" &
+    benchmark=$!
+    trap 'kill "$benchmark" 2>/dev/null || true; wait "$benchmark" || exit' INT TERM
+    wait "$benchmark"
+}
+
 # bench_scenario FOLDER SCENARIO kafka|seedlog [PARAMETER]...: runs a scenario of ScenarioRunner.java on a new cluster
 bench_scenario() (
     [[ $3 == kafka || $3 == seedlog ]] || fail "'$3' is neither kafka nor seedlog"

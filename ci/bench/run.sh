@@ -47,14 +47,5 @@ if [[ " $* " == *' --help '* ]]; then
     sed -n '2,/^set/s/^# \{0,1\}//p' "$0"
     exit
 fi
-bench_prepare
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-
-# A signal for this script alone must also reach the benchmark, which then prints what it has.
-exec_bench_java "$work" -Xms512m -Xmx512m -XX:+UseG1GC -XX:MaxGCPauseMillis=20 \
-    "-Dbench.commit=$(git describe --always --dirty 2>/dev/null || echo unknown)" \
-    dev.seedlog.ci.bench.Benchmark "$@" &
-benchmark=$!
-trap 'kill "$benchmark" 2>/dev/null || true; wait "$benchmark" || exit' INT TERM
-wait "$benchmark"
+bench_main -Xms512m -Xmx512m "-Dbench.commit=$(git describe --always --dirty 2>/dev/null || echo unknown)" \
+    dev.seedlog.ci.bench.Benchmark "$@"

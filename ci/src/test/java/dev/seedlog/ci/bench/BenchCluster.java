@@ -3,6 +3,7 @@ package dev.seedlog.ci.bench;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +57,19 @@ abstract class BenchCluster {
             if (stored != bytes) {
                 throw new IOException("node " + (node + 1) + " has " + stored + " bytes of " + topic + ", but "
                         + bytes + " were acknowledged");
+            }
+        }
+    }
+
+    /** Evicts a topic's segments, and no other files, from the page cache. Linux only evicts flushed pages. */
+    void evictFromPageCache(String topic) throws IOException, InterruptedException {
+        for (int node = 0; node < nodes; node++) {
+            for (Path segment : segmentsOf(node, topic)) {
+                try (FileChannel file = FileChannel.open(segment)) {
+                    file.force(false);
+                }
+                // Java has no posix_fadvise. This command applies POSIX_FADV_DONTNEED to the entire file.
+                NodeProcesses.run(List.of("dd", "if=" + segment, "iflag=nocache", "count=0"));
             }
         }
     }

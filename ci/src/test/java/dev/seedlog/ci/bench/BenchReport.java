@@ -27,7 +27,8 @@ final class BenchReport {
      * @param publish whether both also replace those in specs/
      */
     static void write(Figures figures, boolean publish) throws IOException {
-        String table = table(figures);
+        String table = table(figures)
+                + "- A cell has the median and the range of the pairs. Ratios are taken within each pair.\n";
         String chart = new Chart(figures).svg();
         System.out.print("\n" + table);
         Files.writeString(TABLE, table);
@@ -44,10 +45,10 @@ final class BenchReport {
     }
 
     static String titleOf(int nodes) {
-        return nodes == 1 ? "One node" : "Three nodes";
+        return nodes == 1 ? "One node" : nodes == 3 ? "Three nodes" : nodes + " nodes";
     }
 
-    private static String table(Figures figures) {
+    static String table(Figures figures) {
         List<String> targets = List.copyOf(figures.targets);
         List<String> compared =
                 targets.stream().skip(1).filter(label -> !label.equals(BenchTarget.FLOOR_LABEL)).toList();
@@ -73,8 +74,7 @@ final class BenchReport {
             text.append('\n');
         }
         figures.conditions.forEach(condition -> text.append("- ").append(condition).append('\n'));
-        return text.append("- A cell has the median and the range of the pairs. Ratios are taken within each pair.\n")
-                .toString();
+        return text.toString();
     }
 
     private static String line(List<String> cells) {

@@ -6,6 +6,7 @@ import dev.seedlog.sim.driver.ProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,8 +19,14 @@ import java.util.stream.Stream;
  * @param label as in table and chart
  * @param launcher Seedlog's launcher; null for the other kinds
  * @param settings what it adds to the configuration that all targets share
+ * @param jvmOptions additional JVM options for the nodes
  */
-record BenchTarget(String name, String label, Kind kind, Path launcher, List<String> settings) {
+record BenchTarget(String name, String label, Kind kind, Path launcher, List<String> settings,
+        List<String> jvmOptions) {
+
+    BenchTarget(String name, String label, Kind kind, Path launcher, List<String> settings) {
+        this(name, label, kind, launcher, settings, List.of());
+    }
 
     /** The program that runs on the nodes. */
     enum Kind {
@@ -66,7 +73,15 @@ record BenchTarget(String name, String label, Kind kind, Path launcher, List<Str
 
     BenchTarget with(String newLabel, List<String> more) {
         return new BenchTarget(name, newLabel, kind, launcher,
-                Stream.concat(settings.stream(), more.stream()).toList());
+                Stream.concat(settings.stream(), more.stream()).toList(), jvmOptions);
+    }
+
+    BenchTarget withTls() {
+        return hasTls() ? this : new BenchTarget(name + "-tls", label, kind, launcher, settings, jvmOptions);
+    }
+
+    BenchTarget withJvmOptions(List<String> options) {
+        return new BenchTarget(name, label, kind, launcher, settings, options);
     }
 
     /** Returns a builder for a cluster of this target. Kafka gets the JVM options in {@code ci/bench/kafka.sh}. */
@@ -78,7 +93,20 @@ record BenchTarget(String name, String label, Kind kind, Path launcher, List<Str
             case FLOOR -> throw new IllegalArgumentException("the floor is not a broker");
         };
         // Formatting may build another checkout, and a restart may recover thousands of partitions.
-        return ClusterDriver.processes(directory, implementation).timeout(Duration.ofMinutes(5));
+        return ClusterDriver.processes(directory, addJvmOptions(implementation)).timeout(Duration.ofMinutes(5));
+    }
+
+    /** Changes only the start command, so that a profiler does not also record the format command. */
+    private NodeImplementation addJvmOptions(NodeImplementation base) {
+        List<String> start = new ArrayList<>(base.startCommand());
+        if (kind == Kind.KAFKA) {
+            start.addAll(start.size() - 1, jvmOptions);
+        } else if (!jvmOptions.isEmpty()) {
+            String inherited = System.getenv().getOrDefault("SEEDLOG_OPTS", "");
+            start.addAll(0, List.of("env", "SEEDLOG_OPTS=" + inherited + " " + String.join(" ", jvmOptions)));
+        }
+        return new NodeImplementation(base.name(), base.formatCommand(), start, base.readyLine(),
+                base.cleanExitStatus());
     }
 
     /** The {@link #settings} by name. */

@@ -23,8 +23,8 @@ public final class Benchmark {
     static final Path WORK = Path.of(System.getProperty("bench.work"));
 
     /** A cluster is warm when its JIT compilers take less than this share of its CPU time, in a round of all cases. */
-    private static final double WARM_COMPILER_PERCENT = 5;
-    private static final int USAGE = 2;
+    static final double WARM_COMPILER_PERCENT = 5;
+    static final int USAGE = 2;
 
     private final Options options;
     private final List<BenchCluster> clusters = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class Benchmark {
     }
 
     private boolean run() throws IOException {
-        Figures.begin(Conditions.of(options));
+        Figures.begin(Figures.FILE, Conditions.of(options));
         Runtime.getRuntime().addShutdownHook(new Thread(this::end));
         try {
             for (int nodes : options.nodeCounts) {
@@ -64,7 +64,7 @@ public final class Benchmark {
             if (options.wide) {
                 compareWide();
             }
-            Figures.complete();
+            Figures.complete(Figures.FILE);
             return true;
         } catch (Exception | ClusterFailure e) {
             if (!ending) {
@@ -188,7 +188,8 @@ public final class Benchmark {
 
     private ObjDoubleConsumer<Measure> recorder(BenchCluster cluster, int pair, String load) {
         return (measure, value) -> {
-            Figures.append(new Figures.Row(cluster.nodes, load, measure), cluster.target.label(), pair, value);
+            Figures.append(Figures.FILE, new Figures.Row(cluster.nodes, load, measure), cluster.target.label(), pair,
+                    value);
             progress(cluster, "pair " + pair + ", " + load, measure, value);
         };
     }

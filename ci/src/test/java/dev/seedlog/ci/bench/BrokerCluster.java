@@ -95,6 +95,15 @@ final class BrokerCluster extends BenchCluster {
         driver.nodes().forEach(node -> processes.add(node.start().pid()));
     }
 
+    /** Sends SIGTERM and waits for a limited time, because the last node may not finish without a quorum. */
+    void stopNodes(Duration limit) throws InterruptedException {
+        driver.nodes().forEach(ProcessNode::beginStop);
+        long deadlineNanos = System.nanoTime() + limit.toNanos();
+        while (driver.nodes().stream().anyMatch(ProcessNode::isRunning) && System.nanoTime() < deadlineNanos) {
+            Thread.sleep(100);
+        }
+    }
+
     void killNodes() {
         driver.nodes().forEach(ProcessNode::kill);
         processes.clear();
@@ -188,7 +197,8 @@ final class BrokerCluster extends BenchCluster {
         return admin;
     }
 
-    private Map<String, Object> withConnection(Map<String, Object> settings) throws Exception {
+    /** Returns a copy of the client settings with the cluster's address and TLS settings added. */
+    Map<String, Object> withConnection(Map<String, Object> settings) throws Exception {
         Map<String, Object> all = new HashMap<>(settings);
         all.put("bootstrap.servers", addresses(target.hasTls() ? "SSL" : "PLAINTEXT"));
         if (target.hasTls()) {

@@ -2,6 +2,7 @@ package dev.seedlog.ci.bench;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * The figures as an SVG of bars: a column for each number of nodes, a panel for each figure. Each panel has a linear
@@ -10,11 +11,11 @@ import java.util.Objects;
  */
 final class Chart {
 
-    private static final int WIDTH = 840;
-    private static final int MARGIN = 20;
-    private static final int LABEL_WIDTH = 96;
+    static final int WIDTH = 840;
+    static final int MARGIN = 20;
+    private static final int NOTE_CHARACTERS = 135;
     private static final int VALUE_WIDTH = 96;
-    private static final int LINE_HEIGHT = 18;
+    static final int LINE_HEIGHT = 18;
     private static final int BAR_HEIGHT = 13;
     private static final List<Measure> HIGHER_IS_BETTER =
             List.of(Measure.THROUGHPUT, Measure.SUSTAINED_RATE, Measure.TRANSACTIONS, Measure.RECORDS);
@@ -38,10 +39,12 @@ final class Chart {
             """;
 
     private final Figures figures;
+    private final int labelWidth;
     private final StringBuilder body = new StringBuilder();
 
     Chart(Figures figures) {
         this.figures = figures;
+        labelWidth = Math.max(96, 7 * figures.targets.stream().mapToInt(String::length).max().orElse(0));
     }
 
     String svg() {
@@ -53,8 +56,16 @@ final class Chart {
         }
         y += LINE_HEIGHT / 2;
         text(MARGIN, y += LINE_HEIGHT, "note", "A bar is the median of the pairs, a whisker their range.");
+        return finish(y);
+    }
+
+    /** Adds the conditions below the given position, and returns the SVG document. */
+    String finish(int top) {
+        int y = top;
         for (String condition : figures.conditions) {
-            text(MARGIN, y += LINE_HEIGHT - 2, "note", condition);
+            for (String line : condition.replaceAll("(.{1," + NOTE_CHARACTERS + "})( |$)", "$1\n").split("\n")) {
+                text(MARGIN, y += LINE_HEIGHT - 2, "note", line);
+            }
         }
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d" role="img">
@@ -75,7 +86,7 @@ final class Chart {
                 load = row.load();
                 text(x, y += LINE_HEIGHT + 10, "load", Character.toUpperCase(load.charAt(0)) + load.substring(1));
             }
-            y = panel(row, x, y + LINE_HEIGHT, width) + 4;
+            y = panel(row, x, y + LINE_HEIGHT, width, Chart::styleOf) + 4;
         }
         return y;
     }
@@ -89,29 +100,32 @@ final class Chart {
                 && !(row.measure() == Measure.MEMORY && row.load().equals(Figures.START));
     }
 
-    private int panel(Figures.Row row, int x, int top, int width) {
+    /** Draws a bar for each target, and returns the panel's lower edge. */
+    int panel(Figures.Row row, int x, int top, int width, UnaryOperator<String> styleOf) {
         text(x, top, "note", row.measure().title + "; "
                 + (HIGHER_IS_BETTER.contains(row.measure()) ? "more" : "less") + " is better");
         double max = figures.targets.stream().map(target -> figures.spread(row, target)).filter(Objects::nonNull)
                 .mapToDouble(Spread::max).max().orElse(0);
-        double scale = max == 0 ? 0 : (width - LABEL_WIDTH - VALUE_WIDTH) / max;
+        double scale = max == 0 ? 0 : (width - labelWidth - VALUE_WIDTH) / max;
         int y = top;
         for (String target : figures.targets) {
             Spread spread = figures.spread(row, target);
             if (spread != null) {
                 y += LINE_HEIGHT;
                 text(x, y, "label", target);
-                bar(target, spread, x + LABEL_WIDTH, y - BAR_HEIGHT + 2, scale);
-                text(x + LABEL_WIDTH + (int) (spread.max() * scale) + 8, y, "value",
+                bar(styleOf.apply(target), spread, x + labelWidth, y - BAR_HEIGHT + 2, scale);
+                text(x + labelWidth + (int) (spread.max() * scale) + 8, y, "value",
                         Spread.format(spread.median()) + " " + row.measure().unit);
             }
         }
         return y;
     }
 
-    private void bar(String target, Spread spread, int x, int y, double scale) {
-        String kind =
-                target.equals(BenchTarget.FLOOR_LABEL) ? "floor" : target.startsWith("Seedlog") ? "seedlog" : "other";
+    private static String styleOf(String target) {
+        return target.equals(BenchTarget.FLOOR_LABEL) ? "floor" : target.startsWith("Seedlog") ? "seedlog" : "other";
+    }
+
+    private void bar(String kind, Spread spread, int x, int y, double scale) {
         body.append("<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%d\"/>\n".formatted(kind, x, y,
                 spread.median() * scale, BAR_HEIGHT));
         if (spread.min() < spread.max()) {
@@ -120,7 +134,11 @@ final class Chart {
         }
     }
 
-    private void text(int x, int y, String kind, String text) {
+    void element(String format, Object... arguments) {
+        body.append(format.formatted(arguments)).append('\n');
+    }
+
+    void text(int x, int y, String kind, String text) {
         body.append("<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>\n".formatted(kind, x, y, escape(text)));
     }
 

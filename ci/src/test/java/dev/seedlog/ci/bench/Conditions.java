@@ -13,17 +13,34 @@ final class Conditions {
     private Conditions() {
     }
 
-    static List<String> of(Options options) throws IOException {
+    static String host() throws IOException {
         long memoryKibibytes = Long.parseLong(NodeProcesses.field(Path.of("/proc/meminfo"), "MemTotal").split(" ")[0]);
-        return List.of(
-                "All nodes and the client share one machine: %d cores (%s), %.0f GB, Linux %s, %s, Java %s.".formatted(
-                        Runtime.getRuntime().availableProcessors(),
-                        NodeProcesses.field(Path.of("/proc/cpuinfo"), "model name"), memoryKibibytes * 1024 / 1e9,
-                        System.getProperty("os.version").replaceAll("-.*", ""),
-                        Files.getFileStore(Benchmark.WORK).type(), System.getProperty("java.version")),
+        return "%d cores (%s), %.0f GB, Linux %s, %s, Java %s".formatted(Runtime.getRuntime().availableProcessors(),
+                NodeProcesses.field(Path.of("/proc/cpuinfo"), "model name"), memoryKibibytes * 1024 / 1e9,
+                System.getProperty("os.version").replaceAll("-.*", ""), Files.getFileStore(Benchmark.WORK).type(),
+                System.getProperty("java.version"));
+    }
+
+    static String loadAverage() throws IOException {
+        return Files.readString(Path.of("/proc/loadavg")).split(" ")[0];
+    }
+
+    static String version(BenchTarget target) throws InterruptedException {
+        if (target.kind() == BenchTarget.Kind.KAFKA) {
+            return AppInfoParser.getVersion();
+        }
+        try {
+            return NodeProcesses.run(List.of("git", "-C", target.launcher().getParent().toString(), "describe",
+                    "--always", "--dirty")).strip();
+        } catch (IOException e) {
+            return "unknown";
+        }
+    }
+
+    static List<String> of(Options options) throws IOException {
+        return List.of("All nodes and the client share one machine: " + host() + ".",
                 "Kafka %s and Seedlog %s, on %s. Load average before the run: %s.".formatted(AppInfoParser.getVersion(),
-                        System.getProperty("bench.commit"), LocalDate.now(),
-                        Files.readString(Path.of("/proc/loadavg")).split(" ")[0]),
+                        System.getProperty("bench.commit"), LocalDate.now(), loadAverage()),
                 "%d partitions, a replica on every node, acks=all, page cache only. The load generator is %d producers."
                         .formatted(options.partitions, LoadGenerator.PRODUCERS),
                 "The systems are warmed up and take turns, one running at a time. Pairs: %d; a load lasts at most %s s."

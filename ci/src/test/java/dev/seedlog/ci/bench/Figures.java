@@ -25,10 +25,13 @@ final class Figures {
 
     private static final String COMMENT = "# ";
     private static final String COMPLETE = "complete";
+    private static final String NO_RATIOS = "no ratios\t";
 
     final List<String> conditions = new ArrayList<>();
     /** The labels of the targets. Ratios refer to the first one. */
     final Set<String> targets = new LinkedHashSet<>();
+    private final Set<String> targetsWithoutRatios = new LinkedHashSet<>();
+    private final Map<String, Integer> pairCounts = new LinkedHashMap<>();
     /** The values by row, target and pair. */
     private final Map<Row, Map<String, Map<Integer, Double>>> values = new LinkedHashMap<>();
 
@@ -36,58 +39,88 @@ final class Figures {
     record Row(int nodes, String load, Measure measure) {
     }
 
-    /** Replaces the file of the last run. */
-    static void begin(List<String> conditions) throws IOException {
-        Files.write(FILE, conditions.stream().map(line -> COMMENT + line).toList());
+    /** Creates or replaces a results file. */
+    static void begin(Path file, List<String> conditions) throws IOException {
+        Files.write(file, conditions.stream().map(line -> COMMENT + line).toList());
     }
 
-    static void append(Row row, String target, int pair, double value) {
-        append(row.nodes + "\t" + row.load + "\t" + row.measure + "\t" + target + "\t" + pair + "\t" + value);
+    static void append(Path file, Row row, String target, int pair, double value) {
+        append(file, row.nodes + "\t" + row.load + "\t" + row.measure + "\t" + target + "\t" + pair + "\t" + value);
     }
 
-    /** Marks the run as one that was not cut off. */
-    static void complete() {
-        append(COMPLETE);
+    static void addCondition(Path file, String condition) {
+        append(file, COMMENT + condition);
     }
 
-    private static void append(String line) {
+    /** Prevents reports from showing any ratio that involves the target. */
+    static void withholdRatios(Path file, String target, String reason) {
+        addCondition(file, target + ": no ratios are given, because " + reason + ".");
+        append(file, NO_RATIOS + target);
+    }
+
+    /** Records that the run was not interrupted. */
+    static void complete(Path file) {
+        append(file, COMPLETE);
+    }
+
+    private static void append(Path file, String line) {
         try {
-            Files.write(FILE, List.of(line), StandardOpenOption.APPEND);
+            Files.write(file, List.of(line), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Reads the file. */
+    /** Reads the last run of {@link Benchmark}. */
     Figures() throws IOException {
-        boolean isComplete = false;
-        for (String line : Files.readAllLines(FILE)) {
-            if (line.startsWith(COMMENT)) {
-                conditions.add(line.substring(COMMENT.length()));
-            } else if (line.equals(COMPLETE)) {
-                isComplete = true;
-            } else {
-                add(line.split("\t"));
+        this(List.of(FILE));
+    }
+
+    /** Combines runs. If a target appears in several files, its pairs are numbered consecutively. */
+    Figures(List<Path> files) throws IOException {
+        for (Path file : files) {
+            Map<String, Integer> earlierPairs = Map.copyOf(pairCounts);
+            for (String line : Files.readAllLines(file)) {
+                if (line.startsWith(COMMENT)) {
+                    String condition = line.substring(COMMENT.length());
+                    if (!conditions.contains(condition)) {
+                        conditions.add(condition);
+                    }
+                } else if (line.startsWith(NO_RATIOS)) {
+                    targetsWithoutRatios.add(line.substring(NO_RATIOS.length()));
+                } else if (!line.equals(COMPLETE)) {
+                    add(line.split("\t"), earlierPairs);
+                }
             }
-        }
-        if (!isComplete) {
-            conditions.add(0, "The run was cut off: figures are missing, or come from fewer pairs.");
+            if (!isComplete(file)) {
+                conditions.add(0, "The run did not finish, so some results are missing or have fewer measurements.");
+            }
         }
     }
 
-    private void add(String[] fields) {
-        targets.add(fields[3]);
+    static boolean isComplete(Path file) throws IOException {
+        return Files.readAllLines(file).contains(COMPLETE);
+    }
+
+    private void add(String[] fields, Map<String, Integer> earlierPairs) {
+        String target = fields[3];
+        int pair = earlierPairs.getOrDefault(target, 0) + Integer.parseInt(fields[4]);
+        targets.add(target);
+        pairCounts.merge(target, pair, Math::max);
         values.computeIfAbsent(new Row(Integer.parseInt(fields[0]), fields[1], Measure.valueOf(fields[2])),
-                row -> new LinkedHashMap<>()).computeIfAbsent(fields[3], target -> new LinkedHashMap<>())
-                .put(Integer.parseInt(fields[4]), Double.parseDouble(fields[5]));
+                row -> new LinkedHashMap<>()).computeIfAbsent(target, label -> new LinkedHashMap<>())
+                .put(pair, Double.parseDouble(fields[5]));
     }
 
     List<Integer> nodeCounts() {
         return values.keySet().stream().map(Row::nodes).distinct().toList();
     }
 
+    /** Groups the rows by workload, because a later run may add rows that an earlier run did not have. */
     List<Row> rowsOf(int nodes) {
-        return values.keySet().stream().filter(row -> row.nodes == nodes).toList();
+        List<Row> rows = values.keySet().stream().filter(row -> row.nodes == nodes).toList();
+        return rows.stream().map(Row::load).distinct()
+                .flatMap(load -> rows.stream().filter(row -> row.load.equals(load))).toList();
     }
 
     /** Returns null if the target has no value in this row. */
@@ -98,7 +131,8 @@ final class Figures {
     /** The ratios of a target to another one, within each pair; null unless each of these pairs has a ratio. */
     Spread ratio(Row row, String target, String base) {
         Map<Integer, Double> baseValues = pairs(row, base);
-        if (baseValues.containsValue(0.0)) {
+        if (baseValues.containsValue(0.0) || targetsWithoutRatios.contains(target)
+                || targetsWithoutRatios.contains(base)) {
             return null;
         }
         return Spread.of(pairs(row, target).entrySet().stream().filter(pair -> baseValues.containsKey(pair.getKey()))

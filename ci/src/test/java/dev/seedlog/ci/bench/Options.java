@@ -71,7 +71,7 @@ final class Options {
         return words(names).distinct().map(BenchTarget::named).toList();
     }
 
-    private static Stream<String> words(String text) {
+    static Stream<String> words(String text) {
         return Arrays.stream(text.strip().split(" +"));
     }
 
@@ -82,7 +82,7 @@ final class Options {
         return Integer.parseInt(word);
     }
 
-    private static int count(String option, String word) {
+    static int count(String option, String word) {
         if (!word.matches("[1-9]\\d{0,2}")) {
             throw new IllegalArgumentException(option + " takes numbers from 1 to 999, not '" + word + "'");
         }
@@ -97,7 +97,7 @@ final class Options {
         return Double.parseDouble(value);
     }
 
-    private static String valueOf(String option, Iterator<String> rest) {
+    static String valueOf(String option, Iterator<String> rest) {
         if (!rest.hasNext()) {
             throw new IllegalArgumentException(option + " needs a value");
         }
