@@ -28,7 +28,7 @@ final class BenchReport {
      */
     static void write(Figures figures, boolean publish) throws IOException {
         String table = table(figures)
-                + "- A cell has the median and the range of the pairs. Ratios are taken within each pair.\n";
+                + "- Each cell shows the median and range of all rounds. Ratios are computed within each round.\n";
         String chart = new Chart(figures).svg();
         System.out.print("\n" + table);
         Files.writeString(TABLE, table);
@@ -37,7 +37,7 @@ final class BenchReport {
         if (publish) {
             String page = Files.readString(PUBLISHED_TABLE);
             Files.writeString(PUBLISHED_TABLE, page.substring(0, page.indexOf(BEGIN) + BEGIN.length())
-                    + "![The figures of the tables as bars](" + PUBLISHED_CHART.getFileName() + ")\n\n" + table
+                    + "![Bar chart of the benchmark results](" + PUBLISHED_CHART.getFileName() + ")\n\n" + table
                     + page.substring(page.indexOf(END)));
             Files.writeString(PUBLISHED_CHART, chart);
             System.err.println("Wrote " + PUBLISHED_TABLE + " and " + PUBLISHED_CHART);

@@ -47,7 +47,7 @@ record Case(String name, String title, Predicate<BenchTarget> appliesTo, Load lo
         if (transactions.matches()) {
             int records = Integer.parseInt(transactions.group(1));
             int producers = Integer.parseInt(transactions.group(2));
-            return new Case(name, "commits; records in each: " + records + ", producers: " + producers, BROKERS,
+            return new Case(name, "records per transaction: " + records + ", producers: " + producers, BROKERS,
                     (measurement, topic) -> TransactionLoads.commit(measurement, topic, records, producers));
         }
         Matcher queue = OF_QUEUES.matcher(name);
@@ -61,7 +61,7 @@ record Case(String name, String title, Predicate<BenchTarget> appliesTo, Load lo
             case "latency" -> new Case(name, "single records from producer to consumer", BROKERS,
                     ClientLoads::endToEnd);
             case "txn-transform" ->
-                    new Case(name, "transactions that copy records", BROKERS, TransactionLoads::transform);
+                    new Case(name, "consume-transform-produce transactions", BROKERS, TransactionLoads::transform);
             case "ssl-engine" -> new Case(name, "the JDK's SSLEngine alone", BenchTarget::isFloor,
                     (measurement, topic) -> TlsEngine.measure(measurement));
             default -> throw new IllegalArgumentException("there is no case '" + name + "'");

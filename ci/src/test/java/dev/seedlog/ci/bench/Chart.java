@@ -55,7 +55,7 @@ final class Chart {
             y = Math.max(y, column(nodeCounts.get(column), MARGIN + column * columnWidth, columnWidth - MARGIN));
         }
         y += LINE_HEIGHT / 2;
-        text(MARGIN, y += LINE_HEIGHT, "note", "A bar is the median of the pairs, a whisker their range.");
+        text(MARGIN, y += LINE_HEIGHT, "note", "Bars show the median, and whiskers show the range.");
         return finish(y);
     }
 
@@ -91,7 +91,7 @@ final class Chart {
         return y;
     }
 
-    /** The table also has the memory after the start, and the proof that the systems were warm. */
+    /** The table also has the memory after startup, and the proof that the systems were warm. */
     private static boolean isShown(Figures.Row row) {
         // These two do not repeat where client and broker share few cores. The table has them, with their ranges.
         boolean isUnsteady = row.measure() == Measure.SUSTAINED_RATE
@@ -103,7 +103,7 @@ final class Chart {
     /** Draws a bar for each target, and returns the panel's lower edge. */
     int panel(Figures.Row row, int x, int top, int width, UnaryOperator<String> styleOf) {
         text(x, top, "note", row.measure().title + "; "
-                + (HIGHER_IS_BETTER.contains(row.measure()) ? "more" : "less") + " is better");
+                + (HIGHER_IS_BETTER.contains(row.measure()) ? "higher" : "lower") + " is better");
         double max = figures.targets.stream().map(target -> figures.spread(row, target)).filter(Objects::nonNull)
                 .mapToDouble(Spread::max).max().orElse(0);
         double scale = max == 0 ? 0 : (width - labelWidth - VALUE_WIDTH) / max;

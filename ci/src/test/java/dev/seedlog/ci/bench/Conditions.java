@@ -38,13 +38,13 @@ final class Conditions {
     }
 
     static List<String> of(Options options) throws IOException {
-        return List.of("All nodes and the client share one machine: " + host() + ".",
+        return List.of("All nodes and the client share one host: " + host() + ".",
                 "Kafka %s and Seedlog %s, on %s. Load average before the run: %s.".formatted(AppInfoParser.getVersion(),
                         System.getProperty("bench.commit"), LocalDate.now(), loadAverage()),
-                "%d partitions, a replica on every node, acks=all, page cache only. The load generator is %d producers."
+                "%d partitions on every node, acks=all, page cache only. The load generator runs %d producers."
                         .formatted(options.partitions, LoadGenerator.PRODUCERS),
-                "The systems are warmed up and take turns, one running at a time. Pairs: %d; a load lasts at most %s s."
+                "Systems are warmed up and measured one at a time. Rounds: %d. Time limit per workload: %s s."
                         .formatted(options.pairs, Double.toString(options.seconds).replaceAll("\\.0$", "")),
-                "The floor is the cheapest program that we know which receives, checks and appends the same bytes.");
+                "The floor is a minimal baseline server that only receives, validates and appends the same bytes.");
     }
 }

@@ -20,8 +20,8 @@ final class Figures {
 
     static final Path FILE = Path.of("target/bench/figures.tsv");
     /** The loads of figures that belong to no case. */
-    static final String START = "after the start";
-    static final String UNDER_LOAD = "under all these loads";
+    static final String START = "after startup";
+    static final String UNDER_LOAD = "across all workloads";
 
     private static final String COMMENT = "# ";
     private static final String COMPLETE = "complete";

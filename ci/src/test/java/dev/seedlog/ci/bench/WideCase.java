@@ -50,23 +50,24 @@ final class WideCase {
             topics.add(cluster.createTopic(TOPIC_PARTITIONS));
         }
         awaitServed(topics, TOPIC_PARTITIONS);
-        load(measurements.apply("4,000 partitions, 3,000 records a second, four consumers"), warmUpSeconds);
+        load(measurements.apply("4,000 partitions, 3,000 records per second, four consumers"), warmUpSeconds);
 
         String large = besideProducer(measurements.apply("creation of 1,000 more partitions"), () -> {
             String topic = cluster.createTopic(LARGE_TOPIC_PARTITIONS);
             awaitServed(List.of(topic), LARGE_TOPIC_PARTITIONS);
             return topic;
         });
-        besideProducer(measurements.apply("their deletion"), () -> {
+        besideProducer(measurements.apply("deletion of those partitions"), () -> {
             cluster.deleteTopic(large);
             return large;
         });
         Measurement growth =
-                measurements.apply("growth by %,d producer entries".formatted(producers * TOPICS * TOPIC_PARTITIONS));
+                measurements
+                        .apply("adding %,d producer state entries".formatted(producers * TOPICS * TOPIC_PARTITIONS));
         besideProducer(growth, () -> ProducerEntries.add(cluster, topics, TOPIC_PARTITIONS, producers));
         growth.record(Measure.MEMORY, cluster.processes.residentMegabytes());
 
-        Measurement restart = measurements.apply("a start after SIGKILL, until all topics accept records");
+        Measurement restart = measurements.apply("restart after SIGKILL, until all topics accept records");
         cluster.killNodes();
         restart.begin();
         cluster.startNodes();
