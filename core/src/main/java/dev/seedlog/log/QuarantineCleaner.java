@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -57,10 +58,14 @@ public final class QuarantineCleaner {
         this.timer = env.timers().create("quarantine cleaner", this::advance);
     }
 
-    /** Starts the first round. */
-    public void start() {
+    /**
+     * Starts the first round.
+     *
+     * @param onMeasured periodically receives the size of each quarantined directory, by path
+     */
+    public void start(Consumer<Map<String, Long>> onMeasured) {
         running = true;
-        directories.start();
+        directories.start(onMeasured);
         timer.startIn(0);
     }
 

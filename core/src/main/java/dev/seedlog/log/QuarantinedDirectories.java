@@ -17,6 +17,9 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.file.StrayFiles;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Once a minute, measures the disk space used by quarantined logs: partition directories that the broker no longer uses
  * but has kept under a new name. If the metadata log is stored in a log directory, its quarantined files are counted
- * too. A quarantined log is deleted only if the cluster metadata shows that its topic was deleted.
+ * too. This class deletes a quarantined log only if the cluster metadata shows that its topic was deleted.
  */
 final class QuarantinedDirectories {
 
@@ -37,7 +40,8 @@ final class QuarantinedDirectories {
     private final Probes probes;
     private final Timer timer;
     private final ArrayDeque<String> left = new ArrayDeque<>();
-    private long measuredBytes;
+    private final Map<String, Long> measured = new TreeMap<>();
+    private Consumer<Map<String, Long>> onMeasured = sizes -> {};
     private long sizeBytes;
 
     QuarantinedDirectories(ShardEnv env, List<String> logDirectories, Predicate<Uuid> isTopicDeleted) {
@@ -48,7 +52,8 @@ final class QuarantinedDirectories {
         this.timer = env.timers().create("quarantined directories", this::advance);
     }
 
-    void start() {
+    void start(Consumer<Map<String, Long>> listener) {
+        onMeasured = listener;
         if (!logDirectories.isEmpty()) {
             timer.startIn(0);
         }
@@ -67,14 +72,15 @@ final class QuarantinedDirectories {
     private void advance() {
         String directory = left.poll();
         if (directory == null) {
-            measuredBytes = 0;
+            measured.clear();
             logDirectories.forEach(this::list);
         } else if (!directory.endsWith(LogFileNames.STRAY) || !deleteWithTopic(directory)) {
-            measuredBytes += StrayFiles.sum(StrayFiles.sizes(disk, directory,
-                    name -> directory.endsWith(LogFileNames.STRAY) || name.endsWith(LogFileNames.STRAY)));
+            measured.put(directory, StrayFiles.sum(StrayFiles.sizes(disk, directory,
+                    name -> directory.endsWith(LogFileNames.STRAY) || name.endsWith(LogFileNames.STRAY))));
         }
         if (left.isEmpty()) {
-            sizeBytes = measuredBytes;
+            sizeBytes = StrayFiles.sum(measured);
+            onMeasured.accept(measured);
         }
         timer.startIn(left.isEmpty() ? INTERVAL_NANOS : 0);
     }

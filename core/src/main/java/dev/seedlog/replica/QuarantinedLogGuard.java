@@ -81,6 +81,10 @@ final class QuarantinedLogGuard {
         try {
             directory.disk().rename(source, target);
         } catch (DiskException e) {
+            if (e.kind() == DiskException.Kind.NOT_FOUND) {
+                // The first shard has just deleted the log as redundant.
+                return;
+            }
             throw directory.health().fail("renaming " + source, e);
         }
         namesIn(directory).remove(name);

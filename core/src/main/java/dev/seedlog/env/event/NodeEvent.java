@@ -84,6 +84,16 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
+    /** A broker is deleting the quarantined log of a reassigned replica, after comparing the log with the leader. */
+    record ReclaimsLog(String path, Uuid topicId, TopicPartition partition, int leaderId, long sizeBytes)
+            implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: deleting {} ({} bytes), whose records were verified against leader {}", partition,
+                    path, sizeBytes, leaderId);
+        }
+    }
+
     /** A running broker re-registered and received a new broker epoch. */
     record RegisteredAgain(int brokerId, long fromEpoch, long toEpoch) implements NodeEvent {
         @Override

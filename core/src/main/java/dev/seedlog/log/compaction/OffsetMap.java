@@ -59,7 +59,7 @@ final class OffsetMap {
     }
 
     /**
-     * Stores a key's offset, which must be greater than all previously stored offsets.
+     * Stores a key's offset, replacing any earlier value.
      *
      * @return false if the key is new and the map is full
      */

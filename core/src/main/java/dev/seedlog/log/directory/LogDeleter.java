@@ -73,6 +73,17 @@ public final class LogDeleter {
         }).startIn(Math.min(log.config().fileDeleteDelayMs(), maxDelayMs) * NANOS_PER_MS);
     }
 
+    /**
+     * Deletes a quarantined log without a delay, but keeps any quarantined files inside the log's directory.
+     *
+     * @throws DiskException if the directory cannot be renamed, for example because an operator has removed it
+     */
+    public void deleteQuarantined(String directory, TopicPartition partition) {
+        String renamed = context.health().directory() + "/" + LogFileNames.deletedDirectory(partition, uniqueId());
+        context.disk().rename(directory, renamed);
+        deleteRenamed(renamed, false);
+    }
+
     /** The total size of the deleted logs that are still waiting for the deletion delay to pass. */
     public long pendingBytes() {
         return pendingBytes;

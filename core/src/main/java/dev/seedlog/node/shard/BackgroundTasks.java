@@ -12,6 +12,7 @@ import dev.seedlog.log.compaction.LogCleaner;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.reclaim.LogReclaimer;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.DiskSpaceMonitor;
 import dev.seedlog.replica.IsrChecks;
@@ -67,13 +68,13 @@ final class BackgroundTasks {
         quarantine.onRepaired();
     }
 
-    void start() {
+    void start(LogReclaimer reclaimer) {
         maintenance.start();
         isrChecks.start();
         diskSpaceMonitor.start();
         cleaner.start();
         repairs.start();
-        quarantine.start();
+        quarantine.start(reclaimer::onMeasured);
     }
 
     /** Applies dynamic configurations. */

@@ -14,6 +14,7 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.reclaim.LogReclaimer;
 import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.BrokerSideRecovery;
@@ -35,6 +36,7 @@ import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.tier.TieredStorage;
+import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
 import java.util.List;
 
@@ -60,6 +62,7 @@ public final class DataPlane {
     private final DirectoryMoves moves;
     private final BrokerConnections brokers;
     private final TransactionVerifier verifier;
+    private final LogReclaimer reclaimer;
     private final KafkaLogEnds kafkaLogEnds;
     private final BrokerSideRecovery brokerSideRecovery;
 
@@ -96,6 +99,7 @@ public final class DataPlane {
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
+        reclaimer = new LogReclaimer(env, metadata, configs, all, brokers, codecs, turns.sliceWork());
         PeerLogs peers = LogEndQuery.through(brokers);
         kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, peers, controller);
         brokerSideRecovery =
@@ -111,6 +115,10 @@ public final class DataPlane {
     /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */
     long quarantinedBytes() {
         return tasks.quarantinedBytes();
+    }
+
+    List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs() {
+        return reclaimer.keptLogs();
     }
 
     StoreStatus storeStatus() {
@@ -140,7 +148,7 @@ public final class DataPlane {
         tiers.start(clusterId);
         throttles.start(image);
         replicas.start(image);
-        tasks.start();
+        tasks.start(reclaimer);
         brokerSideRecovery.schedule();
         kafkaLogEnds.schedule();
     }
@@ -163,6 +171,7 @@ public final class DataPlane {
     private void configure(MetadataImage image) {
         Config config = brokerConfigs.of(image.configs());
         tasks.configure(config);
+        reclaimer.configure(config);
         authentications.configure(config);
         verifier.configure(config);
         throttles.configure(config);
@@ -212,6 +221,7 @@ public final class DataPlane {
     public void stop() {
         recovery.stop();
         tasks.stop();
+        reclaimer.stop();
         turns.stop();
         tiers.stop();
         replicas.stop();

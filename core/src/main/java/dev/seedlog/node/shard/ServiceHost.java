@@ -34,7 +34,9 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -137,6 +139,11 @@ final class ServiceHost implements BrokerShard {
     @Override
     public long quarantinedBytes() {
         return data.quarantinedBytes();
+    }
+
+    @Override
+    public List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs() {
+        return data.quarantinedLogs();
     }
 
     @Override

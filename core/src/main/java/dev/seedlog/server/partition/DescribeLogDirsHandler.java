@@ -8,20 +8,19 @@ import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.ReplicaState;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.extension.BrokerStatus;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.BrokerStatusWantedField;
 import dev.seedlog.wire.extension.Extension;
-import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,17 +38,12 @@ public final class DescribeLogDirsHandler {
 
     private final ReplicaManager replicas;
     private final Disk disk;
-    private final LongSupplier quarantinedBytes;
-    private final Supplier<Map<String, String>> authenticationFailures;
-    private final Supplier<StoreStatus> store;
+    private final BrokerShard shard;
 
-    public DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, LongSupplier quarantinedBytes,
-            Supplier<Map<String, String>> authenticationFailures, Supplier<StoreStatus> store) {
-        this.replicas = replicas;
-        this.disk = disk;
-        this.quarantinedBytes = quarantinedBytes;
-        this.authenticationFailures = authenticationFailures;
-        this.store = store;
+    public DescribeLogDirsHandler(BrokerShard shard) {
+        this.replicas = shard.replicas();
+        this.disk = shard.env().disk();
+        this.shard = shard;
     }
 
     void handle(RequestContext context, DescribeLogDirsRequest request) {
@@ -73,8 +67,8 @@ public final class DescribeLogDirsHandler {
                                 : replicas.directories().of(replica.log()).absolutePath()));
             }
         }
-        return new BrokerStatus(quarantinedBytes.getAsLong(), authenticationFailures.get(), store.get(), lowOnSpace,
-                directories(), states);
+        return new BrokerStatus(shard.quarantinedBytes(), shard.authenticationFailures(), shard.storeStatus(),
+                lowOnSpace, directories(), shard.quarantinedLogs(), states);
     }
 
     private List<BrokerStatusField.DirectoryEntry> directories() {

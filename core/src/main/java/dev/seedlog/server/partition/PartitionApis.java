@@ -80,8 +80,7 @@ final class PartitionApis {
                 .ownedByShards(new DescribeLogDirsSplitter())
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
                 .failsWith(DescribeLogDirsHandler::failed)
-                .handledBy(new DescribeLogDirsHandler(shard.replicas(), shard.env().disk(),
-                        shard::quarantinedBytes, shard::authenticationFailures, shard::storeStatus)::handle);
+                .handledBy(new DescribeLogDirsHandler(shard)::handle);
         apis.serve(Api.ALTER_REPLICA_LOG_DIRS, AlterReplicaLogDirsRequest::read)
                 .ownedByShards(new TopicSplitter<>(new AlterReplicaLogDirsTopics(),
                         AlterReplicaLogDirsResponse.topicAccessors()))

@@ -21,7 +21,9 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -42,6 +44,9 @@ public interface BrokerShard {
 
     /** This shard's portion of the broker's quarantined data, in bytes. */
     long quarantinedBytes();
+
+    /** The quarantined logs of reassigned replicas. Only the first shard reports them. */
+    List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs();
 
     /** The addresses of other nodes to which this shard cannot authenticate, each with the reason. */
     Map<String, String> authenticationFailures();

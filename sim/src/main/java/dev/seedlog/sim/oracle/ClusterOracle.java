@@ -5,6 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.LogEvent;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.ShareEvent;
@@ -121,6 +122,8 @@ public final class ClusterOracle {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
+        } else if (event instanceof NodeEvent.ReclaimsLog reclaimed) {
+            cluster.named(node).ifPresent(server -> replicas.onReclaiming(server, reclaimed));
         } else if (event instanceof ReplicaEvent.Moved moved) {
             cluster.named(node).ifPresent(server -> replicas.onMoved(server, moved));
         } else if (event instanceof ShareEvent.PartitionLoaded loaded) {

@@ -7,6 +7,7 @@ import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.SimpleCall;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.PartitionImage;
@@ -99,6 +100,9 @@ final class OperatorErrorCluster {
             }
             if (event instanceof ReplicaEvent.AwaitsQuarantinedLog move) {
                 namedMoves.add(move);
+            } else if (event instanceof NodeEvent.ReclaimsLog reclaimed) {
+                namedMoves.removeIf(
+                        move -> reclaimed.path().equals(move.path().replace("+no-replica-", "+superseded-")));
             }
         });
     }

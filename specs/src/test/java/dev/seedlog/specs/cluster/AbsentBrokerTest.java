@@ -61,8 +61,9 @@ class AbsentBrokerTest {
     }
 
     @Test
-    void aQuarantinedLogStaysUntilItsTopicIsDeleted() {
+    void anUnverifiedQuarantinedLogStaysUntilItsTopicIsDeleted() {
         cluster.call(PlacementCalls.reassign(ORDERS, List.of(1)));
+        absent.isolateFrom(cluster.node(1));
         absent.start();
         cluster.runFor(DELETION);
         assertEquals(1, logs().size());

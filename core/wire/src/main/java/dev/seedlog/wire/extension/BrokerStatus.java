@@ -14,15 +14,16 @@ import java.util.stream.Stream;
  * @param authenticationFailures why the broker failed to authenticate to other nodes, by address
  * @param directoriesLowOnSpace the paths of the log directories that have less free space than their reserve
  * @param directories the online log directories, with one entry per shard and directory
+ * @param quarantinedLogs the largest quarantined logs of reassigned replicas, and why they are kept
  * @param replicas the states of the replicas that are neither intact leaders nor in-sync followers
  */
 public record BrokerStatus(long quarantinedBytes, Map<String, String> authenticationFailures, StoreStatus store,
         List<String> directoriesLowOnSpace, List<BrokerStatusField.DirectoryEntry> directories,
-        List<BrokerStatusField.ReplicaEntry> replicas) {
+        List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs, List<BrokerStatusField.ReplicaEntry> replicas) {
 
     /** The status of a broker that reports none, such as an Apache Kafka broker. */
     public static final BrokerStatus UNKNOWN =
-            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of(), List.of());
+            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of(), List.of(), List.of());
 
     /** The status in a response; {@link #UNKNOWN} if the field is absent. */
     public static BrokerStatus in(DescribeLogDirsResponse response) {
@@ -34,7 +35,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         field.authenticationFailures().forEach(each -> failures.put(each.address(), each.reason()));
         return new BrokerStatus(field.quarantinedBytes(), failures, new StoreStatus(field.storeUrl(),
                 field.storeProblem(), field.adoptionCode(), field.failingPartitions(), field.partitionProblems()),
-                field.directoriesLowOnSpace(), field.directories(), field.replicas());
+                field.directoriesLowOnSpace(), field.directories(), field.quarantinedLogs(), field.replicas());
     }
 
     /** The field with this status. */
@@ -44,7 +45,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
                 authenticationFailures.entrySet().stream()
                         .map(each -> new BrokerStatusField.AuthenticationFailureEntry(each.getKey(), each.getValue()))
                         .toList(),
-                directories, replicas);
+                directories, quarantinedLogs, replicas);
     }
 
     /** Combines the statuses of two shards. */
@@ -54,6 +55,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         return new BrokerStatus(quarantinedBytes + other.quarantinedBytes, failures, store.plus(other.store),
                 Stream.concat(directoriesLowOnSpace.stream(), other.directoriesLowOnSpace.stream()).distinct().toList(),
                 Stream.concat(directories.stream(), other.directories.stream()).toList(),
+                Stream.concat(quarantinedLogs.stream(), other.quarantinedLogs.stream()).toList(),
                 Stream.concat(replicas.stream(), other.replicas.stream()).toList());
     }
 }

@@ -110,6 +110,7 @@ public final class ClusterStatus {
             report.sentences("NOTES", List.of("Disks, replica states and the object store were not checked on brokers "
                     + silent + ". The request timed out, or the user may not describe the cluster."));
         }
+        addQuarantinedLogs(live, listsAll);
         ReplicaDiagnosis replicas = new ReplicaDiagnosis(live);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata, replicas);
         // The requests to the controller are last: without an active one, they block their connection.
@@ -198,6 +199,14 @@ public final class ClusterStatus {
             }
         });
         return table;
+    }
+
+    private void addQuarantinedLogs(Map<Integer, BrokerStatus> brokers, boolean listsAll) {
+        Table table = new Table("BROKER", "PATH", "SIZE", "REASON");
+        brokers.forEach((id, status) -> status.quarantinedLogs().stream()
+                .limit(listsAll ? Long.MAX_VALUE : MAX_PARTITION_ROWS)
+                .forEach(log -> table.add(id, log.path(), Cell.ofBytes(log.sizeBytes()), log.reason())));
+        report.table("QUARANTINED LOGS", table);
     }
 
     private void addShortages(Map<Integer, Pending<BrokerStatus>> details) {

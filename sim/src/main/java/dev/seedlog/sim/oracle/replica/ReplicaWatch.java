@@ -6,6 +6,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.LogEvent;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.InternalTopics;
@@ -207,6 +208,31 @@ public final class ReplicaWatch implements LogObserver {
     /** A compacted segment has replaced others. It is compared when it has its final name. */
     public void onCompacted(ServerNode server, LogEvent.Compacted compacted) {
         change(server.node(), compacted.topicId(), compacted.directory()).compactions.add(compacted);
+    }
+
+    /**
+     * Checks that the leader has the records of a quarantined log that is about to be deleted, even in a run that may
+     * lose records. The check is skipped if a fault has changed the leader since its last response.
+     */
+    public void onReclaiming(ServerNode server, NodeEvent.ReclaimsLog event) {
+        ServerNode leader = cluster.broker(event.leaderId()).orElseThrow();
+        ReplicaLog current = leader.node().running() && hasLed(leader, event.topicId(), event.partition())
+                && cluster.metadata().newest().topics().topic(event.topicId()) != null
+                        ? leader.log(event.partition()) : null;
+        if (current == null || !server.node().disk().isDirectory(event.path())) {
+            return;
+        }
+        Map<Integer, Long> latestOffsets = new HashMap<>();
+        current.records().forEach((offset, record) -> latestOffsets.put(record.key(), offset));
+        boolean isCompacted = ruleOf(event.topicId(), event.partition()).isCompacted();
+        long startOffset = Math.max(current.firstOffset(), deletableBelow(event.topicId(), event.partition()));
+        ReplicaLog.read(server.node().disk(), event.path(), 0).records().tailMap(startOffset).forEach((offset, own) -> {
+            boolean isSuperseded = own.kind().isMarker() || latestOffsets.getOrDefault(own.key(), -1L) > offset;
+            if (!own.equals(current.records().get(offset)) && !(isCompacted && isSuperseded)) {
+                recorder.broken("deleted-too-early", Scope.of(event.partition()).at(offset),
+                        server.node() + " deletes " + event.path() + ", but the leader is missing offset " + offset);
+            }
+        });
     }
 
     /** Compares a copy with the log that it has just replaced. */
