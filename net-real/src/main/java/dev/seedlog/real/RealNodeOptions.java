@@ -51,7 +51,8 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
         Config config = node.config();
         // Without seedlog.shards, the number of shards depends on the host.
         int shards = node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine);
-        // Kafka has a replication connection per fetcher, and Seedlog per shard. The total window must not shrink.
+        // Kafka has num.replica.fetchers connections to a leader, and Seedlog has one per shard. The total TCP window
+        // must not shrink in a migration.
         int scale = (config.getInt(BrokerConfigKeys.NUM_REPLICA_FETCHERS) - 1) / shards + 1;
         return named("node-" + node.nodeId())
                 .withShards(shards)
