@@ -5,6 +5,11 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Checks whether compaction explains why records of one log are missing from another log. That is the case if the other
@@ -20,7 +25,11 @@ public final class MissingKeys {
     private final RecordReader reader;
     private final KeyHash hash;
     /** For each key, the offset after its latest missing record, or {@link #RESOLVED}. */
-    private final OffsetMap keys = new OffsetMap(ByteBuffer::allocateDirect);
+    private final OffsetMap keys = new OffsetMap(this::nextPage);
+    /** The key map's memory, which is reused because only the garbage collector can free direct memory. */
+    private final List<ByteBuffer> pages = new ArrayList<>();
+    private final UnsafeBuffer recordPrefix = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+    private int usedPages;
     private long count;
     private long work;
 
@@ -28,6 +37,13 @@ public final class MissingKeys {
     public MissingKeys(Codecs codecs, RandomSource secrets, long maxKeys) {
         reader = new RecordReader(codecs, MAX_BATCH_BYTES);
         hash = new KeyHash(secrets.nextLong(), secrets.nextLong());
+        reset(maxKeys);
+    }
+
+    /** Forgets all keys, so that another log can be checked with the same memory. */
+    public void reset(long maxKeys) {
+        usedPages = 0;
+        count = 0;
         keys.begin(maxKeys + 1, MAX_MAP_BYTES, LOAD_FACTOR);
     }
 
@@ -68,6 +84,52 @@ public final class MissingKeys {
         } finally {
             reader.release();
         }
+    }
+
+    /** Whether each record of a batch is in another batch, with the same offset, timestamp, key, value and headers. */
+    public boolean isSubset(RecordBatch part, RecordBatch whole) {
+        BitSet offsetDeltas = new BitSet();
+        hashRecords(part, delta -> {
+            // A record with an implausible offset is hashed but not selected, so the hashes differ.
+            if (delta >= 0 && delta < MAX_BATCH_BYTES) {
+                offsetDeltas.set(delta);
+            }
+            return true;
+        });
+        long low = hash.low();
+        long high = hash.high();
+        hashRecords(whole, delta -> delta >= 0 && offsetDeltas.get(delta));
+        return low == hash.low() && high == hash.high();
+    }
+
+    private void hashRecords(RecordBatch batch, IntPredicate selectsOffsetDelta) {
+        hash.begin();
+        try {
+            for (reader.wrap(batch); reader.nextToCopy();) {
+                if (selectsOffsetDelta.test(reader.offsetDelta())) {
+                    recordPrefix.putLong(0, reader.offset());
+                    recordPrefix.putLong(Long.BYTES, reader.timestamp());
+                    hash.accept(recordPrefix, 0, recordPrefix.capacity());
+                    boolean isComplete;
+                    do {
+                        isComplete = reader.copyPiece(hash);
+                    } while (!isComplete);
+                }
+            }
+            work += KeyHash.work(reader);
+        } finally {
+            reader.release();
+        }
+        hash.finish();
+    }
+
+    private ByteBuffer nextPage(int sizeBytes) {
+        if (usedPages == pages.size()) {
+            pages.add(ByteBuffer.allocateDirect(sizeBytes));
+        }
+        ByteBuffer page = pages.get(usedPages++);
+        new UnsafeBuffer(page).setMemory(0, sizeBytes, (byte) 0);
+        return page;
     }
 
     /** The number of keys that are still missing. */

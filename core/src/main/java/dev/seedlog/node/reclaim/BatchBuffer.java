@@ -1,5 +1,6 @@
 package dev.seedlog.node.reclaim;
 
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,13 +13,17 @@ final class BatchBuffer {
     private static final int MAX_BYTES = 16 << 20;
 
     private final String owner;
+    /** Covers the memory beyond {@link #SLICE_BYTES}. */
+    private final HeapReservation reservation;
     private final BatchCursor cursor = new BatchCursor();
     private UnsafeBuffer buffer = new UnsafeBuffer(new byte[0]);
     private @Nullable RecordBatch current;
+    private boolean isClosed;
 
     /** @param owner names the log in error messages */
-    BatchBuffer(String owner) {
+    BatchBuffer(String owner, HeapReservation reservation) {
         this.owner = owner;
+        this.reservation = reservation;
     }
 
     /** Returns the memory for the next slice. The caller fills the memory, and then calls {@link #begin}. */
@@ -26,7 +31,12 @@ final class BatchBuffer {
         if (lengthBytes > MAX_BYTES) {
             throw new UnverifiedLogException(owner + " has a batch that is too large to compare");
         }
-        if (lengthBytes > buffer.capacity()) {
+        int extraBytes = Math.max(0, lengthBytes - SLICE_BYTES);
+        if (isClosed || !reservation.tryRaiseTo(extraBytes, HeapReservation.Purpose.STORED_BATCH)) {
+            throw new UnverifiedLogException("waiting for memory to compare a large batch");
+        }
+        if (lengthBytes > buffer.capacity() || extraBytes == 0 && reservation.bytes() > 0) {
+            reservation.lowerTo(extraBytes);
             buffer = new UnsafeBuffer(new byte[lengthBytes]);
         }
         return buffer;
@@ -52,5 +62,11 @@ final class BatchBuffer {
 
     UnverifiedLogException corruption() {
         return new UnverifiedLogException(owner + " has a corrupt batch");
+    }
+
+    /** Releases the reservation. A late response cannot reserve memory again. */
+    void close() {
+        isClosed = true;
+        reservation.lowerTo(0);
     }
 }

@@ -4,22 +4,27 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.DescribeConfigsRequest;
+import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Reads from a partition's current replicas like a {@code read_committed} consumer. Every request is fenced by one
+ * Reads from a partition's current replicas like a {@code read_committed} consumer. Every read is fenced by one
  * leader epoch, and fetches use the topic id, so all responses describe the same log.
  */
 record CurrentReplicas(BrokerRequests brokers, TopicPartition name, Uuid topicId, PartitionImage partition) {
@@ -28,6 +33,7 @@ record CurrentReplicas(BrokerRequests brokers, TopicPartition name, Uuid topicId
     private static final int CONSUMER = -1;
     private static final byte READ_COMMITTED = 1;
     private static final short LIST_VERSION = 7;
+    private static final short CONFIGS_VERSION = 4;
     /** The first Fetch version with topic ids (KIP-516). */
     private static final short FETCH_VERSION = 13;
 
@@ -68,6 +74,23 @@ record CurrentReplicas(BrokerRequests brokers, TopicPartition name, Uuid topicId
                 Reply.of(response -> deliver(response.responses().stream().flatMap(each -> each.partitions().stream()),
                         FetchResponse.PartitionData::errorCode, done, failed),
                         rejection -> failed.accept(rejection.error())));
+    }
+
+    /** Asks the leader for the topic's effective settings, which include the leader's static defaults. */
+    void describeConfigs(Consumer<Map<String, String>> done, Consumer<ErrorCode> failed) {
+        var topic = DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(ConfigResource.TOPIC)
+                .resourceName(name.topic()).configurationKeys(null).build();
+        brokers.send(partition.leader(), Api.DESCRIBE_CONFIGS, CONFIGS_VERSION,
+                DescribeConfigsRequest.builder().resources(List.of(topic)).build(), DescribeConfigsResponse::read,
+                TIMEOUT_MS, Reply.of(response -> deliver(response.results().stream(), result -> result.errorCode(),
+                        result -> done.accept(valuesOf(result)), failed),
+                        rejection -> failed.accept(rejection.error())));
+    }
+
+    private static Map<String, String> valuesOf(DescribeConfigsResponse.DescribeConfigsResult result) {
+        Map<String, String> values = new TreeMap<>();
+        result.configs().forEach(each -> values.put(each.name(), String.valueOf(each.value())));
+        return values;
     }
 
     private static <T> void deliver(Stream<T> results, Function<T, Short> errorCode, Consumer<T> done,

@@ -16,13 +16,15 @@ import org.agrona.collections.LongHashSet;
  *       offset alone proves nothing, because it also advances when a leader loses its first segments.
  *   <li><b>Compacted.</b> The leader has a later committed record for each missing key. A gap alone proves nothing,
  *       because discarding corrupt records also leaves a gap. A transaction marker may be missing once the leader has
- *       no records of that transaction.
+ *       no records of that transaction. The missing record and the later record must both be older than
+ *       {@code min.compaction.lag.ms}.
  * </ul>
  */
 final class LogComparison {
     private static final long NONE = -1;
 
-    private final boolean isCompacted;
+    private final CleanupSettings settings;
+    private final long maxCompactedTimestampMs;
     private final long expiredBeforeMs;
     /** Negative if the size of the log is unlimited. */
     private final long retentionBytes;
@@ -33,19 +35,34 @@ final class LogComparison {
     private long unconfirmedOffset = NONE;
     /** The size of the leader's batches since the last deleted local batch. */
     private long laterBytes;
+    private boolean reliesOnCleanup;
 
     LogComparison(LogConfig config, long nowMs, MissingKeys keys) {
-        this.isCompacted = config.compacts();
+        this.settings = CleanupSettings.of(config);
+        this.maxCompactedTimestampMs = settings.minLagMs() > 0 ? nowMs - settings.minLagMs() : Long.MAX_VALUE;
         this.expiredBeforeMs = config.deletes() && config.retentionMs() >= 0 ? nowMs - config.retentionMs() : 0;
         this.retentionBytes = config.deletes() ? config.retentionBytes() : NONE;
         this.keys = keys;
     }
 
+    CleanupSettings settings() {
+        return settings;
+    }
+
+    /** Whether retention or compaction had to explain a difference between the logs. */
+    boolean reliesOnCleanup() {
+        return reliesOnCleanup;
+    }
+
     void onBelowLogStart(RecordBatch local) {
+        reliesOnCleanup = true;
         laterBytes = 0;
         boolean isExpired = local.maxTimestamp() >= 0 && local.maxTimestamp() < expiredBeforeMs;
         if (!isExpired && unconfirmedOffset == NONE) {
             unconfirmedOffset = local.baseOffset();
+            if (retentionBytes < 0) {
+                throw unexpired();
+            }
         }
     }
 
@@ -53,7 +70,8 @@ final class LogComparison {
         if (local.recordCount() == 0) {
             return;
         }
-        if (!isCompacted || local.isControl() && openTransactions.contains(local.producerId())) {
+        reliesOnCleanup = true;
+        if (!isCompactable(local) || local.isControl() && openTransactions.contains(local.producerId())) {
             throw missing(local);
         }
         if (!local.isControl() && !keys.add(local)) {
@@ -74,7 +92,7 @@ final class LogComparison {
         if (leader.isTransactional() && leader.recordCount() > 0) {
             openTransactions.add(leader.producerId());
         }
-        if (hasMissingKeys() && !mayBeAborted) {
+        if (hasMissingKeys() && !mayBeAborted && isCompactable(leader)) {
             keys.resolve(leader);
         }
     }
@@ -82,11 +100,9 @@ final class LogComparison {
     /** Compares batches whose offsets overlap. Compaction keeps a batch's offset range, epoch and producer. */
     void onBoth(RecordBatch local, RecordBatch leader, boolean mayBeAborted) {
         boolean isIdentical = local.crc() == leader.crc() && local.sizeBytes() == leader.sizeBytes();
-        boolean mayBeRewritten =
-                local.recordCount() != leader.recordCount() || local.hasDeleteHorizon() || leader.hasDeleteHorizon();
         if (local.baseOffset() != leader.baseOffset() || local.nextOffset() != leader.nextOffset()
                 || local.partitionLeaderEpoch() != leader.partitionLeaderEpoch()
-                || local.producerId() != leader.producerId() || !isIdentical && !mayBeRewritten) {
+                || local.producerId() != leader.producerId() || !isIdentical && !isRewritten(local, leader)) {
             throw missing(local);
         }
         boolean isSameMarker = local.isControl() && leader.isControl() && leader.recordCount() > 0;
@@ -96,9 +112,22 @@ final class LogComparison {
         onOnlyLeader(leader, mayBeAborted);
     }
 
+    private boolean isRewritten(RecordBatch local, RecordBatch leader) {
+        return (local.recordCount() != leader.recordCount() || local.hasDeleteHorizon() || leader.hasDeleteHorizon())
+                && local.isControl() == leader.isControl() && local.isTransactional() == leader.isTransactional()
+                && local.producerEpoch() == leader.producerEpoch()
+                && (local.recordCount() < leader.recordCount() ? keys.isSubset(local, leader)
+                        : keys.isSubset(leader, local));
+    }
+
+    /** The cleaner neither removes a young record, nor uses a young record to remove earlier records. */
+    private boolean isCompactable(RecordBatch batch) {
+        return settings.compacts() && batch.maxTimestamp() <= maxCompactedTimestampMs;
+    }
+
     /** Whether the leader's log must be read beyond the end of the local log. */
     boolean needsLaterBatches() {
-        return hasMissingKeys() || unconfirmedOffset != NONE && retentionBytes >= 0;
+        return hasMissingKeys() || unconfirmedOffset != NONE;
     }
 
     boolean hasMissingKeys() {
@@ -112,8 +141,7 @@ final class LogComparison {
     /** Checks that no evidence is outstanding after the last batch. */
     void finish() {
         if (unconfirmedOffset != NONE) {
-            throw new UnverifiedLogException("the leader's log starts after offset " + unconfirmedOffset
-                    + ", which retention does not explain");
+            throw unexpired();
         }
         if (hasMissingKeys()) {
             throw new UnverifiedLogException("the leader is missing the latest record of " + keys.count() + " key(s)");
@@ -123,5 +151,10 @@ final class LogComparison {
     private static UnverifiedLogException missing(RecordBatch local) {
         return new UnverifiedLogException("the leader is missing the batch at offset " + local.baseOffset()
                 + " of leader epoch " + local.partitionLeaderEpoch());
+    }
+
+    private UnverifiedLogException unexpired() {
+        return new UnverifiedLogException("the leader's log starts after offset " + unconfirmedOffset
+                + ", which retention does not explain");
     }
 }

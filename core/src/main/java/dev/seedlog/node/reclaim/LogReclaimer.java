@@ -6,6 +6,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.NodeEvent;
@@ -52,7 +53,7 @@ public final class LogReclaimer {
     private static final int MAX_REPORTED_LOGS = 100;
     private static final long MIN_PAUSE_NANOS = Nanos.ofSeconds(10);
     private static final long MAX_PAUSE_NANOS = Nanos.ofSeconds(24 * 60 * 60);
-    /** The pause after a failed attempt is at least this multiple of the attempt's duration. */
+    /** After a failed attempt, no log is compared for this multiple of the attempt's duration. */
     private static final int PAUSE_FACTOR = 10;
 
     private final ShardEnv env;
@@ -71,6 +72,10 @@ public final class LogReclaimer {
     /** The running attempt for the first due log. */
     private @Nullable LogVerification verification;
     private long startedNanos;
+    /** The earliest start of the next attempt for any log. */
+    private long pausedUntilNanos;
+    /** Reused by all attempts, and dropped when no logs are left. */
+    private @Nullable MissingKeys keys;
     private boolean stopped;
 
     private static final class Candidate {
@@ -102,6 +107,7 @@ public final class LogReclaimer {
         this.codecs = codecs;
         this.sliceWork = sliceWork;
         this.throttle = new ByteBudget(env.clock(), 1, 1);
+        this.pausedUntilNanos = env.clock().nanoTime();
         this.timer = env.timers().create("log reclaimer", this::advance);
     }
 
@@ -114,6 +120,9 @@ public final class LogReclaimer {
     public void onMeasured(Map<String, Long> sizes) {
         candidates.keySet().retainAll(sizes.keySet());
         sizes.forEach(this::consider);
+        if (candidates.isEmpty()) {
+            keys = null;
+        }
         if (due.isEmpty()) {
             long nowNanos = env.clock().nanoTime();
             candidates.values().stream()
@@ -145,11 +154,19 @@ public final class LogReclaimer {
     public void stop() {
         stopped = true;
         timer.stop();
+        endAttempt();
+    }
+
+    private void endAttempt() {
+        if (verification != null) {
+            verification.close();
+            verification = null;
+        }
     }
 
     private void resumeIn(long delayNanos) {
         if (!stopped && !due.isEmpty()) {
-            timer.startIn(delayNanos);
+            timer.startIn(Math.max(delayNanos, pausedUntilNanos - env.clock().nanoTime()));
         }
     }
 
@@ -163,6 +180,9 @@ public final class LogReclaimer {
             }
             CurrentReplicas replicas = verification.replicas();
             replicas.requireHealthy(metadata.image());
+            if (!verification.settings().equals(CleanupSettings.of(configs.log(replicas.name().topic())))) {
+                throw new UnverifiedLogException("the retention or compaction settings changed during the comparison");
+            }
             if (!verification.advance(sliceWork)) {
                 return;
             }
@@ -173,7 +193,7 @@ public final class LogReclaimer {
         } catch (UnverifiedLogException | DiskException | BadBatchException | LogDirectoryOffline e) {
             keep(log, String.valueOf(e.getMessage()));
         }
-        verification = null;
+        endAttempt();
         due.remove();
         resumeIn(0);
     }
@@ -188,10 +208,15 @@ public final class LogReclaimer {
         var replicas =
                 new CurrentReplicas(brokers, new TopicPartition(topic.name(), log.partition), topic.id(), partition);
         replicas.requireHealthy(metadata.image());
-        MissingKeys keys = new MissingKeys(codecs, env.random(), log.sizeBytes);
-        return new LogVerification(replicas, new QuarantinedLogReader(disk, log.path),
+        if (keys == null) {
+            keys = new MissingKeys(codecs, env.random(), log.sizeBytes);
+        } else {
+            keys.reset(log.sizeBytes);
+        }
+        return new LogVerification(replicas,
+                new QuarantinedLogReader(disk, log.path, new HeapReservation(env.shards())),
                 new LogComparison(configs.log(topic.name()), env.clock().epochMillis(), keys), throttle,
-                this::resumeIn);
+                new HeapReservation(env.shards()), this::resumeIn);
     }
 
     /** Backs off if the attempt had started to read. The checks before that are cheap enough for every round. */
@@ -201,8 +226,8 @@ public final class LogReclaimer {
                 LOG.warn("Keeping the quarantined log {}: {}. See 'seedlog status'", log.path, reason);
             }
             log.failedNanos = env.clock().nanoTime();
-            log.pauseNanos = Math.max(PAUSE_FACTOR * (log.failedNanos - startedNanos),
-                    Math.min(MAX_PAUSE_NANOS, MIN_PAUSE_NANOS + 2 * log.pauseNanos));
+            log.pauseNanos = Math.min(MAX_PAUSE_NANOS, MIN_PAUSE_NANOS + 2 * log.pauseNanos);
+            pausedUntilNanos = log.failedNanos + PAUSE_FACTOR * (log.failedNanos - startedNanos);
         }
         log.reason = reason;
     }

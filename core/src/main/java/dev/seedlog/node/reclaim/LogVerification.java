@@ -2,6 +2,7 @@ package dev.seedlog.node.reclaim;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.throttle.ByteBudget;
 import dev.seedlog.server.service.LeaderOffsets;
@@ -28,7 +29,7 @@ final class LogVerification {
     private final LogComparison comparison;
     private final ByteBudget throttle;
     private final LongConsumer resumeIn;
-    private final BatchBuffer fetched = new BatchBuffer("the leader");
+    private final BatchBuffer fetched;
     /** The producers with an aborted transaction in the fetched range. */
     private final LongHashSet abortingProducers = new LongHashSet();
     /** The replicas that have yet to confirm the compared offsets. */
@@ -39,18 +40,29 @@ final class LogVerification {
     private long comparedOffset;
     /** The number of failed requests since the last progress. */
     private int retries;
+    private boolean hasConfirmedSettings;
     /** A failure in a callback, which the next step throws. */
     private @Nullable UnverifiedLogException failure;
 
     /** @param resumeIn schedules the next call of {@link #advance}, after a delay in nanoseconds */
     LogVerification(CurrentReplicas replicas, QuarantinedLogReader local, LogComparison comparison, ByteBudget throttle,
-            LongConsumer resumeIn) {
+            HeapReservation reservation, LongConsumer resumeIn) {
+        this.fetched = new BatchBuffer("the leader", reservation);
         this.replicas = replicas;
         this.local = local;
         this.comparison = comparison;
         this.throttle = throttle;
         this.resumeIn = resumeIn;
         this.unconfirmed = new ArrayDeque<>(replicas.partition().replicas());
+    }
+
+    CleanupSettings settings() {
+        return comparison.settings();
+    }
+
+    void close() {
+        local.close();
+        fetched.close();
     }
 
     CurrentReplicas replicas() {
@@ -75,10 +87,13 @@ final class LogVerification {
             compare(comparison.work() + maxWork);
         } else {
             comparison.finish();
-            if (unconfirmed.isEmpty()) {
+            if (!unconfirmed.isEmpty()) {
+                confirm(unconfirmed.element());
+            } else if (comparison.reliesOnCleanup() && !hasConfirmedSettings) {
+                confirmSettings();
+            } else {
                 return true;
             }
-            confirm(unconfirmed.element());
         }
         return false;
     }
@@ -181,6 +196,17 @@ final class LogVerification {
                 retry("the high watermark of broker " + brokerId + " is below offset " + requiredOffset);
             }
         }, error -> onError(brokerId, error));
+    }
+
+    /** The static defaults of a broker that has been down may be outdated. */
+    private void confirmSettings() {
+        replicas.describeConfigs(described -> {
+            hasConfirmedSettings = settings().matches(described);
+            if (!hasConfirmedSettings) {
+                failure = new UnverifiedLogException("the leader has different retention or compaction settings");
+            }
+            resumeIn.accept(0);
+        }, error -> retry("failed to read the topic's settings from the leader: " + error));
     }
 
     private void onLeaderError(ErrorCode error) {

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.RecordBatch;
@@ -22,14 +24,16 @@ final class QuarantinedLogReader {
     private final Disk disk;
     private final String directory;
     private final ArrayDeque<String> segments = new ArrayDeque<>();
-    private final BatchBuffer batches = new BatchBuffer("the quarantined log");
+    private final BatchBuffer batches;
     /** The position of the current batch in the first remaining segment. */
     private long position;
     private int sliceBytes = BatchBuffer.SLICE_BYTES;
     private boolean isPrefetched;
+    private @Nullable DiskException prefetchFailure;
     private long endOffset;
 
-    QuarantinedLogReader(Disk disk, String directory) {
+    QuarantinedLogReader(Disk disk, String directory, HeapReservation reservation) {
+        this.batches = new BatchBuffer("the quarantined log", reservation);
         this.disk = disk;
         this.directory = directory;
         for (String name : disk.list(directory).stream().map(DirectoryEntry::name).sorted().toList()) {
@@ -67,6 +71,9 @@ final class QuarantinedLogReader {
 
     /** Takes one step towards the next batch, and then calls {@code done} with the number of bytes read. */
     void load(IntConsumer done) {
+        if (prefetchFailure != null) {
+            throw prefetchFailure;
+        }
         DiskFile file = disk.open(directory + "/" + segments.element(), OpenMode.READ);
         try {
             endOffset = Math.max(endOffset, LogFileNames.offsetOf(segments.element()));
@@ -82,8 +89,10 @@ final class QuarantinedLogReader {
                 isPrefetched = true;
                 FileRegion region = file.region(position, lengthBytes);
                 try {
-                    // If the prefetch fails, the read fails too.
-                    file.prefetch(region, failure -> done.accept(0));
+                    file.prefetch(region, failure -> {
+                        prefetchFailure = failure;
+                        done.accept(0);
+                    });
                 } finally {
                     region.release();
                 }
@@ -96,11 +105,18 @@ final class QuarantinedLogReader {
     private void read(DiskFile file, int lengthBytes) {
         isPrefetched = false;
         batches.begin(file.read(position, batches.reserve(lengthBytes), 0, lengthBytes));
-        if (batches.current() == null) {
+        RecordBatch first = batches.current();
+        if (first == null) {
             if (lengthBytes < sliceBytes) {
                 throw batches.corruption();
             }
             sliceBytes *= 2;
+        } else if (first.sizeBytes() <= BatchBuffer.SLICE_BYTES) {
+            sliceBytes = BatchBuffer.SLICE_BYTES;
         }
+    }
+
+    void close() {
+        batches.close();
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.compaction.MissingKeys;
+import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -49,6 +50,60 @@ class LogComparisonTest {
     @Test
     void aFullKeyMapKeepsTheLog() {
         assertThrows(UnverifiedLogException.class, () -> comparison.onOnlyLocal(batch(0, "abcdefghijklmnopqrst", 19)));
+    }
+
+    @Test
+    void aRecordWithinTheCompactionLagCannotBeMissing() {
+        assertThrows(UnverifiedLogException.class, () -> withLag().onOnlyLocal(single(0, 901, 1)));
+    }
+
+    @Test
+    void aRecordWithinTheCompactionLagReplacesNoRecord() {
+        LogComparison lagging = withLag();
+        lagging.onOnlyLocal(single(0, 900, 1));
+        lagging.onOnlyLeader(single(2, 901, 1), false);
+        assertTrue(lagging.hasMissingKeys());
+        lagging.onOnlyLeader(single(4, 900, 1), false);
+        assertFalse(lagging.hasMissingKeys());
+    }
+
+    @Test
+    void aRewrittenBatchMustHaveTheSameValues() {
+        comparison.onBoth(batch(0, "ab", 1), single(0, 0, 0), false);
+        comparison.onBoth(single(2, 0, 0), batch(2, "ab", 1), false);
+        assertThrows(UnverifiedLogException.class, () -> comparison.onBoth(batch(4, "ab", 1), single(4, 0, 1), false));
+    }
+
+    @Test
+    void aRewrittenMarkerMustHaveTheSameType() {
+        comparison.onBoth(marker(0), rewrittenMarker(0, ControlRecordType.COMMIT), false);
+        assertThrows(UnverifiedLogException.class,
+                () -> comparison.onBoth(marker(1), rewrittenMarker(1, ControlRecordType.ABORT), false));
+    }
+
+    @Test
+    void anUnexpiredBatchFailsImmediatelyWithoutASizeLimit() {
+        assertThrows(UnverifiedLogException.class, () -> comparison.onBelowLogStart(batch(0, "a", 0)));
+    }
+
+    private LogComparison withLag() {
+        return new LogComparison(LogConfig.DEFAULT.withCleanupPolicy(false, true)
+                .withCompaction(new CompactionConfig(0.5, 100, Long.MAX_VALUE, 0)), 1_000,
+                new MissingKeys(codecs, new SeededRandom(1), 10));
+    }
+
+    /** A batch that spans two offsets, and has only a record with the key "a". */
+    private RecordBatch single(long offset, long timestampMs, int valueBytes) {
+        BatchBuilder builder = begin(offset);
+        builder.append(timestampMs, BufferSlice.of(new byte[] {'a'}), BufferSlice.of(new byte[valueBytes]));
+        return wrap(builder.build(1));
+    }
+
+    private RecordBatch rewrittenMarker(long offset, ControlRecordType type) {
+        BatchBuilder builder = begin(offset).control(true);
+        builder.deleteHorizon(1_000);
+        builder.appendControl(0, type, BufferSlice.EMPTY);
+        return wrap(builder.build());
     }
 
     private BatchBuilder begin(long offset) {

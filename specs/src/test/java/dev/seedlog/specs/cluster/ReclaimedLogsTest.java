@@ -79,6 +79,30 @@ class ReclaimedLogsTest {
     }
 
     @Test
+    void outdatedStaticDefaultsDoNotExpireRecords() {
+        fillAndReassign("delete", 1, 3);
+        cluster.allowDeleteRecords("orders");
+        write(10, 20);
+        topic.deleteRecordsBefore(1, 7);
+        absent.config("log.retention.bytes", "1000");
+        assertKept("the leader has different retention");
+    }
+
+    @Test
+    void aChangeOfRetentionAbortsTheComparison() {
+        valueBytes = 300_000;
+        fillAndReassign("delete", 1, 3);
+        absent.config("seedlog.balancer.throttle.bytes.per.second", "1000000").start();
+        for (int second = 0; second < 70; second++) {
+            configure("retention.bytes", Integer.toString(100_000_000 + second));
+            cluster.runFor(Duration.ofSeconds(1));
+        }
+        var kept = cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(absent.address()))).value()
+                .quarantinedLogs();
+        assertTrue(kept.stream().anyMatch(log -> log.reason().contains("settings changed")), kept.toString());
+    }
+
+    @Test
     void compactedRecordsNeedNoCopy() {
         fillAndReassign("compact", 1, 3);
         write(3, 20);
