@@ -94,6 +94,31 @@ public final class BrokerDisks {
         return log != null && log.directory.equals(move.from);
     }
 
+    /** The total size of the unfinished copies, which changes as long as any move makes progress. */
+    public long copiedBytes() {
+        return futureLogs.values().stream().mapToLong(StoredLog::sizeBytes).sum();
+    }
+
+    /**
+     * Whether the log, at its current size, fits below the destination's usage limit next to the running moves.
+     *
+     * @param started moves that may have started after this snapshot
+     */
+    public boolean hasSpaceFor(PlannedMove move, List<PlannedMove> started) {
+        Map<String, Volume> byPath = volumesByPath();
+        Map<TopicPartition, StoredLog> copies = new TreeMap<>(futureLogs);
+        started.forEach(each -> copies.putIfAbsent(each.partition, new StoredLog(each.partition, each.to, 0)));
+        copies.put(move.partition, new StoredLog(move.partition, move.to, 0));
+        for (StoredLog copy : copies.values()) {
+            Volume volume = byPath.get(copy.directory);
+            if (volume != null) {
+                volume.headroomBytes -= Math.max(0, logs.getOrDefault(copy.partition, copy).sizeBytes - copy.sizeBytes);
+            }
+        }
+        Volume destination = byPath.get(move.to);
+        return destination != null && destination.headroomBytes >= 0;
+    }
+
     /** Plans the moves. There are none while a directory is offline, because the broker would reject them. */
     public List<PlannedMove> plan() {
         Map<String, Volume> byPath = volumesByPath();

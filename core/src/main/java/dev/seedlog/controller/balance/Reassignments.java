@@ -52,6 +52,7 @@ final class Reassignments {
     private int running;
     private int started;
     private boolean waitsForSlot;
+    private boolean hasCountedManualCopies;
 
     /** The replicas that a broker is copying. */
     private static final class Inflow {
@@ -185,6 +186,10 @@ final class Reassignments {
 
     /** Checks the capacity that is free now. The plan also counted capacity that other reassignments will free. */
     private boolean hasSpace(int broker, Move move) {
+        if (!hasCountedManualCopies) {
+            hasCountedManualCopies = true;
+            survey.image().topics().byId().values().forEach(this::countManualCopies);
+        }
         BrokerCapacity capacity = capacities.computeIfAbsent(broker, survey::capacity);
         return survey.controller().replicaCapacity().replicasOf(broker) + inflow(broker).startedNow < capacity
                 .maxReplicas()
@@ -224,6 +229,20 @@ final class Reassignments {
             inflow(broker).moves += partition.hasLeader() && !partition.isr().containsInt(broker) ? 1 : 0;
             inflow(broker).missingBytes += Math.max(0, sizes.sizeBytes(move.from(), id) - sizes.sizeBytes(broker, id));
         }
+    }
+
+    /** Other clients' reassignments need disk space too, but do not count towards the concurrency limits. */
+    private void countManualCopies(TopicImage topic) {
+        topic.partitions().forEach((number, partition) -> {
+            if (partition.assignment().isChanging()) {
+                TopicPartitionId id = new TopicPartitionId(topic.id(), number);
+                if (!continuing.containsKey(id)) {
+                    long sizeBytes = sizes.sizeBytes(partition.replicas(), id);
+                    partition.assignment().adding()
+                            .forEach(to -> inflow(to).missingBytes += sizeBytes - sizes.sizeBytes(to, id));
+                }
+            }
+        });
     }
 
     private Inflow inflow(int broker) {

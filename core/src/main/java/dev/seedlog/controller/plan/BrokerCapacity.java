@@ -23,9 +23,29 @@ public record BrokerCapacity(int id, String rack, Availability availability, lon
 
     /** Whether the broker can copy this many bytes now, whichever disks it chooses; see {@link DiskCapacity}. */
     public boolean canCopy(long bytes) {
-        long bestBytes = disks.stream().mapToLong(DiskCapacity::headroomBytes).max().orElse(0);
-        long incomingBytes = disks.stream().mapToLong(DiskCapacity::incomingBytes).sum();
         return usedBytes + bytes <= maxBytes
-                && (disks.size() < 2 || incomingBytes + bytes <= DiskCapacity.guaranteedBytes(bestBytes));
+                && fitsOnDisks(bytes, disks.stream().mapToLong(DiskCapacity::headroomBytes).toArray());
+    }
+
+    /**
+     * Whether the bytes fit on every disk that the broker may choose, next to that disk's log directory moves.
+     *
+     * @param headroomBytes the current or planned headroom of each disk
+     */
+    boolean fitsOnDisks(long bytes, long[] headroomBytes) {
+        if (headroomBytes.length < 2) {
+            return true;
+        }
+        long bestBytes = Long.MIN_VALUE;
+        for (long each : headroomBytes) {
+            bestBytes = Math.max(bestBytes, each);
+        }
+        long minBytes = DiskCapacity.guaranteedBytes(bestBytes);
+        for (int disk = 0; disk < headroomBytes.length; disk++) {
+            if (headroomBytes[disk] >= minBytes && bytes > headroomBytes[disk] - disks.get(disk).incomingBytes()) {
+                return false;
+            }
+        }
+        return bytes <= minBytes;
     }
 }

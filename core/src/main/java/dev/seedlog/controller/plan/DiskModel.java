@@ -2,24 +2,23 @@ package dev.seedlog.controller.plan;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.TopicPartitionId;
-import dev.seedlog.metadata.storage.DiskCapacity;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * The reassignment planner's model of a broker's individual disks. A replica must fit on a single disk, and is assumed
- * to go to the disk with the most headroom (see {@link DiskCapacity}). A broker with one disk needs no such model.
+ * to go to the disk with the most headroom (see {@code DiskCapacity}). A broker with one disk needs no such model.
  */
 final class DiskModel {
-    private final int brokerId;
+    private final BrokerCapacity broker;
     private final long[] headroomBytes;
     private final Map<Uuid, Integer> diskByDirectory = new TreeMap<>();
     /** The predicted disks of the new replicas whose log directory is not in the metadata yet. */
     private final Map<TopicPartitionId, Integer> predicted = new TreeMap<>();
 
     DiskModel(BrokerCapacity broker) {
-        brokerId = broker.id();
-        headroomBytes = broker.disks().stream().mapToLong(DiskCapacity::futureHeadroomBytes).toArray();
+        this.broker = broker;
+        headroomBytes = broker.disks().stream().mapToLong(each -> each.headroomBytes() + each.deletedBytes()).toArray();
         for (int disk = 0; disk < headroomBytes.length; disk++) {
             for (Uuid directory : broker.disks().get(disk).directories()) {
                 diskByDirectory.put(directory, disk);
@@ -28,7 +27,7 @@ final class DiskModel {
     }
 
     boolean hasSpaceFor(long bytes) {
-        return headroomBytes.length < 2 || bytes <= DiskCapacity.guaranteedBytes(headroomBytes[bestDisk()]);
+        return broker.fitsOnDisks(bytes, headroomBytes);
     }
 
     /** Takes space for a replica; a negative number frees space, unless the replica's disk is unknown. */
@@ -36,7 +35,7 @@ final class DiskModel {
         if (headroomBytes.length < 2) {
             return;
         }
-        Integer disk = diskByDirectory.get(partition.image().directoryOf(brokerId));
+        Integer disk = diskByDirectory.get(partition.image().directoryOf(broker.id()));
         if (disk == null) {
             disk = bytes > 0 ? predicted.computeIfAbsent(partition.id(), any -> bestDisk())
                     : predicted.remove(partition.id());

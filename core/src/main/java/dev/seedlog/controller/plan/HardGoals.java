@@ -202,8 +202,8 @@ final class HardGoals {
 
     private void moveOff(BrokerModel full, PartitionModel partition) {
         BrokerModel to = full.headroomBytes() >= 0 ? null : cluster.bestFor(partition, full,
-                each -> partition.canMove(full, each)
-                        && each.hasSpaceFor(partition.sizeBytes() + each.capacity().maxBytes() / MARGIN_PART));
+                each -> partition.canMove(full, each) && each.hasSpaceFor(partition.sizeBytes())
+                        && partition.sizeBytes() + each.capacity().maxBytes() / MARGIN_PART <= each.headroomBytes());
         if (to != null) {
             move(partition, full, to, ReassignmentReason.DISK);
         }

@@ -7,6 +7,7 @@ import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.TopicsImage;
+import dev.seedlog.metadata.storage.DiskCapacity;
 import dev.seedlog.wire.IntList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +57,12 @@ final class PlannedCluster {
 
     PlannedCluster broker(int id, String rack, Availability availability, long maxBytes) {
         brokers.put(id, new BrokerCapacity(id, rack, availability, Long.MAX_VALUE, 0, maxBytes, List.of()));
+        return this;
+    }
+
+    PlannedCluster broker(int id, List<DiskCapacity> disks) {
+        brokers.put(id, new BrokerCapacity(id, "", Availability.OPEN, Long.MAX_VALUE, 0,
+                disks.stream().mapToLong(DiskCapacity::headroomBytes).sum(), disks));
         return this;
     }
 

@@ -9,6 +9,7 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaAssignment;
+import dev.seedlog.metadata.storage.DiskCapacity;
 import dev.seedlog.wire.IntList;
 import java.lang.management.ManagementFactory;
 import java.util.Collections;
@@ -138,6 +139,26 @@ class PlannerTest {
         assertEquals(0, spread(plan, ReassignmentPlan.Load::sizeBytes));
         assertEquals(0, spread(plan, ReassignmentPlan.Load::replicas));
         assertEquals(202 * MIB, plan.copiedBytes());
+    }
+
+    @Test
+    void theMarginNeedNotFitOnASingleDisk() {
+        ReassignmentPlan plan = new PlannedCluster().broker(0, "", Availability.OPEN, 90 * MIB)
+                .broker(1, Collections.nCopies(18, new DiskCapacity(List.of(), 1_000 * MIB, 0, 0)))
+                .topic(2, any -> 50 * MIB, any -> IntList.of(0))
+                .goals(new Goals(Goals.Scope.DISKS, Map.of(), Map.of())).plan();
+
+        assertEquals(50 * MIB, plan.copiedBytes());
+    }
+
+    @Test
+    void aPlannedCopyCanStartDespiteALogDirectoryMove() {
+        for (long headroomBytes = 80; headroomBytes < 200; headroomBytes++) {
+            BrokerCapacity broker = new PlannedCluster().broker(1, List.of(new DiskCapacity(List.of(), 100, 0, 0),
+                    new DiskCapacity(List.of(), headroomBytes, 0, 70))).broker(1);
+            assertEquals(new DiskModel(broker).hasSpaceFor(50), broker.canCopy(50));
+            assertEquals(headroomBytes < 90 || headroomBytes >= 120, broker.canCopy(50));
+        }
     }
 
     @Test

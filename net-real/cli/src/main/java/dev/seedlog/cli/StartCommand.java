@@ -1,6 +1,5 @@
 package dev.seedlog.cli;
 
-
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;

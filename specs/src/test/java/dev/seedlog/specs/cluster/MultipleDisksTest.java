@@ -1,6 +1,7 @@
 package dev.seedlog.specs.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -107,6 +108,15 @@ class MultipleDisksTest {
             cluster.runFor(Duration.ofSeconds(2));
         }
         assertUsage(30, 30);
+    }
+
+    @Test
+    void aPlannedMoveNoLongerFitsAfterTheDiskHasFilled() {
+        fillFirstDisk();
+        BrokerDisks.PlannedMove move = plan().get(0);
+        assertTrue(cluster.call(ClusterCalls.disks(target())).value().hasSpaceFor(move, List.of()));
+        occupy(SECOND, 70);
+        assertFalse(cluster.call(ClusterCalls.disks(target())).value().hasSpaceFor(move, List.of()));
     }
 
     @Test

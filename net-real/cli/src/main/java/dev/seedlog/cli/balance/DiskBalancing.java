@@ -26,10 +26,17 @@ import java.util.stream.Collectors;
 final class DiskBalancing {
     private static final long POLL_MS = 500;
     private static final int MAX_RUNNING_PER_BROKER = 5;
+    private static final long STALL_WARNING_MS = 60_000;
+    private static final long STALL_TIMEOUT_MS = 600_000;
 
     private final ClientSession session;
     private final Consumer<String> printer;
     private final List<BrokerMoves> brokers = new ArrayList<>();
+    private final Map<Integer, Progress> progressByBroker = new LinkedHashMap<>();
+
+    /** A broker's {@link BrokerDisks#copiedBytes()}, and how long that value has been unchanged. */
+    private record Progress(long copiedBytes, long stalledMs) {
+    }
 
     private record BrokerMoves(ClusterCalls.Broker broker, Deque<PlannedMove> waiting, List<PlannedMove> running) {
         boolean isDone() {
@@ -82,7 +89,7 @@ final class DiskBalancing {
     /**
      * Runs the moves, and waits until they have finished.
      *
-     * @throws CommandFailure if a move fails, and after Ctrl-C
+     * @throws CommandFailure if a move fails, stalls or no longer fits, and after Ctrl-C
      */
     void execute() {
         do {
@@ -104,15 +111,37 @@ final class DiskBalancing {
                         + ": the move was cancelled or has failed; see the broker's log");
             }
         }
-        moves.running.removeIf(move -> !disks.isMoving(move.partition()));
+        if (moves.running.removeIf(move -> !disks.isMoving(move.partition()))) {
+            progressByBroker.remove(moves.broker.id());
+        } else if (!moves.running.isEmpty()) {
+            checkProgress(moves, disks.copiedBytes());
+        }
         while (moves.running.size() < MAX_RUNNING_PER_BROKER && !moves.waiting.isEmpty()) {
             PlannedMove move = moves.waiting.remove();
             if (disks.isAtSource(move) && !disks.isMoving(move.partition())) {
+                if (!disks.hasSpaceFor(move, moves.running)) {
+                    throw CommandFailure.failed("cannot move " + subject(moves, move)
+                            + ": the disk no longer has enough space; run the command again for a new plan");
+                }
                 session.change("move " + subject(moves, move), PlacementCalls
                         .moveToDirectory(new AdminCall.BrokerAt(moves.broker.address()), move.partition(), move.to()));
                 printer.accept("moving " + subject(moves, move));
                 moves.running.add(move);
             }
+        }
+    }
+
+    private void checkProgress(BrokerMoves moves, long copiedBytes) {
+        Progress last = progressByBroker.get(moves.broker.id());
+        long stalledMs = last != null && last.copiedBytes == copiedBytes ? last.stalledMs + POLL_MS : 0;
+        progressByBroker.put(moves.broker.id(), new Progress(copiedBytes, stalledMs));
+        if (stalledMs > 0 && stalledMs % STALL_WARNING_MS == 0) {
+            String message = "the move of " + subject(moves, moves.running.get(0))
+                    + " is making no progress; the broker keeps trying, see the broker's log";
+            if (stalledMs >= STALL_TIMEOUT_MS) {
+                throw CommandFailure.failed(message);
+            }
+            printer.accept(message);
         }
     }
 
