@@ -57,7 +57,7 @@ public final class LeadershipChanges {
                 image.features().eligibleLeaderReplicasEnabled());
     }
 
-    /** Makes elections choose a stalled or unreachable broker only if no other replica has every record. */
+    /** Makes elections prefer brokers that are neither stalled nor unreachable. */
     public LeadershipChanges avoidingUnhealthy(BrokerSessions sessions) {
         health = sessions;
         return this;
@@ -318,8 +318,8 @@ public final class LeadershipChanges {
 
     private PartitionChangeBuilder newBuilder(TopicImage topic, PartitionImage partition, IntPredicate mayLead) {
         return new PartitionChangeBuilder(partition, rules, mayLead, minIsr(topic.name()))
-                .leadsLast(id -> inMaintenance.contains(id)
-                        || id != partition.leader() && isUnhealthy(id, partition, mayLead))
+                .leadsLast(inMaintenance::contains)
+                .avoiding(id -> id != partition.leader() && isUnhealthy(id, partition, mayLead))
                 .canConfirm(id -> requireNonNull(image.cluster().broker(id)).isSeedlog());
     }
 

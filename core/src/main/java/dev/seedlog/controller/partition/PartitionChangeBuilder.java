@@ -62,6 +62,7 @@ public final class PartitionChangeBuilder {
     private List<Integer> uncleanShutdown = List.of();
     private IntPredicate incompleteMayLead = broker -> false;
     private IntPredicate leadsLast = broker -> false;
+    private IntPredicate isAvoided = broker -> false;
     private IntPredicate canConfirm = broker -> false;
     private int confirmedBy = PartitionImage.NO_LEADER;
     private LeaderRecoveryState targetRecovery;
@@ -141,9 +142,15 @@ public final class PartitionChangeBuilder {
         return this;
     }
 
-    /** Sets the brokers that lead only while no other replica with every record can, as during maintenance. */
-    PartitionChangeBuilder leadsLast(IntPredicate isAvoided) {
-        leadsLast = isAvoided;
+    /** Sets the brokers in maintenance. They lead only while no other replica with every record can. */
+    PartitionChangeBuilder leadsLast(IntPredicate isInMaintenance) {
+        leadsLast = isInMaintenance;
+        return this;
+    }
+
+    /** Sets the unhealthy brokers. They still rank above brokers in maintenance, which may stop at any time. */
+    PartitionChangeBuilder avoiding(IntPredicate isUnhealthy) {
+        isAvoided = isUnhealthy;
         return this;
     }
 
@@ -282,7 +289,9 @@ public final class PartitionChangeBuilder {
 
     /** The best leader that has every acknowledged record, or {@link PartitionImage#NO_LEADER}. */
     private int cleanLeader() {
-        int best = firstOf(replica -> isClean(replica) && !leadsLast.test(replica));
+        IntPredicate isInService = replica -> isClean(replica) && !leadsLast.test(replica);
+        int best = firstOf(isInService.and(isAvoided.negate()));
+        best = best == PartitionImage.NO_LEADER ? firstOf(isInService) : best;
         return best == PartitionImage.NO_LEADER ? firstOf(this::isClean) : best;
     }
 
