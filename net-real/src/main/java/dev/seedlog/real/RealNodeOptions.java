@@ -50,23 +50,18 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
     public static RealNodeOptions of(NodeConfig node) {
         Config config = node.config();
         // Without seedlog.shards, the number of shards depends on the host.
-        int shards = node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine);
-        // Kafka has num.replica.fetchers connections to a leader, and Seedlog has one per shard. The total TCP window
-        // must not shrink in a migration.
-        int scale = (config.getInt(BrokerConfigKeys.NUM_REPLICA_FETCHERS) - 1) / shards + 1;
         return named("node-" + node.nodeId())
-                .withShards(shards)
+                .withShards(node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine))
                 .withFileAccess(FileAccess.of(config))
                 .withSockets(new SocketSettings(
-                        bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES), scale),
-                        bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES), scale),
+                        bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES)),
+                        bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES)),
                         config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));
     }
 
     /** Kafka's sample configuration repeats the default, so that value does not count as the operator's choice. */
-    private static int bufferBytes(int configured, int scale) {
-        return configured <= 0 || configured == KAFKA_BUFFER_BYTES ? -1
-                : (int) Math.min(Integer.MAX_VALUE, (long) configured * scale);
+    private static int bufferBytes(int configured) {
+        return configured == KAFKA_BUFFER_BYTES ? -1 : configured;
     }
 
     /** The default shard count: half the cores on a small host, otherwise all but two; fewer if the heap is small. */

@@ -29,11 +29,4 @@ class RealNodeOptionsTest {
         assertEquals(new SocketSettings(7, 8, 9), options.sockets());
         assertEquals(5, options.shards());
     }
-
-    @Test
-    void fixedBuffersMakeUpForFewerFetchers() {
-        RealNodeOptions options = options(new TreeMap<>(Map.of("socket.send.buffer.bytes", "1000",
-                "socket.receive.buffer.bytes", "102400", "num.replica.fetchers", "8", "seedlog.shards", "3")));
-        assertEquals(new SocketSettings(3_000, -1, 50), options.sockets());
-    }
 }

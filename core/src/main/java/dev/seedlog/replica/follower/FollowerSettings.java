@@ -15,9 +15,10 @@ import dev.seedlog.base.config.node.NodeConfig;
  * @param responseMaxBytes {@code replica.fetch.response.max.bytes}
  * @param backoffNanos {@code replica.fetch.backoff.ms}
  * @param timeoutNanos {@code replica.socket.timeout.ms}, which is added to the fetch's maximum wait time
+ * @param fetchers {@code num.replica.fetchers}, for all shards together
  */
 public record FollowerSettings(int brokerId, int waitMs, int minBytes, int partitionMaxBytes, int responseMaxBytes,
-        long backoffNanos, long timeoutNanos) {
+        long backoffNanos, long timeoutNanos, int fetchers) {
 
     /** The settings of a node. */
     public static FollowerSettings of(NodeConfig node) {
@@ -27,6 +28,7 @@ public record FollowerSettings(int brokerId, int waitMs, int minBytes, int parti
                 config.getInt(BrokerConfigKeys.REPLICA_FETCH_MAX_BYTES),
                 config.getInt(BrokerConfigKeys.REPLICA_FETCH_RESPONSE_MAX_BYTES),
                 Nanos.ofMillis(config.getInt(BrokerConfigKeys.REPLICA_FETCH_BACKOFF_MS)),
-                Nanos.ofMillis(config.getInt(BrokerConfigKeys.REPLICA_SOCKET_TIMEOUT_MS)));
+                Nanos.ofMillis(config.getInt(BrokerConfigKeys.REPLICA_SOCKET_TIMEOUT_MS)),
+                config.getInt(BrokerConfigKeys.NUM_REPLICA_FETCHERS));
     }
 }

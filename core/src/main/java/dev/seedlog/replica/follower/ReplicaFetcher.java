@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates all partitions that this shard follows from one leader broker, like Kafka's ReplicaFetcherThread. It uses
+ * Replicates partitions that this shard follows from one leader broker, like Kafka's ReplicaFetcherThread. It uses
  * one fetch session. Records are appended in the event loop iteration in which they arrive, and the next fetch is sent
  * from the new log end offsets at the end of that iteration.
  *
@@ -145,8 +145,8 @@ final class ReplicaFetcher {
      *
      * @param eachPartition whether to report the lag of each partition
      */
-    void report(MetricReport report, int leader, boolean eachPartition) {
-        String name = "ReplicaFetcherThread-0-" + leader;
+    void report(MetricReport report, int fetcherId, int leader, boolean eachPartition) {
+        String name = "ReplicaFetcherThread-" + fetcherId + "-" + leader;
         HostPort address = connection.address();
         if (address != null) {
             FetcherMetrics.reportLeader(report, name, address, requests, fetchedBytes);

@@ -14,15 +14,17 @@ import dev.seedlog.wire.frame.FrameBuffers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Manages replication for a shard's follower partitions, with one fetcher for each leader (Kafka's
+ * Manages replication for a shard's follower partitions, with separate fetchers for each leader (Kafka's
  * ReplicaFetcherManager).
  */
 public final class ReplicaFetcherPool implements ReplicaFetcherManager {
 
     private static final int RESPONSES_IN_MEMORY = 4;
+    private static final int MAX_FETCHERS_PER_LEADER = 16;
     /** How long a stalled response may hold memory that other leaders' responses are waiting for. */
     private static final long STALL_NANOS = Nanos.ofSeconds(1);
 
@@ -38,7 +40,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     private final ReplicationThrottle throttle;
     private final BrokerTopicMetrics metrics;
     private final UnreachableLeaders unreachable;
-    private final Map<Integer, ReplicaFetcher> byLeader = new TreeMap<>();
+    private final Map<Integer, LeaderFetchers> byLeader = new TreeMap<>();
     private final Map<Integer, HostPort> addresses = new TreeMap<>();
     private final Map<PartitionLog, Followed> byLog = new LinkedHashMap<>();
 
@@ -66,9 +68,9 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
         addresses.put(brokerId, address);
         // Resolve the name in advance, in case the broker becomes a leader during a DNS outage.
         env.network().findAddresses(address.host(), found -> {});
-        ReplicaFetcher fetcher = byLeader.get(brokerId);
-        if (fetcher != null) {
-            fetcher.leaderAt(address);
+        LeaderFetchers fetchers = byLeader.get(brokerId);
+        if (fetchers != null) {
+            fetchers.forEach(fetcher -> fetcher.leaderAt(address));
         }
     }
 
@@ -76,17 +78,25 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     public void follow(int leader, Uuid topicId, PartitionLog log, int leaderEpoch, boolean inSync) {
         unfollow(log);
         FollowedPartition partition = new FollowedPartition(topicId, log, leaderEpoch, inSync);
-        ReplicaFetcher fetcher = byLeader.get(leader);
-        if (fetcher == null) {
-            fetcher = new ReplicaFetcher(env, buffers, settings, brokerEpoch, throttle, metrics, leader);
-            byLeader.put(leader, fetcher);
-            HostPort address = addresses.get(leader);
-            if (address != null) {
-                fetcher.leaderAt(address);
-            }
-        }
+        ReplicaFetcher fetcher =
+                byLeader.computeIfAbsent(leader, this::newFetchers).of(log.partition(), env.shards().count());
         fetcher.add(partition);
         byLog.put(log, new Followed(partition, fetcher));
+    }
+
+    private LeaderFetchers newFetchers(int leader) {
+        int count = Math.min(MAX_FETCHERS_PER_LEADER, (settings.fetchers() - 1) / env.shards().count() + 1);
+        LeaderFetchers fetchers = new LeaderFetchers(count,
+                () -> new ReplicaFetcher(env, buffers, settings, brokerEpoch, throttle, metrics, leader));
+        HostPort address = addresses.get(leader);
+        if (address != null) {
+            fetchers.forEach(fetcher -> fetcher.leaderAt(address));
+        }
+        return fetchers;
+    }
+
+    private void forEachFetcher(Consumer<ReplicaFetcher> action) {
+        byLeader.values().forEach(fetchers -> fetchers.forEach(action));
     }
 
     @Override
@@ -118,7 +128,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
 
     @Override
     public void onSpaceChanged() {
-        byLeader.values().forEach(ReplicaFetcher::onSpaceChanged);
+        forEachFetcher(ReplicaFetcher::onSpaceChanged);
     }
 
     @Override
@@ -160,11 +170,11 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
             stallCheck.startIn(STALL_NANOS);
         }
         boolean idle = false;
-        for (Map.Entry<Integer, ReplicaFetcher> entry : byLeader.entrySet()) {
-            ReplicaFetcher fetcher = entry.getValue();
-            fetcher.endTurn();
-            unreachable.update(entry.getKey(), fetcher.pollUnreachable());
-            idle |= fetcher.isEmpty();
+        for (Map.Entry<Integer, LeaderFetchers> entry : byLeader.entrySet()) {
+            LeaderFetchers fetchers = entry.getValue();
+            fetchers.forEach(ReplicaFetcher::endTurn);
+            unreachable.update(entry.getKey(), fetchers.pollUnreachable());
+            idle |= fetchers.isEmpty();
         }
         if (idle) {
             // An unreachable former leader is still probed, so that it does not get its partitions back too early.
@@ -175,16 +185,15 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
 
     private void closeStalled() {
         if (buffers.isContended()) {
-            byLeader.values().forEach(ReplicaFetcher::closeIfStalled);
+            forEachFetcher(ReplicaFetcher::closeIfStalled);
         }
     }
 
-    /** Stops a fetcher without partitions. */
-    private static boolean stopIfEmpty(ReplicaFetcher fetcher) {
-        if (fetcher.isEmpty()) {
-            fetcher.stop();
+    private static boolean stopIfEmpty(LeaderFetchers fetchers) {
+        if (fetchers.isEmpty()) {
+            fetchers.forEach(ReplicaFetcher::stop);
         }
-        return fetcher.isEmpty();
+        return fetchers.isEmpty();
     }
 
     @Override
@@ -195,7 +204,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
             maxLag = Math.max(maxLag, followed.partition.lag());
             failed += followed.partition.state() == PartitionFetchState.FAILED ? 1 : 0;
         }
-        byLeader.forEach((leader, fetcher) -> fetcher.report(report, leader, eachPartition));
+        byLeader.forEach((leader, fetchers) -> fetchers.report(report, leader, eachPartition));
         FetcherMetrics.report(report, "ReplicaFetcherManager", "Replica", maxLag, failed);
     }
 
@@ -203,7 +212,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     public void stop() {
         stallCheck.stop();
         byLog.clear();
-        byLeader.values().forEach(ReplicaFetcher::stop);
+        forEachFetcher(ReplicaFetcher::stop);
         byLeader.clear();
     }
 }

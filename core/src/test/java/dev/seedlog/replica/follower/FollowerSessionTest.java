@@ -17,7 +17,7 @@ class FollowerSessionTest {
     private static final int WAIT_MS = 500;
 
     private final FollowerSession session = new FollowerSession(
-            new FollowerRequests(new FollowerSettings(2, WAIT_MS, 1, 1_000, 10_000, 0, 0)));
+            new FollowerRequests(new FollowerSettings(2, WAIT_MS, 1, 1_000, 10_000, 0, 0, 1)));
     private final Map<PartitionKey, FollowedPartition> all = new LinkedHashMap<>();
     private final Set<PartitionKey> changed = new LinkedHashSet<>();
 

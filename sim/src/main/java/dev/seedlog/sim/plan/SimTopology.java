@@ -40,6 +40,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     private static final int CHANGING_PERCENT = 40;
     private static final int RACKS_PERCENT = 50;
     private static final int AUTHENTICATIONS_PERCENT = 30;
+    private static final int MORE_FETCHERS_PERCENT = 15;
     private static final int UNCONTROLLED_SHUTDOWN_PERCENT = 10;
     private static final int AUTO_JOIN_PERCENT = 20;
     private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
@@ -106,6 +107,9 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         int waitMs = Math.max(500, Math.min(2_500, lagMs / (2 + random.nextInt(7))));
         settings.put("replica.fetch.wait.max.ms", String.valueOf(waitMs));
         settings.put("replica.socket.timeout.ms", "10000");
+        if (random.fork("fetchers").nextInt(100) < MORE_FETCHERS_PERCENT) {
+            settings.put("num.replica.fetchers", "5");
+        }
         if (random.fork("logins").nextInt(100) < AUTHENTICATIONS_PERCENT) {
             settings.putAll(InterBrokerAuthentication.SETTINGS);
         }

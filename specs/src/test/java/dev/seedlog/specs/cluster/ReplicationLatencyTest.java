@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader and its follower are far apart. */
@@ -76,5 +77,18 @@ class ReplicationLatencyTest {
         cluster.node(1).call(Api.PRODUCE, DataPath.PRODUCE_VERSION, both, ProduceResponse::read);
 
         assertEquals(2 * ONE_WAY_MS, Nanos.toMillis(cluster.nowNanos() - startNanos), 15.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "3, 4", "8, 8"})
+    void partitionsAreSpreadOverTheConfiguredFetchers(String fetchers, int connections) {
+        cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller").shards(2)
+                .config("num.replica.fetchers", fetchers).start();
+
+        TopicClient.create(cluster, TopicSpec.named("orders").partitions(8).replicas(1, 2)).produceAll(1, 1);
+
+        cluster.runFor(Duration.ofSeconds(3));
+        assertEquals(connections,
+                cluster.node(1).metric("kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions"));
     }
 }
