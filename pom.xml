@@ -25,6 +25,7 @@
     <module>net-sim</module>
     <module>net-real</module>
     <module>net-real/s3</module>
+    <module>net-real/plugins</module>
     <module>net-real/cli</module>
     <module>sim</module>
     <module>sim/cli</module>

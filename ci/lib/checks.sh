@@ -44,6 +44,14 @@ need() {
     DEBIAN_FRONTEND=noninteractive $sudo apt-get -qq -y install "$2" >/dev/null
 }
 
+# Installs MIT Kerberos's KDC and tools.
+need_kerberos() {
+    export PATH=$PATH:/usr/sbin
+    need krb5kdc krb5-kdc
+    need kadmin.local krb5-admin-server
+    need kinit krb5-user
+}
+
 # Installs Chromium and Selenium. Only Debian's own Python finds Debian's modules.
 need_browser() {
     need chromium chromium

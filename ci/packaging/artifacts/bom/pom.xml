@@ -51,6 +51,11 @@
       </dependency>
       <dependency>
         <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-plugins</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

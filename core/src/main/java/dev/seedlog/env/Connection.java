@@ -25,6 +25,11 @@ public interface Connection {
         return null;
     }
 
+    /** The TLS session, which core only passes on to plugins; null without TLS. Known as soon as {@link #peerName}. */
+    default @Nullable Object tlsSession() {
+        return null;
+    }
+
     /**
      * Queues a message, which is sent at the end of the event loop iteration.
      *

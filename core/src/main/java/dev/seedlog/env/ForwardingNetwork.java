@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.base.config.security.DocumentAddress;
 import dev.seedlog.base.config.security.TlsConfig;
+import dev.seedlog.env.plugin.Plugins;
 import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
@@ -55,6 +56,11 @@ public abstract class ForwardingNetwork implements Network {
     @Override
     public final ObjectStore objectStore(ObjectStoreConfig config) {
         return network.objectStore(config);
+    }
+
+    @Override
+    public final Plugins plugins() {
+        return network.plugins();
     }
 
     @Override

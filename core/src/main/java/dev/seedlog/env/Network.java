@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.base.config.security.DocumentAddress;
 import dev.seedlog.base.config.security.TlsConfig;
+import dev.seedlog.env.plugin.Plugins;
 import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
@@ -55,6 +56,11 @@ public interface Network {
      */
     default ObjectStore objectStore(ObjectStoreConfig config) {
         throw new UnsupportedOperationException("this network does not support object stores");
+    }
+
+    /** The node's plugins, which typically contact a KDC, a directory server or an identity provider. */
+    default Plugins plugins() {
+        throw new UnsupportedOperationException("this network does not support plugins");
     }
 
     /** Reads a small document on another thread. */

@@ -127,6 +127,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
         failure.guard(() -> {
             MetadataBootstrap.requireFormatted(env.disk(), config);
             tls.start();
+            config.plugins().forEach(plugin -> env.network().plugins().load(plugin));
             boolean belongs = directories.identify();
             metadata.check();
             if (belongs || config.clusterId().isPresent()) {

@@ -42,7 +42,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.AuditLog;
-import dev.seedlog.server.security.CertificatePrincipals;
+import dev.seedlog.server.security.ListenerPrincipals;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ClusterIdentity;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ final class ControllerRole {
         this.audit = new AuditLog(env.clock(), env.timers());
         this.apis = ControllerApis.emptyTable(env);
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
-                SaslListeners.of(config, env, () -> committed), CertificatePrincipals.of(config));
+                SaslListeners.of(config, env, () -> committed), ListenerPrincipals.of(config));
         connections.hold();
         listeners.openForController(connections);
     }
@@ -136,6 +136,7 @@ final class ControllerRole {
     void start(MetadataQuorum started, ControllerHost host, ControllerChannels channels, Endpoints endpoints) {
         quorum = started;
         controller = host;
+        host.enforcePolicies(config.config());
         quorum.whenLeaderChanges(watches::leadershipChanged);
         Function<ControllerGateway, AdminApis> admin = gateway -> new AdminApis(ProcessRole.CONTROLLER, config,
                 new ClusterIdentity(clusterId, config.nodeId()), started, gateway,

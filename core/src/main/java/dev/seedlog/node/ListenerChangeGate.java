@@ -10,6 +10,7 @@ import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.node.ConfigLimits;
 import dev.seedlog.base.config.node.CordonedLogDirs;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.config.ConfigOperation;
@@ -120,6 +121,10 @@ final class ListenerChangeGate implements ControllerGateway {
             return;
         }
         node.requireEffect(new ConfigEntry(name, value, "this request"));
+        Optional<ConfigKey> key = DynamicBrokerKeys.keyOf(name).filter(PluginConfig::isSupported);
+        if (key.isPresent() && node.plugins().stream().anyMatch(each -> each.customClassKeys().contains(key.get()))) {
+            throw new ConfigException("Cannot update " + name + " dynamically, because this broker uses a plugin");
+        }
         DynamicBrokerKeys.ofAuthentications(name).flatMap(node::whyIgnored).ifPresent(why -> {
             throw new ConfigException("Cannot update " + name + " dynamically: " + why);
         });
@@ -135,6 +140,13 @@ final class ListenerChangeGate implements ControllerGateway {
                     + " authenticate this broker, which would stop replication; keep user_NAME=\"PASSWORD\" for its"
                     + " username and password in " + BrokerConfigKeys.SASL_JAAS_CONFIG);
         }
+    }
+
+    private void checkPlugins(Config config) {
+        node.sasl().pluginToReloadFor(node.sasl(config)).ifPresent(plugin -> {
+            throw new ConfigException("Cannot update the " + plugin + " dynamically; change the broker's configuration"
+                    + " file and restart the broker");
+        });
     }
 
     /** Rejects a change only if it introduces a new error, so that an existing error does not block other changes. */
@@ -166,6 +178,7 @@ final class ListenerChangeGate implements ControllerGateway {
         Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
         requireNoNewProblem(now, next, ConfigLimits::check);
         requireNoNewProblem(now, next, this::checkAuthentications);
+        requireNoNewProblem(now, next, this::checkPlugins);
         requireNoNewProblem(now, next,
                 config -> CordonedLogDirs.check(config, node.logDirs(), env.disk()::absolutePath));
         for (String listener : node.tlsListeners()) {

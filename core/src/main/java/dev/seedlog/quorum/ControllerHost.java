@@ -1,5 +1,6 @@
 package dev.seedlog.quorum;
 
+import dev.seedlog.base.config.Config;
 import dev.seedlog.controller.Controller;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.env.RequestFailures;
@@ -54,6 +55,8 @@ public final class ControllerHost implements ControllerGateway {
     private final Timer linger;
     /** Commands that are waiting for the linger timer. */
     private final ArrayDeque<Runnable> gathered = new ArrayDeque<>();
+    /** Receives all requests. Applies the policy plugins, if there are any. */
+    private ControllerGateway requests = this::submitRequest;
     /** The offset of the next record to replay into the controller. */
     private long loadedOffset;
     /** The id of the leader that this node last followed, or -1 if it has not been a follower since it last led. */
@@ -178,6 +181,16 @@ public final class ControllerHost implements ControllerGateway {
 
     @Override
     public <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version,
+            Q request, long timeoutMs, Reply<A> reply) {
+        requests.submit(call, version, request, timeoutMs, reply);
+    }
+
+    /** Applies the policy plugins that a configuration names to all later requests. */
+    public void enforcePolicies(Config config) {
+        requests = new PolicyGate(env, config, this::submitRequest);
+    }
+
+    private <Q extends WireMessage, A extends WireMessage> void submitRequest(ControllerCall<Q, A> call, short version,
             Q request, long timeoutMs, Reply<A> reply) {
         submit(active -> active.command(call, request, version), timeoutMs, reply, call.api() == Api.BROKER_HEARTBEAT);
     }

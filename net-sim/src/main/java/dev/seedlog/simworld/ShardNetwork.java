@@ -10,6 +10,7 @@ import dev.seedlog.env.Listener;
 import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.plugin.Plugins;
 import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ final class ShardNetwork implements Network {
     private final TcpNetwork network;
     private final NetworkIo io;
     private final SimProcess process;
+    private @Nullable ShardPlugins plugins;
 
     ShardNetwork(TcpNetwork network, NetworkIo io) {
         this.network = network;
@@ -115,6 +117,14 @@ final class ShardNetwork implements Network {
     @Override
     public ObjectStore objectStore(ObjectStoreConfig config) {
         return new ShardObjectStore(network.objectStore(), io, config);
+    }
+
+    @Override
+    public Plugins plugins() {
+        if (plugins == null) {
+            plugins = new ShardPlugins(network, io);
+        }
+        return plugins;
     }
 
     private boolean isOwn(String host) {

@@ -25,21 +25,30 @@ final class SimDns {
     private int lastAddress;
     private @Nullable SimHost blackHole;
 
-    private record Outage(long endNanos, long delayNanos, boolean fails) {
+    record Outage(long endNanos, long delayNanos, boolean fails) {
     }
 
     SimDns(SimContext context) {
         this.context = context;
     }
 
-    void lookUp(NetworkIo io, String name, Consumer<List<String>> found) {
+    /** The outage that affects a lookup by this shard now; null if DNS works. */
+    @Nullable Outage encounterOutage(NetworkIo io) {
         Outage outage = outages.get(io.process().machine().host());
-        List<String> result = recordsOf(name);
         if (outage == null || context.nowNanos() >= outage.endNanos) {
+            return null;
+        }
+        context.hits().hit(Hits.Kind.DNS_OUTAGE);
+        return outage;
+    }
+
+    void lookUp(NetworkIo io, String name, Consumer<List<String>> found) {
+        Outage outage = encounterOutage(io);
+        List<String> result = recordsOf(name);
+        if (outage == null) {
             found.accept(result);
             return;
         }
-        context.hits().hit(Hits.Kind.DNS_OUTAGE);
         context.in(outage.delayNanos, () -> {
             if (io.process().alive()) {
                 io.addInput(() -> found.accept(outage.fails ? List.of() : result));

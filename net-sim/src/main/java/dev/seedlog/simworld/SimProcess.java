@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.plugin.Plugin;
 import dev.seedlog.simworld.engine.HostEvent;
 import dev.seedlog.simworld.engine.RandomValues;
 import dev.seedlog.simworld.engine.SimContext;
@@ -47,6 +48,7 @@ final class SimProcess {
     private final Set<Endpoint> connections = new LinkedHashSet<>();
     private final List<Runnable> atEnd = new ArrayList<>();
     private final Map<String, TlsConfig> tls = new TreeMap<>();
+    private final Map<String, Plugin> plugins = new TreeMap<>();
     private boolean alive = true;
     private boolean paused;
     private @Nullable Runnable dieInWritingTurn;
@@ -86,6 +88,11 @@ final class SimProcess {
 
     void useTls(String listener, TlsConfig config) {
         tls.put(listener, config);
+    }
+
+    /** The loaded plugins, by name. */
+    Map<String, Plugin> plugins() {
+        return plugins;
     }
 
     /** The current TLS configuration of a listener. */

@@ -61,4 +61,12 @@ final class ClientProcess {
         String text = CheckFiles.read(file);
         return text.substring(Math.max(0, text.length() - TAIL_CHARS));
     }
+
+    /** Waits for the process, which must fail with an error that contains a text. */
+    void awaitFailure(String text) {
+        if (awaitExit() == 0 || !describe().contains(text)) {
+            throw cluster.failure(name + " fails with '" + text + "'", describe());
+        }
+        System.out.print(describe());
+    }
 }

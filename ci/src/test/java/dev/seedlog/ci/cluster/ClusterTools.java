@@ -58,6 +58,12 @@ final class ClusterTools {
         }
     }
 
+    void awaitLogged(ProcessNode node, String text) {
+        cluster.awaitUntil(node + " logs '" + text + "'", () -> CheckFiles.read(node.logFile()).contains(text));
+        CheckFiles.read(node.logFile()).lines().filter(line -> line.contains(text)).limit(1)
+                .forEach(System.out::println);
+    }
+
     void expectNotLogged(String text) {
         for (ProcessNode node : cluster.nodes()) {
             List<String> lines = CheckFiles.read(node.logFile()).lines().dropWhile(line -> !line.contains(text))

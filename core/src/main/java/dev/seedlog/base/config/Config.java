@@ -98,7 +98,8 @@ public final class Config {
         return changed;
     }
 
-    private static Optional<ConfigKey> keyOf(ConfigEntry entry) {
+    /** The key that an entry sets, with or without a listener prefix; empty if the name is unknown. */
+    public static Optional<ConfigKey> keyOf(ConfigEntry entry) {
         return ListenerKey.parse(entry.name()).map(ListenerKey::key)
                 .or(() -> ConfigDefinition.BROKER.find(entry.name()));
     }
@@ -111,9 +112,14 @@ public final class Config {
 
     /** The warnings for the operator, one per line. */
     public List<String> warnings() {
+        return warnings("is ignored");
+    }
+
+    /** The warnings for the operator. {@code useOfUnknown} says what happens to entries with unknown names. */
+    public List<String> warnings(String useOfUnknown) {
         List<String> warnings = new ArrayList<>();
         if (!unknown.isEmpty()) {
-            warnings.add("unknown configuration is ignored: " + String.join(", ", describeUnknown()));
+            warnings.add("unknown configuration " + useOfUnknown + ": " + String.join(", ", describeUnknown()));
         }
         List<String> withoutEffect = entries.values().stream().filter(Config::isWithoutEffect)
                 .map(entry -> entry.name() + " (" + entry.source() + ")").toList();
@@ -142,6 +148,11 @@ public final class Config {
     /** All entries of known names. */
     public Collection<ConfigEntry> entries() {
         return Collections.unmodifiableCollection(entries.values());
+    }
+
+    /** The entries whose names are not keys, in ascending precedence. Plugins may use them. */
+    public List<ConfigEntry> unknownEntries() {
+        return Collections.unmodifiableList(unknown);
     }
 
     /** The last entry of a name that is no key. Its value can be the secret of a plugin. */

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One login module entry in {@code sasl.jaas.config} or a {@code JaasFile}: {@code MODULE required NAME="VALUE" ...;}.
- * The module's class name serves only as an identifier; the class is never loaded.
  *
  * @param module the class name of the login module
  * @param options the options in order, which contain passwords

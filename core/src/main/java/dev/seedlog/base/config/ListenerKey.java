@@ -21,7 +21,7 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
 
     /** The keys that a listener can override, besides the keys that start with "ssl." or "sasl.". */
     private static final List<String> OF_LISTENERS = List.of("connections.max.reauth.ms", "max.connections",
-            "max.connection.creation.rate");
+            "max.connection.creation.rate", "principal.builder.class");
 
     /** The prefixes of the keys that a SASL mechanism of a listener can override. */
     private static final List<String> OF_MECHANISMS = List.of("connections.max.reauth.ms", "sasl.client.callback.",

@@ -14,7 +14,9 @@ public enum SaslMechanism {
     /** A salted challenge and response with SHA-512. */
     SCRAM_SHA_512("SCRAM-SHA-512", JaasEntry.SCRAM_MODULE),
     /** A signed token (RFC 7628). */
-    OAUTHBEARER("OAUTHBEARER", "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule");
+    OAUTHBEARER("OAUTHBEARER", "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule"),
+    /** A Kerberos service ticket (RFC 4752). */
+    GSSAPI("GSSAPI", "com.sun.security.auth.module.Krb5LoginModule");
 
     private final String mechanismName;
     private final String loginModule;
@@ -39,7 +41,7 @@ public enum SaslMechanism {
         return mechanismName;
     }
 
-    /** The class name of Kafka's login module. No such class is loaded. */
+    /** The class name of the mechanism's standard login module. */
     public String loginModule() {
         return loginModule;
     }

@@ -18,6 +18,7 @@ public final class CallContext {
     private final DecisionPoint at;
     private final @Nullable RequestContext client;
     private final short version;
+    private @Nullable PolicyDecisions policies;
 
     /**
      * @param client the client's request; null if a node itself sends the request
@@ -35,6 +36,18 @@ public final class CallContext {
 
     public DecisionPoint at() {
         return at;
+    }
+
+    /** A copy of this context for a request that policy plugins must validate. */
+    CallContext with(PolicyDecisions decisions) {
+        CallContext copy = new CallContext(controller, at, client, version);
+        copy.policies = decisions;
+        return copy;
+    }
+
+    /** The decisions of the policy plugins; null if the controller has no policy. */
+    public @Nullable PolicyDecisions policies() {
+        return policies;
     }
 
     /** The version of the request. */

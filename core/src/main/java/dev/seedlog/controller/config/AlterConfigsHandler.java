@@ -7,6 +7,7 @@ import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.controller.call.CallContext;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.PolicyDecisions;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.machine.Decision;
@@ -55,15 +56,17 @@ public final class AlterConfigsHandler {
 
     private final MetadataImage image;
     private final ConfigSchema schema;
+    private final @Nullable PolicyDecisions policies;
     private final RecordList records = new RecordList();
     private final Map<ConfigResource, Integer> timesAsked = new TreeMap<>();
     private final Map<ConfigResource, Rejection> results = new TreeMap<>();
     /** The configurations with the accepted changes of this request, because two resources can exclude each other. */
     private ConfigsImage validated;
 
-    AlterConfigsHandler(MetadataImage image, ConfigSchema schema) {
-        this.image = image;
-        this.schema = schema;
+    private AlterConfigsHandler(CallContext call) {
+        this.image = call.controller().image();
+        this.schema = call.controller().schema();
+        this.policies = call.policies();
         this.validated = image.configs();
     }
 
@@ -74,7 +77,7 @@ public final class AlterConfigsHandler {
         }
         for (IncrementalAlterConfigsRequest.AlterConfigsResource resource : request.resources()) {
             ConfigResource key = new ConfigResource(resource.resourceType(), resource.resourceName());
-            alter(key, () -> incremental(key, resource.configs()));
+            alter(key, Api.INCREMENTAL_ALTER_CONFIGS, () -> incremental(key, resource.configs()));
         }
         List<IncrementalAlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
         for (ConfigResource resource : asked) {
@@ -95,7 +98,7 @@ public final class AlterConfigsHandler {
         }
         for (AlterConfigsRequest.AlterConfigsResource resource : request.resources()) {
             ConfigResource key = new ConfigResource(resource.resourceType(), resource.resourceName());
-            alter(key, () -> replacement(key, resource.configs()));
+            alter(key, Api.ALTER_CONFIGS, () -> replacement(key, resource.configs()));
         }
         List<AlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
         for (ConfigResource resource : asked) {
@@ -120,7 +123,7 @@ public final class AlterConfigsHandler {
         }
     }
 
-    private void alter(ConfigResource resource, Wanted wanted) {
+    private void alter(ConfigResource resource, Api api, Wanted wanted) {
         try {
             if (requireNonNull(timesAsked.get(resource)) > 1) {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST, "Duplicate resource.");
@@ -130,14 +133,24 @@ public final class AlterConfigsHandler {
             validate(resource, changes);
             requireExisting(resource);
             RecordList ofResource = new RecordList();
+            Map<String, String> explicit = new TreeMap<>();
             changes.forEach((key, value) -> {
                 // Brokers reload files that a value refers to, such as key stores, even if the value is the same.
                 boolean same = Objects.equals(image.configs().value(resource, key), value);
                 if (!same || resource.type() == ConfigResource.BROKER) {
                     ofResource.add(ConfigRecord.builder().resourceType(resource.type()).resourceName(resource.name())
                             .name(key).value(value).build());
+                    // As in Kafka, a policy does not see the values that AlterConfigs deletes by omitting them.
+                    if (value != null || api == Api.INCREMENTAL_ALTER_CONFIGS) {
+                        explicit.put(key, value);
+                    }
                 }
             });
+            Rejection violation = policies == null ? null : policies.check(resource, explicit);
+            if (violation != null) {
+                results.put(resource, violation);
+                return;
+            }
             takeOverThrottles(resource, changes.keySet(), ofResource);
             records.addAll(ofResource);
             changes.forEach((key, value) -> validated = validated.with(resource, key, value));
@@ -365,7 +378,7 @@ public final class AlterConfigsHandler {
 
         @Override
         protected Decision<MetadataRecord, AlterConfigsResponse> decide(CallContext call, AlterConfigsRequest request) {
-            return new AlterConfigsHandler(call.controller().image(), call.controller().schema()).decide(request);
+            return new AlterConfigsHandler(call).decide(request);
         }
 
         @Override
@@ -396,7 +409,7 @@ public final class AlterConfigsHandler {
         @Override
         protected Decision<MetadataRecord, IncrementalAlterConfigsResponse> decide(
                 CallContext call, IncrementalAlterConfigsRequest request) {
-            return new AlterConfigsHandler(call.controller().image(), call.controller().schema()).decide(request);
+            return new AlterConfigsHandler(call).decide(request);
         }
 
         @Override

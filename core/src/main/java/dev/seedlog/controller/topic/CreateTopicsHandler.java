@@ -9,6 +9,7 @@ import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.ControllerSettings;
 import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.PolicyDecisions;
 import dev.seedlog.controller.call.RandomUuids;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.TopicNames;
@@ -17,6 +18,7 @@ import dev.seedlog.controller.placement.NewPartitions;
 import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.placement.ReplicaPlacer;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.plugin.PolicyPlugin;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -62,9 +65,11 @@ public final class CreateTopicsHandler {
     private final RandomSource random;
     private final MutationQuota quota;
     private final ReplicaCapacity headroom;
+    private final @Nullable PolicyDecisions policies;
     private final RecordList records = new RecordList();
 
-    CreateTopicsHandler(ControllerState controller, MutationQuota quota) {
+    CreateTopicsHandler(ControllerState controller, MutationQuota quota, @Nullable PolicyDecisions policies) {
+        this.policies = policies;
         this.image = controller.image();
         this.settings = controller.settings();
         this.schema = controller.schema();
@@ -100,6 +105,10 @@ public final class CreateTopicsHandler {
             TreePMap<String, String> configs = configs(topic);
             Map<Integer, PartitionImage> partitions =
                     topic.assignments().isEmpty() ? placed(topic) : assigned(topic);
+            Rejection violation = checkPolicies(topic, configs, partitions);
+            if (violation != null) {
+                return rejected(topic.name(), violation);
+            }
             quota.record(partitions.size());
             return create(topic.name(), configs, partitions);
         } catch (RejectedException e) {
@@ -109,6 +118,26 @@ public final class CreateTopicsHandler {
             }
             return rejected(topic.name(), e.rejection());
         }
+    }
+
+    /** As in Kafka, a new topic's configuration must also pass the configuration change policy. */
+    private @Nullable Rejection checkPolicies(CreatableTopic topic, Map<String, String> configs,
+            Map<Integer, PartitionImage> partitions) {
+        if (policies == null) {
+            return null;
+        }
+        Rejection violation = configs.isEmpty() ? null : policies.check(ConfigResource.topic(topic.name()), configs);
+        if (violation != null) {
+            return violation;
+        }
+        if (topic.assignments().isEmpty()) {
+            short factor = (short) requireNonNull(partitions.get(0)).replicas().size();
+            return policies
+                    .check(new PolicyPlugin.TopicCreation(topic.name(), partitions.size(), factor, null, configs));
+        }
+        Map<Integer, List<Integer>> assignments = new TreeMap<>();
+        partitions.forEach((id, partition) -> assignments.put(id, partition.replicas()));
+        return policies.check(new PolicyPlugin.TopicCreation(topic.name(), null, null, assignments, configs));
     }
 
     private void requireNewName(String name) {
@@ -246,7 +275,7 @@ public final class CreateTopicsHandler {
         @Override
         protected Decision<MetadataRecord, CreateTopicsResponse> decide(CallContext call, CreateTopicsRequest request) {
             return call.charge(FIRST_WITH_QUOTA_ERROR,
-                    quota -> new CreateTopicsHandler(call.controller(), quota).decide(request));
+                    quota -> new CreateTopicsHandler(call.controller(), quota, call.policies()).decide(request));
         }
 
         @Override

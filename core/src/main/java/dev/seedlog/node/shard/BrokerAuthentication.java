@@ -41,7 +41,7 @@ final class BrokerAuthentication {
         ShardEnv resolving = ResolvingNetwork.of(env, node.config());
         this.transport = node.interBrokerProtocol().hasTls()
                 ? TlsNetwork.of(resolving, node.interBrokerListenerName().orElseThrow()) : resolving;
-        logInWith(node.sasl().brokerAuthentication());
+        authenticateWith(node.sasl().brokerAuthentication());
     }
 
     /** The listeners that require SASL authentication. */
@@ -65,8 +65,10 @@ final class BrokerAuthentication {
     void configure(Config current) {
         try {
             NodeSaslConfig sasl = node.sasl(current);
+            node.sasl().pluginToReloadFor(sasl).ifPresent(plugin -> LOG.warn("Broker {}: ignoring the dynamic"
+                    + " configuration of the {}; move it to the configuration file", node.nodeId(), plugin));
             listeners.configure(sasl);
-            logInWith(sasl.brokerAuthentication());
+            authenticateWith(sasl.brokerAuthentication());
         } catch (ConfigException e) {
             LOG.error("Broker {}: keeping the previous SASL configuration, because the new configuration is invalid:"
                     + " {}", node.nodeId(),
@@ -75,7 +77,7 @@ final class BrokerAuthentication {
     }
 
     /** Updates the inter-broker credentials. Authentication uses {@code sasl.mechanism.inter.broker.protocol}. */
-    private void logInWith(@Nullable SaslClientConfig next) {
+    private void authenticateWith(@Nullable SaslClientConfig next) {
         if (next != null && !next.equals(authentication)) {
             if (credentials != null) {
                 credentials.close();

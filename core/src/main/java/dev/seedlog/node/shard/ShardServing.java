@@ -19,7 +19,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.quota.UsageReport;
 import dev.seedlog.server.sasl.SaslListeners;
-import dev.seedlog.server.security.CertificatePrincipals;
+import dev.seedlog.server.security.ListenerPrincipals;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.ClusterIdentity;
@@ -111,7 +111,7 @@ public final class ShardServing {
         forClients.addAll(apis, localApis,
                 shard.stages(routed.resumingAfter(new ApiRouting(requests, ownership, pipeline))));
         clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
-                admission, authentications, CertificatePrincipals.of(config));
+                admission, authentications, ListenerPrincipals.of(config));
         clients.hold();
         work = new ShardWork(shard.mailbox(), requests, clients);
     }

@@ -7,7 +7,6 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Timer;
 import dev.seedlog.request.ClientInfo;
-import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.request.memory.MemoryAccount;
@@ -46,15 +45,6 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         CLOSED
     }
 
-    /** What the client has sent so far. The states follow each other in this order. */
-    private enum Received {
-        /** The client's TLS certificate is not known yet. */
-        NOTHING,
-        /** The last state on a SASL listener, where {@link SaslServerAuthenticator} tracks further progress. */
-        FIRST_BYTES,
-        FIRST_REQUEST
-    }
-
     /** Whether responses can be sent. Each waiting state is entered from READY and returns to READY. */
     private enum Sending {
         READY,
@@ -67,6 +57,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private final ConnectionManager host;
     private final Connection connection;
     private final ListenerMetrics metrics;
+    private final ConnectionIdentity identity;
     private final @Nullable SaslServerAuthenticator authentication;
     private final MemoryAccount account;
     private final ConnectionMemory memory;
@@ -75,16 +66,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private final Transfer output = new Transfer();
     private final ArrayDeque<RequestContext> inFlight = new ArrayDeque<>();
 
-    private ClientInfo client;
     private State state = State.AWAITING_ADMISSION;
-    private Received received = Received.NOTHING;
     private Sending sending = Sending.READY;
     /** The last result of {@link #pauseOrResume}. */
     private boolean readsHeld;
     /** Prevents {@link #drain} from being reentered. */
     private boolean draining;
-    /** The reason to audit if the connection closes with a TLS failure. */
-    private String tlsFailure = "the TLS handshake or session failed or timed out";
     private @Nullable Timer muted;
     /** The frame that is read again when the connection is no longer muted. */
     private @Nullable BufferSlice postponed;
@@ -99,8 +86,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         this.connection = connection;
         this.metrics = host.counts().of(listenerName);
         SaslListener sasl = host.sasl().find(listenerName);
-        this.authentication = sasl == null ? null : new SaslServerAuthenticator(this, host, sasl);
-        this.client = new ClientInfo(sasl == null ? Principal.ANONYMOUS : null, connection.remote(), listenerName);
+        this.identity = new ConnectionIdentity(this, host, connection, listenerName);
+        this.authentication = identity.sasl();
         this.account = host.budget().open(new Owner());
         this.memory = new ConnectionMemory(account, host.frameBuffers(), () -> {
             input.restart(host.nanoTime());
@@ -115,7 +102,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public ClientInfo client() {
-        return client;
+        return identity.client();
     }
 
     @Override
@@ -125,7 +112,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public boolean isAuthenticated() {
-        return authentication == null || authentication.isValid(host.nanoTime());
+        return identity.isAuthenticated();
     }
 
     @Override
@@ -153,11 +140,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return metrics;
     }
 
-    /** Called when SASL authentication succeeds. {@code tokenId} is null unless the client used a delegation token. */
-    void authenticated(Principal principal, @Nullable String tokenId) {
-        client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
+    /** Lifts the frame size limit that applies before SASL authentication. */
+    void allowLargeRequests() {
         frames.limit(host.maxFrameBytes());
-        host.introduced(this);
     }
 
     /** Sends a message of SASL without a response header. */
@@ -205,9 +190,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         lastActiveNanos = host.nanoTime();
         metrics.connections().traffic().read(length);
         try {
-            if (received == Received.NOTHING) {
-                identify();
-            }
+            identity.onBytes();
             frames.onBytes(buffer, offset, length);
         } catch (RuntimeException | StackOverflowError e) {
             // No request was decoded that could get an error.
@@ -280,24 +263,6 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
     }
 
-    /** Derives the principal of a client without SASL from its certificate, which is known with the first bytes. */
-    private void identify() {
-        received = Received.FIRST_BYTES;
-        if (authentication == null) {
-            Principal principal = host.certificates().of(client.listenerName(), connection.peerName());
-            if (principal == null) {
-                host.authenticationFailed(this, "", "TLS",
-                        "no rule of ssl.principal.mapping.rules matches '" + connection.peerName() + "'");
-                close(CloseReason.PROTOCOL_ERROR);
-            } else {
-                client = new ClientInfo(principal, client.address(), client.listenerName());
-                if (host.certificates().hasTls(client.listenerName())) {
-                    metrics.authentications().succeeded();
-                }
-            }
-        }
-    }
-
     @Override
     public void onWritable() {
         if (sending == Sending.AWAITING_CLIENT) {
@@ -308,15 +273,14 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void onRejected(String reason) {
-        tlsFailure = reason;
+        identity.onTlsRejected(reason);
     }
 
     @Override
     public void onClosed(CloseReason why) {
         if (!closed()) {
             if (why == CloseReason.TLS_FAILED) {
-                metrics.authentications().failed(false);
-                host.authenticationFailed(this, "", "TLS", tlsFailure);
+                identity.onTlsFailed();
             }
             ended();
         }
@@ -481,7 +445,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         // A connection with queued.max.requests requests in flight is not read.
         boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT
                 || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
-                || muted != null || authentication != null && authentication.hasFailed()
+                || muted != null || identity.holdsReads()
                 || !inFlight.isEmpty() && !account.hasSpace(0);
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
@@ -498,9 +462,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (muted != null) {
             muted.stop();
         }
-        if (authentication != null) {
-            authentication.close();
-        }
+        identity.close();
         frames.close();
         account.close();
         host.forget(this, wasAdmitted);
@@ -516,11 +478,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Lets the memory budget identify the connection's user, check its progress and evict it. */
     private final class Owner implements MemoryAccount.Owner {
-        /** Clients without an identity are one user, so that they cannot outweigh others with many addresses. */
         @Override
         public String user() {
-            return received == Received.NOTHING || client.principal() == null ? "unauthenticated clients"
-                    : client.user();
+            return identity.budgetUser();
         }
 
         @Override
@@ -550,10 +510,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 authentication.onBareMessage(new BufferSlice(buffer, offset, lengthBytes));
                 return !closed();
             }
-            if (received == Received.FIRST_BYTES && authentication == null) {
-                received = Received.FIRST_REQUEST;
-                host.introduced(ClientConnection.this);
-            }
+            identity.onRequest();
             return serve(buffer, offset, lengthBytes);
         }
 

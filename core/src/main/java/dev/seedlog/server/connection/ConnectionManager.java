@@ -8,10 +8,12 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ListenerShare;
+import dev.seedlog.env.PluginClient;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.AccessEvent;
+import dev.seedlog.env.plugin.PrincipalPlugin;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.memory.MemoryBudget;
@@ -25,7 +27,7 @@ import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.AuditEvent;
 import dev.seedlog.server.security.AuditLog;
-import dev.seedlog.server.security.CertificatePrincipals;
+import dev.seedlog.server.security.ListenerPrincipals;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.frame.FrameBuffers;
@@ -33,7 +35,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +73,8 @@ public final class ConnectionManager {
     private final Set<ClientConnection> aboveLimit = new LinkedHashSet<>();
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
-    private final CertificatePrincipals certificates;
+    private final ListenerPrincipals principals;
+    private final Map<String, PluginClient<PrincipalPlugin>> principalBuilders = new TreeMap<>();
     private final ResponseSender sender;
     private final RetainedFrames retainedFrames;
     private final RequestMetrics requests;
@@ -89,19 +94,21 @@ public final class ConnectionManager {
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
         this(env, limits, new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, env.timers(), env.probes()), pipeline,
                 new ConnectionCounts(env.network(), limits, Integer.MAX_VALUE), SaslListeners.NONE,
-                CertificatePrincipals.NONE);
+                ListenerPrincipals.NONE);
     }
 
     /**
      * @param budget the memory of the connections
      * @param sasl the listeners whose clients authenticate with SASL
-     * @param certificates the principals of other clients
+     * @param principals how each listener derives principals
      */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, MemoryBudget budget, RequestPipeline pipeline,
-            ConnectionAdmission admission, SaslListeners sasl, CertificatePrincipals certificates) {
+            ConnectionAdmission admission, SaslListeners sasl, ListenerPrincipals principals) {
         this.admission = admission;
         this.sasl = sasl;
-        this.certificates = certificates;
+        this.principals = principals;
+        principals.builders().forEach((listener, builder) -> principalBuilders.put(listener,
+                new PluginClient<>(env, builder, PrincipalPlugin.class)));
         this.env = env;
         this.audit = new AuditLog(env.clock(), env.timers());
         this.sender = new ResponseSender(Dialect.of(env), env.shards());
@@ -248,8 +255,12 @@ public final class ConnectionManager {
         return sasl;
     }
 
-    CertificatePrincipals certificates() {
-        return certificates;
+    ListenerPrincipals principals() {
+        return principals;
+    }
+
+    @Nullable PluginClient<PrincipalPlugin> principalBuilder(String listenerName) {
+        return principalBuilders.get(listenerName);
     }
 
     /** Reports the requests of the clients. */

@@ -8,6 +8,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.plugin.PrincipalPlugin;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.SaslAuthenticator;
@@ -20,7 +21,7 @@ import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
-import dev.seedlog.wire.sasl.SaslException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     private static final int MESSAGE_COPIES = 12;
 
     private final ClientConnection connection;
+    private final ConnectionIdentity identity;
     private final ConnectionManager host;
     private final SaslListener listener;
     private AuthenticationState state = AuthenticationState.HANDSHAKE;
@@ -56,8 +58,10 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     private long limitMs;
     private @Nullable Timer delay;
 
-    SaslServerAuthenticator(ClientConnection connection, ConnectionManager host, SaslListener listener) {
+    SaslServerAuthenticator(ClientConnection connection, ConnectionIdentity identity, ConnectionManager host,
+            SaslListener listener) {
         this.connection = connection;
+        this.identity = identity;
         this.host = host;
         this.listener = listener;
     }
@@ -70,6 +74,11 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     /** Whether authentication has failed, so that no more requests are read. */
     boolean hasFailed() {
         return state == AuthenticationState.FAILED;
+    }
+
+    /** Whether the connection must not be read, because a plugin is working or authentication has failed. */
+    boolean holdsReads() {
+        return state == AuthenticationState.EVALUATING || hasFailed();
     }
 
     /** Whether the client has authenticated, and neither its session nor its delegation token has ended. */
@@ -98,6 +107,9 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
         String failure = exchange == null ? null : exchange.pendingFailure();
         if (failure != null) {
             audit(failure);
+        }
+        if (exchange != null) {
+            exchange.close();
         }
         if (delay != null) {
             delay.stop();
@@ -131,7 +143,7 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
             hasReauthenticated = again;
             mechanism = chosen;
             limitMs = listener.config().reauthenticationMs(chosen);
-            exchange = listener.start(chosen);
+            exchange = listener.start(chosen, identity.serverHost(), identity.hasPrincipalBuilder());
             exchangedBytes = 0;
             state = context.version() == 0 ? AuthenticationState.BARE_MESSAGES : AuthenticationState.MESSAGES;
             context.respond(response.build());
@@ -146,19 +158,16 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
             return;
         }
         canReauthenticate = context.version() > 0;
-        try {
-            byte[] response = respondTo(request.authBytes());
-            context.respond(SaslAuthenticateResponse.builder().authBytes(BufferSlice.of(response))
-                    .sessionLifetimeMs(sessionNanos == NEVER || state != AuthenticationState.AUTHENTICATED ? 0
-                            : Nanos.toMillis(sessionNanos))
-                    .build());
-        } catch (SaslException e) {
-            fail(String.valueOf(e.getMessage()), () -> context.respond(SaslAuthenticateResponse.builder()
-                    .errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
-                    .errorMessage("Authentication failed with SASL mechanism " + mechanism.mechanismName()
-                            + ": invalid credentials")
-                    .build()));
-        }
+        evaluate(request.authBytes(),
+                response -> context.respond(SaslAuthenticateResponse.builder().authBytes(BufferSlice.of(response))
+                        .sessionLifetimeMs(sessionNanos == NEVER || state != AuthenticationState.AUTHENTICATED ? 0
+                                : Nanos.toMillis(sessionNanos))
+                        .build()),
+                () -> context.respond(SaslAuthenticateResponse.builder()
+                        .errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
+                        .errorMessage("Authentication failed with SASL mechanism " + mechanism.mechanismName()
+                                + ": invalid credentials")
+                        .build()));
     }
 
     @Override
@@ -173,39 +182,30 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
 
     /** Handles a message without a request header. The response has none either; after a failure there is none. */
     void onBareMessage(BufferSlice message) {
-        try {
-            connection.sendBare(respondTo(message));
-        } catch (SaslException e) {
-            fail(String.valueOf(e.getMessage()), () -> {});
-        }
+        evaluate(message, connection::sendBare, () -> {});
     }
 
-    private byte[] respondTo(BufferSlice message) throws SaslException {
+    private void evaluate(BufferSlice message, Consumer<byte[]> respond, Runnable respondWithError) {
         // Check the size here, because during re-authentication frames are limited only by the maximum request size.
         if (message.lengthBytes() > listener.config().largestMessageBytes()) {
-            throw new SaslException("a message is larger than sasl.server.max.receive.size");
+            fail("a message is larger than sasl.server.max.receive.size", respondWithError);
+            return;
         }
         exchangedBytes += message.lengthBytes();
-        byte[] response = requireExchange().respondTo(message.toByteArray());
-        if (requireExchange().user() != null) {
-            String tokenId = requireExchange().delegationTokenId();
-            authenticated(new Principal(Principal.ANONYMOUS.type(), requireExchange().user(), tokenId != null),
-                    tokenId);
-        }
-        return response;
+        Evaluation evaluation = new Evaluation(state, respond, respondWithError);
+        state = AuthenticationState.EVALUATING;
+        requireExchange().evaluate(message.toByteArray(), evaluation);
+        connection.pauseOrResume();
     }
 
-    private void authenticated(Principal user, @Nullable String tokenId) throws SaslException {
-        if (principal != null && !principal.isSameUser(user)) {
-            throw new SaslException("the client re-authenticated as another user");
-        }
+    private void authenticated(Principal user, @Nullable String tokenId) {
         count();
         principal = user;
         authenticatedNanos = host.nanoTime();
         sessionNanos = lifetimeNanos();
         exchange = null;
         state = AuthenticationState.AUTHENTICATED;
-        connection.authenticated(user, tokenId);
+        identity.authenticated(user, tokenId);
     }
 
     private void count() {
@@ -251,5 +251,59 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     /** The current SASL exchange. Only available during authentication. */
     private SaslExchange requireExchange() {
         return requireNonNull(exchange);
+    }
+
+    /** Takes one client message through the exchange and, if it was the last message, the principal builder. */
+    private final class Evaluation implements SaslExchange.Callback {
+        /** The state in which the client's next message is expected. */
+        private final AuthenticationState receiving;
+        private final Consumer<byte[]> respond;
+        private final Runnable respondWithError;
+
+        Evaluation(AuthenticationState receiving, Consumer<byte[]> respond, Runnable respondWithError) {
+            this.receiving = receiving;
+            this.respond = respond;
+            this.respondWithError = respondWithError;
+        }
+
+        @Override
+        public void onResponse(byte[] response) {
+            String user = requireExchange().user();
+            if (user == null) {
+                state = receiving;
+                send(response);
+            } else if (identity.hasPrincipalBuilder()) {
+                identity.buildPrincipal(new PrincipalPlugin.SaslResult(mechanism.mechanismName(), user,
+                        requireExchange().pluginSession()), built -> complete(built, response), this::onFailure);
+            } else {
+                complete(new Principal(Principal.ANONYMOUS.type(), user), response);
+            }
+        }
+
+        private void complete(Principal user, byte[] response) {
+            if (principal != null && !principal.isSameUser(user)) {
+                onRejected("the client re-authenticated as another user");
+                return;
+            }
+            String tokenId = requireExchange().delegationTokenId();
+            authenticated(new Principal(user.type(), user.name(), tokenId != null), tokenId);
+            send(response);
+        }
+
+        private void send(byte[] response) {
+            respond.accept(response);
+            connection.pauseOrResume();
+        }
+
+        @Override
+        public void onRejected(String reason) {
+            fail(reason, respondWithError);
+        }
+
+        /** Kafka's clients treat an authentication error as fatal, but retry after a lost connection. */
+        @Override
+        public void onUnavailable(String reason) {
+            fail(reason, () -> {});
+        }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** SASL/PLAIN authentication, in which the client sends its user name and password in one message (RFC 4616). */
-final class PlainExchange implements SaslExchange {
+final class PlainExchange implements BuiltInExchange {
 
     private static final int FIELDS = 3;
 

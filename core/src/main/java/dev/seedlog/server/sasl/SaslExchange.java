@@ -1,6 +1,7 @@
 package dev.seedlog.server.sasl;
 
-import dev.seedlog.wire.sasl.SaslException;
+import dev.seedlog.env.plugin.PluginException;
+import dev.seedlog.env.plugin.SaslPlugin;
 import org.jspecify.annotations.Nullable;
 
 /** The server side of one SASL authentication attempt, using a single mechanism. */
@@ -9,13 +10,42 @@ public interface SaslExchange {
     /** The expiration of an identity that does not expire. */
     long NEVER = Long.MAX_VALUE;
 
+    /** Receives the outcome of one message. Exactly one method is called, unless the exchange is closed first. */
+    interface Callback {
+        /** The response for the client, which may be empty. Authentication is complete if there is now a user. */
+        void onResponse(byte[] response);
+
+        /** Authentication has failed. The reason contains no secrets. */
+        void onRejected(String reason);
+
+        /** The credentials could not be checked, and the client may try again. */
+        void onUnavailable(String reason);
+
+        /** Reports the failure of a plugin call. */
+        default void onFailure(PluginException failure) {
+            if (failure.isRetriable()) {
+                onUnavailable(String.valueOf(failure.getMessage()));
+            } else {
+                onRejected(String.valueOf(failure.getMessage()));
+            }
+        }
+    }
+
     /**
-     * Handles the client's next message.
-     *
-     * @return the response, perhaps empty
-     * @throws SaslException if authentication has failed
+     * Handles the client's next message. The callback runs either before this method returns or in a later event loop
+     * iteration, and no other message may be passed until then.
      */
-    byte[] respondTo(byte[] message) throws SaslException;
+    void evaluate(byte[] message, Callback callback);
+
+    /** Abandons the message that is being evaluated. */
+    default void close() {
+        // Only plugins have work to cancel.
+    }
+
+    /** The plugin's view of this exchange, for a principal builder; null if core runs the mechanism. */
+    default SaslPlugin.@Nullable Session pluginSession() {
+        return null;
+    }
 
     /** The authenticated user's name, or null until authentication succeeds. */
     @Nullable String user();

@@ -3,12 +3,17 @@ package dev.seedlog.server.sasl;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.SaslConfig;
+import dev.seedlog.env.PluginClient;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.plugin.SaslPlugin;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.ScramHash;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +23,7 @@ public final class SaslListener {
     private final ShardEnv env;
     private final ScramCredentials credentials;
     private final RandomSource random;
+    private final Map<SaslMechanism, PluginClient<SaslPlugin>> plugins = new EnumMap<>(SaslMechanism.class);
     private SaslConfig config;
     private @Nullable TokenVerifier tokens;
 
@@ -26,7 +32,12 @@ public final class SaslListener {
         this.config = config;
         this.credentials = credentials;
         this.random = random;
-        this.tokens = config.tokens() == null ? null : new TokenVerifier(env, config.tokens());
+        this.tokens = verifierOf(config);
+    }
+
+    private @Nullable TokenVerifier verifierOf(SaslConfig of) {
+        return of.tokens() == null || of.plugins().containsKey(SaslMechanism.OAUTHBEARER) ? null
+                : new TokenVerifier(env, of.tokens());
     }
 
     /** Applies a new configuration to all future authentications, including on existing connections. */
@@ -35,7 +46,7 @@ public final class SaslListener {
             if (tokens != null) {
                 tokens.close();
             }
-            tokens = next.tokens() == null ? null : new TokenVerifier(env, next.tokens());
+            tokens = verifierOf(next);
         }
         config = next;
     }
@@ -52,7 +63,7 @@ public final class SaslListener {
 
     /** Whether clients can use a mechanism yet. Tokens cannot be verified before the keys were read. */
     public boolean isReady(SaslMechanism mechanism) {
-        return mechanism != SaslMechanism.OAUTHBEARER || requireNonNull(tokens).isReady();
+        return mechanism != SaslMechanism.OAUTHBEARER || tokens == null || tokens.isReady();
     }
 
     /** Whether a delegation token was neither revoked nor has expired. */
@@ -60,13 +71,26 @@ public final class SaslListener {
         return credentials.validToken(tokenId) != null;
     }
 
-    /** Starts an authentication exchange with one of the listener's mechanisms. */
-    public SaslExchange start(SaslMechanism mechanism) {
+    /**
+     * Starts an authentication exchange with one of the listener's mechanisms.
+     *
+     * @param serverHost the local address of the connection
+     * @param hasPrincipalBuilder whether a custom principal builder replaces the Kerberos name mapping rules
+     */
+    public SaslExchange start(SaslMechanism mechanism, String serverHost, boolean hasPrincipalBuilder) {
+        PluginConfig plugin = config.plugins().get(mechanism);
+        if (plugin != null) {
+            return new PluginExchange(
+                    plugins.computeIfAbsent(mechanism, unused -> new PluginClient<>(env, plugin, SaslPlugin.class)),
+                    serverHost,
+                    mechanism == SaslMechanism.GSSAPI && !hasPrincipalBuilder ? config.kerberosNames() : null);
+        }
         return switch (mechanism) {
             case PLAIN -> new PlainExchange(config.users());
             case SCRAM_SHA_256 -> new ScramExchange(ScramHash.SHA_256, credentials, SaslCredentials.nonce(random));
             case SCRAM_SHA_512 -> new ScramExchange(ScramHash.SHA_512, credentials, SaslCredentials.nonce(random));
             case OAUTHBEARER -> new TokenExchange(requireNonNull(tokens));
+            case GSSAPI -> throw new IllegalStateException("Kerberos always runs as a plugin");
         };
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * token's HMAC (KIP-48). Unknown users also receive a salt and fail only at the last step, so a client cannot discover
  * which users exist.
  */
-final class ScramExchange implements SaslExchange {
+final class ScramExchange implements BuiltInExchange {
 
     private final ScramHash hash;
     private final ScramCredentials credentials;

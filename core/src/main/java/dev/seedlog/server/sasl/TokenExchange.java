@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * invalid, the server returns an error, the client acknowledges it with an empty message, and authentication then
  * fails.
  */
-final class TokenExchange implements SaslExchange {
+final class TokenExchange implements BuiltInExchange {
 
     private static final String SEPARATOR = "\u0001";
     private static final String TOKEN = "auth=";

@@ -106,6 +106,8 @@ public final class FrameAssembler {
             }
         } else if (waiting != null) {
             waiting = joined(waiting, buffer, offset, length);
+        } else if (held) {
+            keep(buffer, offset, length);
         } else {
             split(buffer, offset, offset + length);
         }

@@ -5,6 +5,27 @@ import org.jspecify.annotations.Nullable;
 /** The client side of a single SASL authentication exchange. Each mechanism has an implementation. */
 public interface SaslClient {
 
+    /** The {@link #pauseNanos()} of a client that notifies its {@link Progress} instead of being polled. */
+    long UNTIL_NOTIFIED = -1;
+
+    /** Receives the outcome of a step that runs on another thread. */
+    interface Progress {
+        /** The next call of {@link SaslClient#compute()} will return true. */
+        void onReady();
+
+        void onFailed(String reason);
+    }
+
+    /** Called before the first step, with the host name of the server. */
+    default void attach(String serverHost, Progress progress) {
+        // Only plugins need the host, or run on other threads.
+    }
+
+    /** Abandons the exchange. */
+    default void close() {
+        // Only plugins have work to cancel.
+    }
+
     /**
      * Handles a message of the server.
      *

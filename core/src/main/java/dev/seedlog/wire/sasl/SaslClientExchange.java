@@ -35,9 +35,14 @@ final class SaslClientExchange {
     private boolean mechanismAccepted;
     private int sent;
 
-    SaslClientExchange(SaslCredentials credentials) {
+    SaslClientExchange(SaslCredentials credentials, String serverHost, SaslClient.Progress progress) {
         this.credentials = credentials;
         this.client = credentials.start();
+        client.attach(serverHost, progress);
+    }
+
+    void close() {
+        client.close();
     }
 
     /** Computes for about a millisecond; returns true if the next request is ready. */

@@ -43,10 +43,11 @@ final class SaslConnection implements Connection {
             Consumer<String> failures) {
         this.owner = owner;
         this.failures = failures;
-        this.requests = new SaslClientExchange(credentials);
+        Handler handler = new Handler();
+        this.requests = new SaslClientExchange(credentials, to.host(), handler);
         this.timeout = env.timers().create("login", () -> fail("no response", CloseReason.IDLE));
         this.computation = env.timers().create("salted password", this::advance);
-        this.connection = env.network().connect(to, new Handler());
+        this.connection = env.network().connect(to, handler);
     }
 
     @Override
@@ -108,6 +109,7 @@ final class SaslConnection implements Connection {
         closed = true;
         timeout.stop();
         computation.stop();
+        requests.close();
         waiting.clear();
     }
 
@@ -120,7 +122,12 @@ final class SaslConnection implements Connection {
     /** Sends the next authentication message once it has been computed. */
     private void advance() {
         if (!requests.compute()) {
-            computation.startIn(requests.pauseNanos());
+            if (requests.pauseNanos() == SaslClient.UNTIL_NOTIFIED) {
+                // Plugin calls have their own timeout, whose error names the cause.
+                timeout.stop();
+            } else {
+                computation.startIn(requests.pauseNanos());
+            }
             return;
         }
         byte[] next = requests.next();
@@ -153,12 +160,23 @@ final class SaslConnection implements Connection {
         }
     }
 
-    /** The callbacks of the connection. */
-    private final class Handler implements ConnectionHandler {
+    /** The callbacks of the connection and the SASL client. */
+    private final class Handler implements ConnectionHandler, SaslClient.Progress {
         @Override
-        public void onConnected() {
+        public void onReady() {
             timeout.startIn(AUTHENTICATION_TIMEOUT_NANOS);
             advance();
+        }
+
+        @Override
+        public void onFailed(String reason) {
+            owner.onRejected(reason);
+            fail(reason, CloseReason.AUTHENTICATION_FAILED);
+        }
+
+        @Override
+        public void onConnected() {
+            onReady();
         }
 
         @Override
@@ -172,8 +190,7 @@ final class SaslConnection implements Connection {
                     advance();
                 }
             } catch (SaslException e) {
-                owner.onRejected(String.valueOf(e.getMessage()));
-                fail(String.valueOf(e.getMessage()), CloseReason.AUTHENTICATION_FAILED);
+                onFailed(String.valueOf(e.getMessage()));
             }
         }
 

@@ -5,14 +5,16 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.security.SaslClientConfig;
 import dev.seedlog.base.config.security.TokenEndpoint;
+import dev.seedlog.env.PluginClient;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.plugin.SaslPlugin;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The credentials that this node uses to authenticate to other nodes: a user name and password, or a token. An instance
- * belongs to one shard.
+ * The credentials that this node uses to authenticate to other nodes: a user name and password, a token, or a plugin.
+ * An instance belongs to one shard.
  */
 public final class SaslCredentials {
 
@@ -33,7 +35,8 @@ public final class SaslCredentials {
             case PLAIN -> () -> new PlainClient(username, password);
             case SCRAM_SHA_256 -> () -> new ScramClient(ScramHash.SHA_256, username, salted, nonce(random));
             case SCRAM_SHA_512 -> () -> new ScramClient(ScramHash.SHA_512, username, salted, nonce(random));
-            case OAUTHBEARER -> throw new IllegalArgumentException(mechanism.mechanismName() + " has no passwords");
+            case OAUTHBEARER, GSSAPI ->
+                    throw new IllegalArgumentException(mechanism.mechanismName() + " has no passwords");
         };
     }
 
@@ -45,8 +48,18 @@ public final class SaslCredentials {
         this.authentications = () -> new TokenClient(current);
     }
 
+    private SaslCredentials(SaslMechanism mechanism, PluginClient<SaslPlugin> plugin) {
+        this.token = null;
+        this.mechanism = mechanism;
+        this.authentications = () -> new PluginSaslClient(plugin);
+    }
+
     /** Creates the credentials from their configuration. */
     public static SaslCredentials of(ShardEnv env, SaslClientConfig authentication) {
+        if (authentication.plugin() != null) {
+            return new SaslCredentials(authentication.mechanism(),
+                    new PluginClient<>(env, authentication.plugin(), SaslPlugin.class));
+        }
         return authentication.tokens() != null ? new SaslCredentials(env, authentication.tokens())
                 : new SaslCredentials(authentication.mechanism(), requireNonNull(authentication.username()),
                         requireNonNull(authentication.password()), env.random().fork("login"));

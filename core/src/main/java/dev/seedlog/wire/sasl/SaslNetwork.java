@@ -41,8 +41,12 @@ public final class SaslNetwork extends ForwardingNetwork {
      * The environment of a client, whose connections use TLS and authenticate as configured.
      *
      * @throws dev.seedlog.env.NetworkException if the keys or certificates cannot be loaded
+     * @throws dev.seedlog.base.config.ConfigException if the Kerberos configuration is invalid
      */
     public static ShardEnv ofClient(ShardEnv plain, ClientSecurity security) {
+        if (security.authentication() != null && security.authentication().plugin() != null) {
+            plain.network().plugins().load(security.authentication().plugin());
+        }
         if (security.tls() == null) {
             return of(plain, security.authentication());
         }

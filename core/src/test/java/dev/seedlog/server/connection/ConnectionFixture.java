@@ -24,7 +24,7 @@ import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
-import dev.seedlog.server.security.CertificatePrincipals;
+import dev.seedlog.server.security.ListenerPrincipals;
 import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
@@ -90,7 +90,7 @@ public final class ConnectionFixture {
         RequestPipeline pipeline = new RequestPipeline(apis, UnexpectedFailures.passedTo(failures::add));
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), network, null, null, Faults.NONE, Probes.NONE);
         host = new ConnectionManager(env, limits, budget, pipeline,
-                new ConnectionCounts(network, limits, Integer.MAX_VALUE), sasl.apply(env), CertificatePrincipals.NONE);
+                new ConnectionCounts(network, limits, Integer.MAX_VALUE), sasl.apply(env), ListenerPrincipals.NONE);
         host.listen("PLAINTEXT", new HostPort("here", 9_092), false);
     }
 

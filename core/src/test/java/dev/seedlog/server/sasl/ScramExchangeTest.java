@@ -170,7 +170,7 @@ class ScramExchangeTest {
         for (int i = 0; i < MUTATIONS; i++) {
             ScramExchange scram = exchange(ScramHash.SHA_256);
             PlainExchange plain = new PlainExchange(Map.of("alice", "secret"));
-            for (SaslExchange exchange : List.of(scram, plain)) {
+            for (BuiltInExchange exchange : List.of(scram, plain)) {
                 try {
                     exchange.respondTo(mutated(firsts.get(i % 2)));
                     exchange.respondTo(mutated(lasts.get(i / 2 % 2)));

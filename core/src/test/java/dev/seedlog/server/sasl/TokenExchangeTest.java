@@ -153,7 +153,7 @@ class TokenExchangeTest {
         documents.respond(keys(key));
         JwtClaims claims = claims();
         claims.setClaim("email", "alice@example.org");
-        SaslExchange exchange = listener.start(SaslMechanism.OAUTHBEARER);
+        BuiltInExchange exchange = (BuiltInExchange) listener.start(SaslMechanism.OAUTHBEARER, "broker", false);
         exchange.respondTo(message(sign(claims, key)));
         assertEquals("alice@example.org", exchange.user());
 

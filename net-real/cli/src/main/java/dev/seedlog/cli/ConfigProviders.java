@@ -3,6 +3,8 @@ package dev.seedlog.cli;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.PropertiesParser;
+import dev.seedlog.real.plugin.PluginModule;
+import dev.seedlog.real.plugin.PluginSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Resolves secret references in configuration values, such as {@code ${file:/run/secrets/tls.properties:password}},
  * using the providers listed in {@code config.providers} (KIP-297). Kafka's three built-in providers are available
- * under their Kafka class names.
+ * under their Kafka class names. Any other class is loaded as a plugin.
  */
 public final class ConfigProviders {
 
@@ -29,11 +34,14 @@ public final class ConfigProviders {
 
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final List<String> providers = new ArrayList<>();
+    private final Map<String, ConfigEntry> effective = new LinkedHashMap<>();
+    private final Map<String, Provider> created = new LinkedHashMap<>();
     private final Map<String, String> environment;
 
     private ConfigProviders(List<ConfigEntry> entries, Map<String, String> environment) {
         this.environment = environment;
         for (ConfigEntry entry : entries) {
+            effective.put(entry.name(), entry);
             if (entry.name().startsWith(PROVIDERS)) {
                 settings.put(entry.name(), entry.value().strip());
             }
@@ -56,10 +64,8 @@ public final class ConfigProviders {
         if (all.providers.isEmpty()) {
             return entries;
         }
-        Map<String, ConfigEntry> effective = new LinkedHashMap<>();
-        entries.forEach(entry -> effective.put(entry.name(), entry));
         List<ConfigEntry> resolved = new ArrayList<>();
-        for (ConfigEntry entry : effective.values()) {
+        for (ConfigEntry entry : all.effective.values()) {
             if (!entry.name().startsWith(PROVIDERS + ".")) {
                 resolved.add(new ConfigEntry(entry.name(), all.resolve(entry), entry.source()));
             }
@@ -70,14 +76,39 @@ public final class ConfigProviders {
     private Provider providerOf(String name) {
         String key = PROVIDERS + "." + name + ".class";
         String className = settings.getOrDefault(key, "");
-        return switch (className.substring(className.lastIndexOf('.') + 1)) {
+        return switch (className.replace("org.apache.kafka.common.config.provider.", "")) {
             case "FileConfigProvider" -> (path, value) -> fromFile(name, path, value);
             case "DirectoryConfigProvider" -> (path, value) -> read(name, pathOf(path).resolve(value));
             case "EnvVarConfigProvider" -> (path, value) -> fromEnvironment(name, value);
-            default -> throw new ConfigException("Invalid value '" + className + "' for configuration " + key
-                    + ": it must be FileConfigProvider, DirectoryConfigProvider or EnvVarConfigProvider of"
+            case "" -> throw new ConfigException("Missing required configuration " + key + ": set it to a plugin class,"
+                    + " or to FileConfigProvider, DirectoryConfigProvider or EnvVarConfigProvider of"
                     + " org.apache.kafka.common.config.provider");
+            default -> fromPlugin(name, className);
         };
+    }
+
+    /** Reads all keys of a path in one call, because a provider may generate a user name and password together. */
+    private Provider fromPlugin(String name, String className) {
+        Map<String, Set<String>> keysByPath = new LinkedHashMap<>();
+        effective.values().stream().filter(entry -> !entry.name().startsWith(PROVIDERS + "."))
+                .flatMap(entry -> REFERENCE.matcher(entry.value()).results())
+                .filter(reference -> reference.group(1).equals(name))
+                .forEach(reference -> keysByPath
+                        .computeIfAbsent(Objects.requireNonNullElse(reference.group(2), ""), path -> new TreeSet<>())
+                        .add(reference.group(3)));
+        String prefix = PROVIDERS + "." + name + PARAMETER;
+        Map<String, String> parameters = new LinkedHashMap<>();
+        settings.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                parameters.put(key.substring(prefix.length()), value);
+            }
+        });
+        PluginSecrets secrets = new PluginSecrets();
+        parameters.forEach(secrets::add);
+        Map<String, Map<String, String>> values =
+                PluginModule.start("config provider '" + name + "' (" + className + ")",
+                        secrets, adapter -> adapter.readConfigs(className, parameters, keysByPath));
+        return (path, key) -> found(values.getOrDefault(path, Map.of()).get(key), "the provider has no such value");
     }
 
     private String resolve(ConfigEntry entry) {
@@ -86,7 +117,7 @@ public final class ConfigProviders {
         while (reference.find()) {
             String value = reference.group();
             if (providers.contains(reference.group(1))) {
-                Provider provider = providerOf(reference.group(1));
+                Provider provider = created.computeIfAbsent(reference.group(1), this::providerOf);
                 try {
                     value = provider.get(reference.group(2) == null ? "" : reference.group(2), reference.group(3));
                 } catch (IOException e) {

@@ -6,6 +6,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.node.EnvironmentEntries;
 import dev.seedlog.base.config.node.StandaloneDefaults;
 import dev.seedlog.base.config.node.ZooKeeperSettings;
+import dev.seedlog.base.config.security.BuiltInClasses;
 import dev.seedlog.cli.image.ImageEnvironment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -66,12 +67,16 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         List<ConfigEntry> first = properties == null ? List.of() : readFile(properties);
         entries.addAll(0, first);
         ZooKeeperSettings.check(entries, environment);
+        boolean hasPlugin = entries.stream().anyMatch(BuiltInClasses::isPlugin);
+        if (hasPlugin) {
+            entries.addAll(first.size(), fromEnvironment.unknownEntries(environment));
+        }
         image.ifPresent(inside -> entries.addAll(inside.defaultsFor(entries, warnings::add)));
         if (properties == null) {
             entries.addAll(0, StandaloneDefaults.entriesFor(entries));
         }
         warnings.addAll(PropertiesFile.warnings(first));
-        if (!fromEnvironment.ignored().isEmpty()) {
+        if (!hasPlugin && !fromEnvironment.ignored().isEmpty()) {
             warnings.add("ignoring environment variables that match no configuration: "
                     + String.join(", ", fromEnvironment.ignored().stream().map(EnvironmentEntries::withHint).toList()));
         }

@@ -3,10 +3,13 @@ package dev.seedlog.cli;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.node.migration.MigrationCheck;
 import dev.seedlog.node.migration.MigrationFindings;
 import dev.seedlog.node.migration.MigrationFindings.Kind;
 import dev.seedlog.node.tool.ToolShard;
+import dev.seedlog.real.plugin.PluginHost;
+import dev.seedlog.real.plugin.SystemJaasFile;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordReader;
@@ -39,10 +42,25 @@ public final class NodeInspection {
         entries.values().removeIf(entry -> !findings.attempt(Kind.OBSTACLE, () -> Config.of(List.of(entry))));
         NodeConfig node = NodeConfig.withoutSasl(Config.of(List.copyOf(entries.values())),
                 check -> findings.attempt(Kind.OBSTACLE, check));
-        findings.attempt(Kind.OBSTACLE, () -> AllowedUrls.check(node.withSasl(new SystemJaasFile())));
+        findings.attempt(Kind.OBSTACLE, () -> {
+            NodeConfig secured = node.withSasl(new SystemJaasFile());
+            secured.plugins().forEach(plugin -> checkPlugin(plugin, findings));
+            AllowedUrls.check(secured);
+        });
         sources.warnings().forEach(text -> findings.add(Kind.CHANGE, text));
         node.warnings().forEach(text -> findings.add(Kind.CHANGE, text));
         return node;
+    }
+
+    private static void checkPlugin(PluginConfig plugin, MigrationFindings findings) {
+        if (!findings.attempt(Kind.OBSTACLE, () -> PluginHost.verify(plugin)) || !plugin.hasCustomClass()) {
+            return;
+        }
+        findings.add(Kind.NOT_CHECKED, "The behavior of the " + plugin + ": its classes were found, but not run");
+        if (plugin.kind() == PluginConfig.Kind.PRINCIPAL_BUILDER) {
+            findings.add(Kind.CHANGE, "Seedlog forwards principals in Kafka's default format. If your principal builder"
+                    + " serializes them differently, admin requests fail between Kafka nodes and Seedlog nodes");
+        }
     }
 
     /** The id of the node; null if its configuration cannot be read. */

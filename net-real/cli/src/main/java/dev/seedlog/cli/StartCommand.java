@@ -6,6 +6,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.logging.LogOutput;
+import dev.seedlog.real.plugin.SystemJaasFile;
 import java.io.PrintWriter;
 import java.util.Iterator;
 import java.util.List;

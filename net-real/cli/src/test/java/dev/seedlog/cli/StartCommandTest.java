@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.real.plugin.SystemJaasFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,7 @@
 package dev.seedlog.real.network;
 
 import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.plugin.PluginHost;
 import dev.seedlog.real.store.ObjectStores;
 import dev.seedlog.real.tls.TlsContexts;
 
@@ -12,6 +13,7 @@ public final class NetworkServices {
     private final SharedListeners listeners = new SharedListeners();
     private final TlsContexts tls;
     private final ObjectStores stores;
+    private final PluginHost plugins;
 
     /** The threads start with the first use. */
     public NetworkServices(String nodeName, FileAccess fileAccess) {
@@ -19,6 +21,11 @@ public final class NetworkServices {
         documents = new Documents(nodeName);
         tls = new TlsContexts(nodeName);
         stores = new ObjectStores(nodeName, fileAccess);
+        plugins = new PluginHost(nodeName);
+    }
+
+    PluginHost plugins() {
+        return plugins;
     }
 
     HostNames names() {
@@ -48,5 +55,6 @@ public final class NetworkServices {
         listeners.closeAll();
         tls.stop();
         stores.stop();
+        plugins.stop();
     }
 }

@@ -12,6 +12,7 @@ import dev.seedlog.env.Listener;
 import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.plugin.Plugins;
 import dev.seedlog.env.store.ObjectStore;
 import dev.seedlog.real.store.RealObjectStore;
 import dev.seedlog.real.tls.TlsContext;
@@ -119,6 +120,11 @@ public final class RealNetwork implements Network {
     @Override
     public ObjectStore objectStore(ObjectStoreConfig config) {
         return new RealObjectStore(sockets.services().stores(), config, sockets.inbox(), sockets.timers());
+    }
+
+    @Override
+    public Plugins plugins() {
+        return sockets.services().plugins().forShard(sockets.inbox());
     }
 
     @Override

@@ -52,6 +52,11 @@ final class TlsConnection extends RealConnection {
     }
 
     @Override
+    public @Nullable Object tlsSession() {
+        return tls == null ? null : tls.session();
+    }
+
+    @Override
     public @Nullable String peerName() {
         return tls == null ? null : tls.peerName();
     }

@@ -15,6 +15,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,11 @@ final class TlsSession implements SocketOutput {
     /** The memory of encrypted bytes that the socket did not take. */
     long bufferedBytes() {
         return unsent.memoryBytes();
+    }
+
+    /** The negotiated session; null during the handshake. */
+    @Nullable SSLSession session() {
+        return open ? requireEngine().getSession() : null;
     }
 
     /** The distinguished name of the peer's certificate. */

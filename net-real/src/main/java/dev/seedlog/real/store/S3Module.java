@@ -1,14 +1,11 @@
 package dev.seedlog.real.store;
 
 import dev.seedlog.env.store.StoreError;
+import dev.seedlog.real.base.JarFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +38,8 @@ final class S3Module {
     }
 
     private static URL[] jarsIn(Path folder) {
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
-            List<URL> urls = new ArrayList<>();
-            for (Path jar : jars) {
-                urls.add(jar.toUri().toURL());
-            }
-            return urls.toArray(new URL[0]);
+        try {
+            return JarFiles.in(folder).toArray(new URL[0]);
         } catch (IOException e) {
             throw new StoreException(StoreError.Kind.REJECTED, "the S3 client cannot be loaded: " + e);
         }

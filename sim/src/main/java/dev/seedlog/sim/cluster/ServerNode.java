@@ -175,6 +175,12 @@ public final class ServerNode {
             settings.putIfAbsent("inter.broker.listener.name", "PLAINTEXT");
             settings.put("listener.name.guests.max.connections", String.valueOf(IdleConnections.MAX_CONNECTIONS));
             settings.put("listener.name.guests.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
+            if (settings.containsKey("create.topic.policy.class.name")) {
+                // Runs with plugins also test Kerberos.
+                settings.merge("listener.name.guests.sasl.enabled.mechanisms", ",GSSAPI", String::concat);
+                settings.put("listener.name.guests.gssapi.sasl.jaas.config",
+                        "com.sun.security.auth.module.Krb5LoginModule required;");
+            }
             settings.put("listener.name.guests.plain.sasl.jaas.config",
                     "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + GuestUser.NAME + "="
                             + GuestUser.PASSWORD + " user_" + HostileUser.NAME + "=" + HostileUser.PASSWORD

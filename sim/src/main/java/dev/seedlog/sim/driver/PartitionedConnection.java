@@ -138,6 +138,11 @@ final class PartitionedConnection implements Connection, ConnectionHandler {
     }
 
     @Override
+    public @Nullable Object tlsSession() {
+        return socket.tlsSession();
+    }
+
+    @Override
     public @Nullable String peerName() {
         return socket.peerName();
     }

@@ -1,7 +1,9 @@
 package dev.seedlog.sim.plan;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.node.Topology;
+import dev.seedlog.simworld.plugin.SimulatedPlugins;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +31,14 @@ final class InterBrokerAuthentication {
     }
 
     private InterBrokerAuthentication() {
+    }
+
+    /** Changes the mechanism in {@link #SETTINGS} to simulated Kerberos. */
+    static void useKerberos(Map<String, String> settings) {
+        settings.put("sasl.mechanism.inter.broker.protocol", "GSSAPI");
+        settings.put("sasl.enabled.mechanisms", "GSSAPI");
+        settings.put("listener.name.nodes.gssapi.sasl.jaas.config",
+                SaslMechanism.GSSAPI.loginModule() + " required principal='node@" + SimulatedPlugins.REALM + "';");
     }
 
     static Topology.Listener listener(String host) {

@@ -14,6 +14,7 @@ import dev.seedlog.sim.workload.operator.DirectoryMover;
 import dev.seedlog.sim.workload.quota.QuotaProgram;
 import dev.seedlog.sim.workload.security.GuestProgram;
 import dev.seedlog.sim.workload.security.PasswordProgram;
+import dev.seedlog.sim.workload.security.PluginProgram;
 import dev.seedlog.sim.workload.streams.StreamsProgram;
 import dev.seedlog.sim.workload.stubborn.StubbornProgram;
 import java.util.Arrays;
@@ -41,7 +42,9 @@ public enum OptionalClient {
     /** Decommissions, adds and restarts brokers, with settings for the balancer and a spare broker. */
     BALANCER(BalancerProgram.NAME),
     /** Never revokes, joins again, syncs, or ends its transaction. */
-    STUBBORN(StubbornProgram.NAME);
+    STUBBORN(StubbornProgram.NAME),
+    /** Tries to bypass Kerberos and the policy plugins, with an authorizer and both policies. */
+    PLUGINS(PluginProgram.NAME);
 
     private final String id;
 
@@ -66,6 +69,7 @@ public enum OptionalClient {
             case TOPIC_USER -> new TopicUserProgram(workload, client);
             case GUEST -> new GuestProgram(workload, client);
             case PASSWORD -> new PasswordProgram(workload, client);
+            case PLUGINS -> new PluginProgram(workload, client);
             case HOSTILE -> new HostileProgram(workload, client);
             case QUOTA -> new QuotaProgram(workload, client);
             case DIRECTORY_MOVER -> new DirectoryMover(workload, client, plan.settings().logDirs());
@@ -80,6 +84,8 @@ public enum OptionalClient {
     private boolean isIn(Plan plan) {
         return switch (this) {
             case TOPIC_USER -> plan.topology().roles() != null;
+            case PLUGINS -> GUEST.isIn(plan) && plan.settings().node().containsKey(PluginProgram.TOPIC_POLICY)
+                    && plan.settings().node().containsKey(PluginProgram.CONFIG_POLICY);
             case HOSTILE -> GUEST.isIn(plan) && StateFlood.isConfigured(plan.settings().node());
             case GUEST, PASSWORD -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
             case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);

@@ -6,6 +6,7 @@ import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.security.PluginProgram;
 import dev.seedlog.sim.workload.stubborn.StubbornProgram;
 import dev.seedlog.simworld.engine.SimOptions;
 import java.util.EnumMap;
@@ -118,6 +119,7 @@ public final class PlanGenerator {
             node.put("super.users", "User:ANONYMOUS;User:node");
             generateMemory(root.fork("memory"), shards, node);
             StateFlood.configure(node);
+            PluginProgram.configure(root.fork("plugins"), node);
         }
         generateDeleteRetention(root.fork("delete retention"), plan, mix, node);
         RandomSource moves = root.fork("throttled moves");

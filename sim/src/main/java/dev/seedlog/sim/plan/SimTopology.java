@@ -112,6 +112,9 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         }
         if (random.fork("logins").nextInt(100) < AUTHENTICATIONS_PERCENT) {
             settings.putAll(InterBrokerAuthentication.SETTINGS);
+            if (random.fork("kerberos").nextInt(2) == 0) {
+                InterBrokerAuthentication.useKerberos(settings);
+            }
         }
         if (random.fork("shutdown").nextInt(100) < UNCONTROLLED_SHUTDOWN_PERCENT) {
             settings.put("controlled.shutdown.enable", "false");

@@ -195,6 +195,9 @@ enum CheckBug {
     /** About half of all authentication attempts with the correct password are rejected. */
     HALF_OF_PROOFS_REJECTED("authentication-rejected", VerdictOfSeed.NONE,
             Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedAuthenticationBugs.HalfOfProofsRejected.class)),
+    /** The controller ignores a policy's rejection. */
+    POLICY_IGNORED("plugin-bypassed", VerdictOfSeed.NONE,
+            Bug.in("controller.call.PolicyDecisions$Entry", "reject/1", PlantedBugs.Nothing.class)),
     /** A client gets a throttle time, but its connection is not muted. */
     THROTTLED_BUT_READ("quota-exceeded", VerdictOfSeed.NONE,
             Bug.in("server.connection.ClientConnection", "mute/1", PlantedBugs.Nothing.class)),

@@ -20,7 +20,8 @@ final class Project {
 
     /** Modules that keep the rules of the module in whose folder they are. */
     private static final List<String> NESTED =
-            List.of("core/wire", "net-real/cli", "net-real/s3", "sim/cli", "sim/jvm", "sim/testkit", "sim/apps");
+            List.of("core/wire", "net-real/cli", "net-real/s3", "net-real/plugins", "sim/cli", "sim/jvm", "sim/testkit",
+                    "sim/apps");
 
     private Project() {
     }

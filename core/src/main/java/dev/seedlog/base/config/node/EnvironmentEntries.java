@@ -74,11 +74,22 @@ public record EnvironmentEntries(List<ConfigEntry> entries, List<String> ignored
                 .map(meant -> " (did you mean " + prefix + meant + "?)").orElse("");
     }
 
+    /** The ignored variables as entries, for plugins that define their own settings. */
+    public List<ConfigEntry> unknownEntries(Map<String, String> environment) {
+        return ignored.stream().filter(variable -> keyName(variable).isEmpty()).map(variable -> new ConfigEntry(
+                settingName(variable), environment.getOrDefault(variable, ""), "environment variable " + variable))
+                .toList();
+    }
+
+    private static String settingName(String variable) {
+        String rest = variable.substring(variable.startsWith(LONG_PREFIX) ? LONG_PREFIX.length() : PREFIX.length());
+        return rest.toLowerCase(Locale.ROOT).replace("___", "-").replace("__", "\u0000").replace('_', '.')
+                .replace('\u0000', '_');
+    }
+
     /** The key of a variable, if there is one. */
     private static Optional<String> keyName(String variable) {
-        String rest = variable.substring(variable.startsWith(LONG_PREFIX) ? LONG_PREFIX.length() : PREFIX.length());
-        String name = rest.toLowerCase(Locale.ROOT).replace("___", "-").replace("__", "\u0000").replace('_', '.')
-                .replace('\u0000', '_');
+        String name = settingName(variable);
         if (name.startsWith(OF_PROVIDERS) || name.startsWith(TieredStoragePlugins.SETTINGS_PREFIX)) {
             return Optional.of(name);
         }

@@ -13,7 +13,9 @@ import dev.seedlog.base.config.ListenerParser;
 import dev.seedlog.base.config.SecurityProtocol;
 import dev.seedlog.base.config.SslConfigKeys;
 import dev.seedlog.base.config.TopicConfig;
+import dev.seedlog.base.config.security.BuiltInClasses;
 import dev.seedlog.base.config.security.JaasFile;
+import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.base.config.security.TokenConfig;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -128,7 +131,8 @@ public final class NodeConfig {
 
     /** The warnings for the operator, one per line. */
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(config.warnings());
+        List<String> warnings = new ArrayList<>(config.entries().stream().anyMatch(BuiltInClasses::isPlugin)
+                ? config.warnings("is only passed to plugins") : config.warnings());
         for (ConfigEntry entry : config.entries()) {
             ListenerKey.parse(entry.name()).filter(ListenerKey::hasEffect).flatMap(this::whyIgnored)
                     .ifPresent(why -> warnings.add(entry.name() + " (" + entry.source() + ") has no effect: " + why));
@@ -196,6 +200,19 @@ public final class NodeConfig {
      */
     public NodeSaslConfig sasl(Config current) {
         return new NodeSaslConfig(this, current, jaasFile);
+    }
+
+    /** The plugins that the node loads at startup, including Kerberos. */
+    public List<PluginConfig> plugins() {
+        List<@Nullable PluginConfig> all = new ArrayList<>(sasl().plugins());
+        for (ListenerConfig listener : listeners) {
+            all.add(PluginConfig.principalBuilder(config, listener.name()));
+        }
+        if (has(ProcessRole.CONTROLLER)) {
+            all.add(PluginConfig.policy(config, PluginConfig.Kind.CREATE_TOPIC_POLICY));
+            all.add(PluginConfig.policy(config, PluginConfig.Kind.ALTER_CONFIG_POLICY));
+        }
+        return all.stream().filter(Objects::nonNull).toList();
     }
 
     /** The names of the controller listeners. Brokers connect to controllers with the first. */
@@ -455,14 +472,14 @@ public final class NodeConfig {
         return Collections.unmodifiableSet(users);
     }
 
-    /** Accepts only the standard authorizer, since no class is loaded. Without it, the node would serve all clients. */
+    /** Accepts only the standard authorizer. If another class were ignored, the node would serve all clients. */
     private void checkAuthorizer() {
         String authorizer = config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME);
         if (authorizer.isEmpty()) {
             return;
         }
         if (!authorizer.equals(STANDARD_AUTHORIZER)) {
-            throw config.invalid(BrokerConfigKeys.AUTHORIZER_CLASS_NAME, "plugins are not loaded; use "
+            throw config.invalid(BrokerConfigKeys.AUTHORIZER_CLASS_NAME, "custom authorizers are not supported; use "
                     + STANDARD_AUTHORIZER);
         }
         superUsers();
@@ -491,12 +508,12 @@ public final class NodeConfig {
         }
     }
 
-    /** Accepts only the known class names of {@code replica.selector.class}, since no class is loaded. */
+    /** Accepts only the known class names of {@code replica.selector.class}. */
     private void checkSelector() {
         String selector = config.getString(BrokerConfigKeys.REPLICA_SELECTOR_CLASS);
         if (selector != null && !selector.equals(RACK_AWARE_SELECTOR)) {
             throw config.invalid(BrokerConfigKeys.REPLICA_SELECTOR_CLASS,
-                    "plugins are not loaded; use " + RACK_AWARE_SELECTOR + ", or remove the setting");
+                    "custom selectors are not supported; use " + RACK_AWARE_SELECTOR + ", or remove the setting");
         }
     }
 }

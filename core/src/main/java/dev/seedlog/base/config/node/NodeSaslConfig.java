@@ -8,11 +8,17 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.base.config.security.BuiltInClasses;
 import dev.seedlog.base.config.security.JaasFile;
+import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.SaslClientConfig;
 import dev.seedlog.base.config.security.SaslConfig;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +37,11 @@ public final class NodeSaslConfig {
     /**
      * Reads the configuration.
      *
-     * @param current the node's configuration, perhaps with dynamic changes
+     * @param dynamic the node's configuration, perhaps with dynamic changes
      * @throws ConfigException if clients or this node could not authenticate
      */
-    NodeSaslConfig(NodeConfig node, Config current, JaasFile file) {
+    NodeSaslConfig(NodeConfig node, Config dynamic, JaasFile file) {
+        Config current = withStaticClasses(node.config(), dynamic);
         for (ListenerConfig listener : node.listeners()) {
             if (listener.protocol().hasSasl()) {
                 listeners.put(listener.name(),
@@ -58,6 +65,12 @@ public final class NodeSaslConfig {
         }
     }
 
+    /** Dynamic settings can never replace a plugin, not even with one of Kafka's standard classes. */
+    private static Config withStaticClasses(Config fixed, Config dynamic) {
+        return fixed == dynamic ? fixed
+                : dynamic.with(fixed.entries().stream().filter(BuiltInClasses::isPlugin).toList());
+    }
+
     /** As in Kafka, controllers cannot authenticate to each other with SCRAM (KAFKA-15513). */
     private static SaslClientConfig controllerCredentials(NodeConfig node, JaasFile file) {
         String listener = node.controllerListenerNames().get(0);
@@ -66,8 +79,8 @@ public final class NodeSaslConfig {
         if (authentication.mechanism().isScram() && node.has(ProcessRole.CONTROLLER)
                 && Math.max(node.voters().size(), node.bootstrapControllers().size()) > 1) {
             throw node.config().forListener(listener).invalid(key, "SCRAM credentials are stored in the metadata log,"
-                    + " which controllers cannot commit until they have authenticated to each other; use PLAIN or"
-                    + " OAUTHBEARER");
+                    + " which controllers cannot commit until they have authenticated to each other; use GSSAPI,"
+                    + " PLAIN or OAUTHBEARER");
         }
         return authentication;
     }
@@ -90,7 +103,30 @@ public final class NodeSaslConfig {
     /** Whether this broker authenticates to other brokers with PLAIN credentials that its own listener would reject. */
     public boolean rejectsOwnAuthentication() {
         return brokerAuthentication != null && brokerAuthentication.mechanism() == SaslMechanism.PLAIN
+                && brokerAuthentication.plugin() == null
+                && !requireNonNull(ofBrokers).plugins().containsKey(SaslMechanism.PLAIN)
                 && !requireNonNull(brokerAuthentication.password())
                         .equals(requireNonNull(ofBrokers).users().get(brokerAuthentication.username()));
+    }
+
+    /** The plugins that run SASL mechanisms for incoming and outgoing connections. */
+    List<PluginConfig> plugins() {
+        List<PluginConfig> all = new ArrayList<>();
+        for (SaslConfig listener : listeners.values()) {
+            all.addAll(listener.plugins().values());
+        }
+        for (SaslClientConfig client : Arrays.asList(controllerAuthentication, brokerAuthentication)) {
+            if (client != null && client.plugin() != null) {
+                all.add(client.plugin());
+            }
+        }
+        return all;
+    }
+
+    /** The first plugin that would have to be loaded or reloaded to apply {@code changed}, if there is any. */
+    public Optional<PluginConfig> pluginToReloadFor(NodeSaslConfig changed) {
+        List<PluginConfig> loaded = plugins();
+        return changed.plugins().stream().filter(wanted -> loaded.stream().noneMatch(each -> each.satisfies(wanted)))
+                .findFirst();
     }
 }

@@ -37,7 +37,7 @@ final class TieredStoragePlugins {
                 .map(entry -> entry.name() + " (" + entry.source() + ")").toList();
         if (!named.isEmpty()) {
             boolean hasStore = config.getNonEmptyString(BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_URL) != null;
-            throw new ConfigException("Plugins are not loaded, and tiered storage is built in. Records that Kafka has"
+            throw new ConfigException("Storage plugins are not loaded; tiering is built in. Records that Kafka has"
                     + " tiered are not read. Remove " + String.join(", ", named)
                     + (hasStore ? "" : ", and set: " + String.join(" ", replacement(config))));
         }

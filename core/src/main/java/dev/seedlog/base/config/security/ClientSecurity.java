@@ -7,6 +7,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.JaasEntry;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.SecurityProtocol;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable SaslClientConfig
 
     private static final String PROTOCOL = "security.protocol";
     private static final String MECHANISM = "sasl.mechanism";
-    private static final String MECHANISMS = "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512";
+    private static final String MECHANISMS = "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or GSSAPI";
 
     /**
      * Reads {@code security.protocol} and the keys that start with {@code ssl.} and {@code sasl.}.
@@ -52,27 +53,59 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable SaslClientConfig
     }
 
     private static SaslClientConfig authentication(Map<String, ConfigEntry> entries) {
-        ConfigEntry name = required(entries, MECHANISM, MECHANISMS);
-        SaslMechanism mechanism = SaslMechanism.find(name.value().strip())
-                .filter(found -> found != SaslMechanism.OAUTHBEARER)
-                .orElseThrow(() -> invalid(name, "it must be " + MECHANISMS));
+        SaslMechanism mechanism = mechanism(entries);
+        if (mechanism == SaslMechanism.GSSAPI) {
+            return kerberos(entries);
+        }
         String example = mechanism.loginModule() + " required username=\"NAME\" password=\"PASSWORD\";";
         ConfigEntry text = required(entries, BrokerConfigKeys.SASL_JAAS_CONFIG.name(), example);
-        // The value contains a password, so no error repeats it.
-        String invalid = text.source() + ": Invalid value for configuration " + text.name() + ": ";
-        JaasEntry jaas;
-        try {
-            jaas = JaasEntry.parse(text.value());
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(invalid + e.getMessage());
-        }
+        JaasEntry jaas = parse(text);
         if (jaas.username() == null || jaas.password() == null) {
-            throw new ConfigException(invalid + "write " + example);
+            throw invalidJaas(text, "write " + example);
         }
         if (Boolean.parseBoolean(jaas.options().get("tokenauth"))) {
-            throw new ConfigException(invalid + "this client does not authenticate with delegation tokens");
+            throw invalidJaas(text, "this client does not authenticate with delegation tokens");
         }
-        return new SaslClientConfig(mechanism, jaas.username(), jaas.password(), null);
+        return new SaslClientConfig(mechanism, jaas.username(), jaas.password(), null, null);
+    }
+
+    /** Kafka's default, GSSAPI, is only assumed if other properties refer to Kerberos. */
+    private static SaslMechanism mechanism(Map<String, ConfigEntry> entries) {
+        if (!entries.containsKey(MECHANISM) && entries.values().stream().anyMatch(entry -> isKerberosSetting(entry)
+                || entry.value().contains(SaslMechanism.GSSAPI.loginModule()))) {
+            return SaslMechanism.GSSAPI;
+        }
+        ConfigEntry name = required(entries, MECHANISM, MECHANISMS);
+        return SaslMechanism.find(name.value().strip()).filter(found -> found != SaslMechanism.OAUTHBEARER)
+                .orElseThrow(() -> invalid(name, "it must be " + MECHANISMS));
+    }
+
+    private static boolean isKerberosSetting(ConfigEntry entry) {
+        return entry.name().startsWith("sasl.kerberos.");
+    }
+
+    /** Without {@code sasl.jaas.config}, the Kerberos client falls back to the JAAS file or the ticket cache. */
+    private static SaslClientConfig kerberos(Map<String, ConfigEntry> entries) {
+        ConfigEntry text = entries.get(BrokerConfigKeys.SASL_JAAS_CONFIG.name());
+        List<JaasEntry> modules = text == null ? List.of() : List.of(parse(text));
+        if (text != null && !modules.get(0).module().equals(SaslMechanism.GSSAPI.loginModule())) {
+            throw invalidJaas(text, "GSSAPI needs " + SaslMechanism.GSSAPI.loginModule());
+        }
+        return SaslClientConfig.of(new PluginConfig(PluginConfig.Kind.SASL_CLIENT, "", SaslMechanism.GSSAPI, modules,
+                Config.of(entries.values().stream().filter(ClientSecurity::isKerberosSetting).toList())));
+    }
+
+    private static JaasEntry parse(ConfigEntry text) {
+        try {
+            return JaasEntry.parse(text.value());
+        } catch (IllegalArgumentException e) {
+            throw invalidJaas(text, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The value contains a password, so the error does not repeat it. */
+    private static ConfigException invalidJaas(ConfigEntry text, String why) {
+        return new ConfigException(text.source() + ": Invalid value for configuration " + text.name() + ": " + why);
     }
 
     private static ConfigEntry required(Map<String, ConfigEntry> entries, String key, String example) {

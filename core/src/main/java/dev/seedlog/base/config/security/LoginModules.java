@@ -30,16 +30,14 @@ import java.util.Optional;
 record LoginModules(String source, List<JaasEntry> entries) {
 
     private static final String SERVER_SECTION = "KafkaServer";
-    /** This module has no effect without GSSAPI, which no listener can enable. */
-    private static final String KERBEROS_MODULE = "com.sun.security.auth.module.Krb5LoginModule";
 
     /** Rejects custom login modules, because they may be meant to restrict who can authenticate. */
     LoginModules {
         for (JaasEntry entry : entries) {
-            if (!entry.module().equals(KERBEROS_MODULE) && Arrays.stream(SaslMechanism.values())
+            if (Arrays.stream(SaslMechanism.values())
                     .noneMatch(mechanism -> mechanism.loginModule().equals(entry.module()))) {
-                throw new ConfigException("Unsupported login module " + entry.module() + " in " + source + ": plugins"
-                        + " are not loaded; use Kafka's PlainLoginModule, ScramLoginModule or OAuthBearerLoginModule");
+                throw new ConfigException("Unsupported login module " + entry.module() + " in " + source + ": use"
+                        + " Krb5LoginModule, or Kafka's PlainLoginModule, ScramLoginModule or OAuthBearerLoginModule");
             }
         }
     }
@@ -64,8 +62,7 @@ record LoginModules(String source, List<JaasEntry> entries) {
             }
         }
         LoginModules common = new LoginModules(BrokerConfigKeys.SASL_JAAS_CONFIG.name(), parse(own));
-        if (mechanism == SaslMechanism.PLAIN
-                && common.entries.stream().noneMatch(entry -> entry.module().equals(mechanism.loginModule()))) {
+        if (mechanism == SaslMechanism.PLAIN && common.entriesFor(mechanism).isEmpty()) {
             throw new ConfigException("Missing required configuration " + name + ": define the users of listener "
                     + listener + " as " + mechanism.loginModule() + " required user_NAME=\"PASSWORD\"; in that setting,"
                     + " or in the section " + SERVER_SECTION + " of the file that"
@@ -83,11 +80,15 @@ record LoginModules(String source, List<JaasEntry> entries) {
         }
     }
 
+    /** The modules that belong to a mechanism. */
+    List<JaasEntry> entriesFor(SaslMechanism mechanism) {
+        return entries.stream().filter(entry -> entry.module().equals(mechanism.loginModule())).toList();
+    }
+
     /** The options of all modules for a mechanism. The first value of an option has precedence. */
     JaasEntry merged(SaslMechanism mechanism) {
         Map<String, String> options = new LinkedHashMap<>();
-        entries.stream().filter(entry -> entry.module().equals(mechanism.loginModule()))
-                .forEach(entry -> entry.options().forEach(options::putIfAbsent));
+        entriesFor(mechanism).forEach(entry -> entry.options().forEach(options::putIfAbsent));
         return new JaasEntry(mechanism.loginModule(), options);
     }
 

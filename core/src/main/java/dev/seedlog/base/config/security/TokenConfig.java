@@ -80,16 +80,18 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
     public static void requireDynamicIssuers(List<ListenerConfig> listeners, Config startup, Config current) {
         for (ListenerConfig listener : listeners) {
             String name = listener.name();
-            if (listener.protocol().hasSasl() && !listener.controller() && isEnabled(current, name)
-                    && !isEnabled(startup, name)) {
+            if (listener.protocol().hasSasl() && !listener.controller() && usesBuiltInValidator(current, name)
+                    && !usesBuiltInValidator(startup, name)) {
                 expectedIssuer(current.forMechanism(name, SaslMechanism.OAUTHBEARER.mechanismName()), name);
             }
         }
     }
 
-    private static boolean isEnabled(Config config, String listener) {
+    private static boolean usesBuiltInValidator(Config config, String listener) {
         return config.forListener(listener).getList(BrokerConfigKeys.SASL_ENABLED_MECHANISMS)
-                .contains(SaslMechanism.OAUTHBEARER.mechanismName());
+                .contains(SaslMechanism.OAUTHBEARER.mechanismName())
+                && !BuiltInClasses.isPlugin(PluginConfigKeys.SERVER_CALLBACK_HANDLER,
+                        config.forMechanism(listener, SaslMechanism.OAUTHBEARER.mechanismName()));
     }
 
     /**
@@ -98,7 +100,7 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
      */
     public static List<String> warnings(Config config, String listener) {
         String mechanism = SaslMechanism.OAUTHBEARER.mechanismName();
-        if (!isEnabled(config, listener)) {
+        if (!usesBuiltInValidator(config, listener)) {
             return List.of();
         }
         Config own = config.forMechanism(listener, mechanism);

@@ -52,7 +52,7 @@ class SaslConfigTest {
     }
 
     @Test
-    void kerberosIsTheDefaultAndStopsTheStart() {
+    void kerberosIsTheDefaultAndNeedsALoginModule() {
         assertTrue(problem().contains("'GSSAPI' for configuration sasl.enabled.mechanisms"));
     }
 
@@ -96,7 +96,7 @@ class SaslConfigTest {
         "sasl.login.callback.handler.class", "sasl.oauthbearer.jwt.validator.class",
         "listener.name.sasl_plaintext.sasl.server.callback.handler.class",
         "listener.name.sasl_plaintext.plain.sasl.server.callback.handler.class"})
-    void noClassIsLoaded(String key) {
+    void unsupportedPluginsPreventStartup(String key) {
         String message = problem("sasl.enabled.mechanisms", "PLAIN", "sasl.jaas.config", PLAIN + "user_a=1;", key,
                 "com.example.Handler");
         assertTrue(message.contains(key), message);

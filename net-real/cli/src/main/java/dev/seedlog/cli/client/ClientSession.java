@@ -2,6 +2,7 @@ package dev.seedlog.cli.client;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.client.admin.MetadataCalls;
@@ -58,6 +59,9 @@ public final class ClientSession implements AutoCloseable {
             SessionProgram created = new SessionProgram(env, control, settings, fatal::complete);
             program.complete(created);
             return created;
+        } catch (ConfigException e) {
+            fatal.complete(new CommandFailure(CommandFailure.Kind.USAGE, e.problems()));
+            throw e;
         } catch (NetworkException e) {
             fatal.complete(
                     CommandFailure.usage("cannot use the client's " + requireNonNull(e.getCause()).getMessage()));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -50,7 +51,7 @@ final class AuthenticationAttempt {
             before = first.value();
             authentication = new BrokerCalls(env, buffers, new HostPort(broker.host(), GuestUser.PORT),
                     why -> readCredentialAgain());
-            authentication.call(PasswordCalls.handshake(),
+            authentication.call(PasswordCalls.handshake(SaslMechanism.SCRAM_SHA_256),
                     offered -> authentication.call(PasswordCalls.authenticate(requireNonNull(client.next())),
                             this::prove));
         });

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.security;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.UserCalls;
@@ -61,9 +62,9 @@ final class PasswordCalls {
     }
 
     /** Selects the SASL mechanism. */
-    static AdminCall<Void> handshake() {
+    static AdminCall<Void> handshake(SaslMechanism mechanism) {
         return new SimpleCall<>(Api.SASL_HANDSHAKE, SimpleCall.ANY, version -> SaslHandshakeRequest.builder()
-                .mechanism(HASH.toString()).build(),
+                .mechanism(mechanism.mechanismName()).build(),
                 (body, version) -> AdminCall.Response.failed(SaslHandshakeResponse.read(body, version).errorCode(),
                         null));
     }

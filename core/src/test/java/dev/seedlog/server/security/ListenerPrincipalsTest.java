@@ -16,11 +16,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The principals of clients with certificates. */
-class CertificatePrincipalsTest {
+class ListenerPrincipalsTest {
 
     @Test
     void eachListenerHasItsRules() {
-        CertificatePrincipals principals = CertificatePrincipals.of(node("listeners",
+        ListenerPrincipals principals = ListenerPrincipals.of(node("listeners",
                 "INSIDE://:1,OUTSIDE://:2,CONTROLLER://:3", "listener.security.protocol.map",
                 "INSIDE:SSL,OUTSIDE:SSL,CONTROLLER:PLAINTEXT", "ssl.keystore.type", "PEM", "ssl.keystore.key", "x",
                 "ssl.keystore.certificate.chain", "y",

@@ -1,24 +1,28 @@
 package dev.seedlog.server.security;
 
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.SslConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.request.Principal;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Determines the principal of a client that authenticates with a TLS certificate instead of SASL. */
-public final class CertificatePrincipals {
+/** How each listener derives principals: from TLS certificates by mapping rules, or with a custom principal builder. */
+public final class ListenerPrincipals {
 
-    /** No listener has TLS. */
-    public static final CertificatePrincipals NONE = new CertificatePrincipals(new TreeMap<>());
+    /** No listener has TLS or a principal builder. */
+    public static final ListenerPrincipals NONE = new ListenerPrincipals(new TreeMap<>());
 
     private static final String USER = "User";
 
     private final Map<String, SslPrincipalMapper> byListener;
+    private final Map<String, PluginConfig> builders = new TreeMap<>();
 
-    private CertificatePrincipals(Map<String, SslPrincipalMapper> byListener) {
+    private ListenerPrincipals(Map<String, SslPrincipalMapper> byListener) {
         this.byListener = byListener;
     }
 
@@ -27,14 +31,26 @@ public final class CertificatePrincipals {
      *
      * @throws dev.seedlog.base.config.ConfigException if they are malformed
      */
-    public static CertificatePrincipals of(NodeConfig node) {
+    public static ListenerPrincipals of(NodeConfig node) {
         Map<String, SslPrincipalMapper> byListener = new TreeMap<>();
         for (String listener : node.tlsListeners()) {
             Config config = node.config().forListener(listener);
             byListener.put(listener,
                     SslPrincipalMapper.parse(config.getRequiredString(SslConfigKeys.PRINCIPAL_MAPPING_RULES)));
         }
-        return new CertificatePrincipals(byListener);
+        ListenerPrincipals principals = new ListenerPrincipals(byListener);
+        for (ListenerConfig listener : node.listeners()) {
+            PluginConfig builder = PluginConfig.principalBuilder(node.config(), listener.name());
+            if (builder != null) {
+                principals.builders.put(listener.name(), builder);
+            }
+        }
+        return principals;
+    }
+
+    /** The custom principal builders, by listener name. */
+    public Map<String, PluginConfig> builders() {
+        return Collections.unmodifiableMap(builders);
     }
 
     /** Whether the clients of a listener use TLS. */
@@ -43,7 +59,7 @@ public final class CertificatePrincipals {
     }
 
     /**
-     * The principal of a client.
+     * The principal of a client on a listener without SASL or a custom principal builder.
      *
      * @param certificateName the distinguished name in the client's certificate
      * @return null if no rule matches, so that the client must be rejected

@@ -1,4 +1,4 @@
-package dev.seedlog.cli;
+package dev.seedlog.real.plugin;
 
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.JaasEntry;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The JAAS configuration file for this process. As in Kafka, the JDK reads the file once, and only if a listener needs
  * it. System property references such as {@code ${name}} are expanded.
  */
-final class SystemJaasFile implements JaasFile {
+public final class SystemJaasFile implements JaasFile {
 
-    static final String PROPERTY = "java.security.auth.login.config";
+    public static final String PROPERTY = "java.security.auth.login.config";
 
     private static final Pattern LINE = Pattern.compile("Line (\\d+)");
 

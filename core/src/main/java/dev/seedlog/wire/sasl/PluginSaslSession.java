@@ -1,0 +1,45 @@
+package dev.seedlog.wire.sasl;
+
+import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.plugin.PluginException;
+import dev.seedlog.env.plugin.SaslPlugin;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A shard's view of one SASL exchange that runs on a plugin's threads. Used by both clients and servers. */
+public final class PluginSaslSession {
+
+    private final PluginClient<SaslPlugin> plugin;
+    private PluginClient.Pending pending = PluginClient.Pending.NONE;
+    private SaslPlugin.@Nullable Session session;
+
+    private record Evaluated(SaslPlugin.Session session, SaslPlugin.Step step) {
+    }
+
+    public PluginSaslSession(PluginClient<SaslPlugin> plugin) {
+        this.plugin = plugin;
+    }
+
+    /** Passes the peer's next message to the plugin. The previous message must have been evaluated. */
+    public void evaluate(String serverHost, byte[] message, Consumer<SaslPlugin.Step> onStep,
+            Consumer<PluginException> onFailure) {
+        SaslPlugin.Session existing = session;
+        pending = plugin.call(sasl -> {
+            SaslPlugin.Session current = existing == null ? sasl.start(serverHost) : existing;
+            return new Evaluated(current, current.evaluate(message));
+        }, result -> {
+            session = result.session();
+            onStep.accept(result.step());
+        }, onFailure);
+    }
+
+    /** The plugin's session, which may only be used on plugin threads; null before the first step. */
+    public SaslPlugin.@Nullable Session session() {
+        return session;
+    }
+
+    /** Discards the result of the current step. */
+    public void close() {
+        pending.abandon();
+    }
+}

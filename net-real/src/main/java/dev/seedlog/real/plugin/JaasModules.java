@@ -1,0 +1,39 @@
+package dev.seedlog.real.plugin;
+
+import dev.seedlog.base.config.JaasEntry;
+import java.security.PrivilegedActionException;
+import java.security.PrivilegedExceptionAction;
+import java.util.List;
+import javax.security.auth.Subject;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.sasl.SaslException;
+
+/** Presents login modules from Seedlog's configuration to the JDK, whatever the name of the login context. */
+public final class JaasModules extends Configuration {
+
+    private final List<JaasEntry> modules;
+
+    public JaasModules(List<JaasEntry> modules) {
+        this.modules = modules;
+    }
+
+    public List<AppConfigurationEntry> entries() {
+        return modules.stream().map(entry -> new AppConfigurationEntry(entry.module(),
+                AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, entry.options())).toList();
+    }
+
+    @Override
+    public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+        return entries().toArray(new AppConfigurationEntry[0]);
+    }
+
+    /** Runs SASL code that takes its credentials from the current subject. */
+    public static <T> T runAs(Subject subject, PrivilegedExceptionAction<T> action) throws SaslException {
+        try {
+            return Subject.doAs(subject, action);
+        } catch (PrivilegedActionException e) {
+            throw e.getCause() instanceof SaslException failure ? failure : new SaslException("SASL failed", e);
+        }
+    }
+}

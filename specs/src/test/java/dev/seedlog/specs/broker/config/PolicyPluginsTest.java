@@ -1,0 +1,116 @@
+package dev.seedlog.specs.broker.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.controller.config.ConfigOperation;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.simworld.plugin.SimulatedPlugins;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
+import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Topic creation and configuration change policies, which run while the controller handles other requests. */
+class PolicyPluginsTest extends SingleNodeTest {
+
+    private static final short VIOLATION = ErrorCode.POLICY_VIOLATION.code();
+    private static final ConfigResource SUBSCRIPTION = new ConfigResource(ConfigResource.CLIENT_METRICS, "all");
+
+    @Override
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("create.topic.policy.class.name", SimulatedPlugins.CLASS_NAME)
+                .config("alter.config.policy.class.name", SimulatedPlugins.CLASS_NAME);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachTopicIsAllowedOrRejectedOnItsOwn(boolean validateOnly) {
+        sendCreate(client, validateOnly, "forbidden", "orders");
+        assertEquals(List.of(VIOLATION, (short) 0), created(client).stream().map(topic -> topic.errorCode()).toList());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertNull(cluster.metadata().topics().topic("forbidden"));
+        assertEquals(validateOnly, cluster.metadata().topics().topic("orders") == null);
+    }
+
+    @Test
+    void aPolicyThatHangsFailsOnlyItsOwnRequest() {
+        WireClient slow = node.connect();
+        withSlowPolicy(6, () -> sendCreate(slow, false, "late"));
+        createTopic("orders", 1);
+        assertFalse(slow.hasResponse());
+        assertEquals("The request was not applied, because the create topic policy did not return within 10 s.",
+                created(slow).get(0).errorMessage());
+        cluster.runFor(Duration.ofSeconds(5));
+        assertNull(cluster.metadata().topics().topic("late"));
+    }
+
+    @Test
+    void aChangeThatWasMadeMeanwhileIsNotOverwritten() {
+        WireClient slow = node.connect();
+        withSlowPolicy(2, () -> sendAppend(slow, "first"));
+        sendAppend(client, "forbidden");
+        assertEquals(VIOLATION, altered(client));
+        sendAppend(client, "second");
+        assertEquals(0, altered(client));
+        assertEquals(0, altered(slow));
+        cluster.awaitUntil(() -> "second,first".equals(cluster.metadata().configs().value(SUBSCRIPTION, "metrics")));
+    }
+
+    @Test
+    void anApprovalDoesNotCoverADifferentResult() {
+        WireClient slow = node.connect();
+        withSlowPolicy(2, () -> sendAppend(slow, "first"));
+        sendAppend(client, "second");
+        assertEquals(0, altered(client));
+        // The policy allows "first", but cannot be asked about "second,first".
+        cluster.world().network().disruptDns(node.machine(), 0, true, Nanos.ofSeconds(10));
+        assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), altered(slow));
+        assertEquals("second", cluster.metadata().configs().value(SUBSCRIPTION, "metrics"));
+    }
+
+    private void withSlowPolicy(int lookupSeconds, Runnable send) {
+        cluster.world().network().disruptDns(node.machine(), Nanos.ofSeconds(lookupSeconds), false, Nanos.ofSeconds(1));
+        send.run();
+        cluster.runFor(Duration.ofSeconds(1));
+    }
+
+    private static void sendCreate(WireClient client, boolean validateOnly, String... names) {
+        client.send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).validateOnly(validateOnly)
+                .topics(Stream.of(names).map(name -> CreateTopicsRequest.CreatableTopic.builder().name(name)
+                        .numPartitions(-1).replicationFactor((short) -1).build()).toList())
+                .build());
+    }
+
+    private static List<CreateTopicsResponse.CreatableTopicResult> created(WireClient client) {
+        return client.receive(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read).topics();
+    }
+
+    private static void sendAppend(WireClient client, String value) {
+        var change = IncrementalAlterConfigsRequest.AlterableConfig.builder().name("metrics").value(value)
+                .configOperation((byte) ConfigOperation.APPEND.ordinal()).build();
+        var resource = IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(SUBSCRIPTION.type())
+                .resourceName(SUBSCRIPTION.name()).configs(List.of(change)).build();
+        client.send(Api.INCREMENTAL_ALTER_CONFIGS, 1,
+                IncrementalAlterConfigsRequest.builder().resources(List.of(resource)).build());
+    }
+
+    private static short altered(WireClient client) {
+        return client.receive(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsResponse::read).responses()
+                .get(0)
+                .errorCode();
+    }
+}
