@@ -123,7 +123,8 @@ final class ListenerChangeGate implements ControllerGateway {
         node.requireEffect(new ConfigEntry(name, value, "this request"));
         Optional<ConfigKey> key = DynamicBrokerKeys.keyOf(name).filter(PluginConfig::isSupported);
         if (key.isPresent() && node.plugins().stream().anyMatch(each -> each.customClassKeys().contains(key.get()))) {
-            throw new ConfigException("Cannot update " + name + " dynamically, because this broker uses a plugin");
+            throw new ConfigException("Cannot update " + name + " dynamically, because this broker uses a plugin;"
+                    + " change the broker's configuration file instead");
         }
         DynamicBrokerKeys.ofAuthentications(name).flatMap(node::whyIgnored).ifPresent(why -> {
             throw new ConfigException("Cannot update " + name + " dynamically: " + why);

@@ -3,10 +3,11 @@ package dev.seedlog.quorum;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.security.PluginConfig;
+import dev.seedlog.cli.client.Pending;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.PolicyCall;
 import dev.seedlog.controller.call.PolicyDecisions;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.plugin.PolicyPlugin;
 import dev.seedlog.forwarding.ControllerGateway;
@@ -30,24 +31,27 @@ import org.jspecify.annotations.Nullable;
 final class PolicyGate implements ControllerGateway {
 
     private static final int MAX_DRY_RUNS = 5;
-    /** Limits the memory of decisions, which can be as large as the requests. */
+    /** Limits the memory of decisions, which can be as large as the requests. A node's own requests are exempt. */
     private static final int MAX_PENDING_REQUESTS = 256;
+    /** The bounds for a request's timeout. As in Kafka, a request with a tiny timeout still takes effect. */
+    private static final long MIN_VALIDATION_MS = 10_000;
+    private static final long MAX_VALIDATION_MS = 120_000;
 
     private final ShardEnv env;
     private final ControllerGateway controller;
-    private final @Nullable PluginClient<PolicyPlugin> topicPolicy;
-    private final @Nullable PluginClient<PolicyPlugin> configPolicy;
+    private final @Nullable PluginCaller<PolicyPlugin> topicPolicy;
+    private final @Nullable PluginCaller<PolicyPlugin> configPolicy;
     private int pendingRequests;
 
     PolicyGate(ShardEnv env, Config config, ControllerGateway controller) {
         this.env = env;
         this.controller = controller;
-        this.topicPolicy = clientOf(PluginConfig.policy(config, PluginConfig.Kind.CREATE_TOPIC_POLICY));
-        this.configPolicy = clientOf(PluginConfig.policy(config, PluginConfig.Kind.ALTER_CONFIG_POLICY));
+        this.topicPolicy = callerOf(PluginConfig.policy(config, PluginConfig.Kind.CREATE_TOPIC_POLICY));
+        this.configPolicy = callerOf(PluginConfig.policy(config, PluginConfig.Kind.ALTER_CONFIG_POLICY));
     }
 
-    private @Nullable PluginClient<PolicyPlugin> clientOf(@Nullable PluginConfig policy) {
-        return policy == null ? null : new PluginClient<>(env, policy, PolicyPlugin.class);
+    private @Nullable PluginCaller<PolicyPlugin> callerOf(@Nullable PluginConfig policy) {
+        return policy == null ? null : new PluginCaller<>(env, policy, PolicyPlugin.class);
     }
 
     @Override
@@ -60,11 +64,15 @@ final class PolicyGate implements ControllerGateway {
         };
         if (!hasPolicy) {
             controller.submit(call, version, request, timeoutMs, reply);
-        } else if (pendingRequests >= MAX_PENDING_REQUESTS) {
+        } else if (pendingRequests >= MAX_PENDING_REQUESTS && call.client() != null) {
             reply.reject(notApplied("too many requests are waiting for a policy"));
         } else {
             pendingRequests++;
-            new Validation<>(call, version, request, timeoutMs, reply).attempt();
+            Validation<Q, A> validation = new Validation<>(call, version, request, timeoutMs, reply);
+            if (call.client() != null) {
+                call.client().whenAbandoned(validation::abandon);
+            }
+            validation.attempt();
         }
     }
 
@@ -82,6 +90,9 @@ final class PolicyGate implements ControllerGateway {
         private final long timeoutMs;
         private final Reply<A> reply;
         private int dryRuns;
+        private boolean isAbandoned;
+        /** The current plugin call; null while the controller has the request. */
+        private PluginCaller.@Nullable Pending pluginCall;
 
         Validation(ControllerCall<Q, A> call, short version, Q request, long timeoutMs, Reply<A> reply) {
             this.call = new PolicyCall<>(call, decisions);
@@ -93,6 +104,15 @@ final class PolicyGate implements ControllerGateway {
 
         void attempt() {
             controller.submit(call, version, request, Math.max(0, timeoutMs - elapsedMs()), this);
+        }
+
+        /** The client has disconnected, so the request no longer counts against any memory budget. */
+        void abandon() {
+            isAbandoned = true;
+            if (pluginCall != null) {
+                pluginCall.abandon();
+                validateNext();
+            }
         }
 
         private long elapsedMs() {
@@ -114,12 +134,14 @@ final class PolicyGate implements ControllerGateway {
 
         @Override
         public void reject(Rejection rejection) {
+            pluginCall = null;
             pendingRequests--;
             reply.reject(rejection);
         }
 
         private void validateNext() {
-            if (timeoutMs > 0 && elapsedMs() > timeoutMs) {
+            pluginCall = null;
+            if (isAbandoned || elapsedMs() > Math.max(MIN_VALIDATION_MS, Math.min(timeoutMs, MAX_VALIDATION_MS))) {
                 reject(notApplied("it timed out while the policy was checked"));
                 return;
             }
@@ -133,9 +155,9 @@ final class PolicyGate implements ControllerGateway {
             attempt();
         }
 
-        private void validate(PluginClient<PolicyPlugin> policy, PolicyDecisions.Entry entry) {
+        private void validate(PluginCaller<PolicyPlugin> policy, PolicyDecisions.Entry entry) {
             PolicyPlugin.Change change = entry.change();
-            policy.call(plugin -> plugin.validate(change), outcome -> {
+            pluginCall = policy.call(plugin -> plugin.validate(change), outcome -> {
                 if (outcome.errorCode() != 0) {
                     entry.reject(new Rejection(ErrorCode.forCode(outcome.errorCode()), outcome.message()));
                 }

@@ -3,7 +3,7 @@ package dev.seedlog.request;
 /**
  * The identity of a client, as matched by ACLs.
  *
- * @param type {@code User}, unless an authorizer has other types
+ * @param type {@code User}, unless a principal builder returns another type
  * @param name the name
  * @param hasDelegationToken whether the client authenticated with one of this user's delegation tokens
  */
@@ -35,9 +35,10 @@ public record Principal(String type, String name, boolean hasDelegationToken) {
 
     /**
      * Whether the client may create, change and describe delegation tokens (KIP-48). That needs an identity, which must
-     * not come from such a token: a stolen one could be extended for ever.
+     * not come from such a token: a stolen token could be extended forever. A token always authenticates a
+     * {@code User}, so it would let a principal of another type impersonate the user of the same name.
      */
     public boolean mayHaveDelegationTokens() {
-        return !hasDelegationToken && !equals(ANONYMOUS);
+        return !hasDelegationToken && !equals(ANONYMOUS) && type.equals(ANONYMOUS.type);
     }
 }

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs a node's plugins on behalf of one shard. Each plugin has its own bounded thread pool, so a plugin that hangs
- * cannot delay the shards or other plugins. Core calls plugins through {@code PluginClient}, which adds a timeout.
+ * cannot delay the shards or other plugins. Core calls plugins through {@code PluginCaller}, which adds a timeout.
  */
 public interface Plugins {
 

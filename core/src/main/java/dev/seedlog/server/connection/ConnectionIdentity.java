@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.PrincipalPlugin;
 import dev.seedlog.request.ClientInfo;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines who is on the other end of a client connection. On a SASL listener, {@link SaslServerAuthenticator}
  * authenticates the client. On other listeners, the principal is derived from the TLS certificate when the first bytes
- * arrive. A custom {@code principal.builder.class} has the last word in both cases, and the connection is not read
+ * arrive. A custom {@code principal.builder.class} determines the final principal in both cases, and the connection is not read
  * while that plugin runs.
  */
 final class ConnectionIdentity {
@@ -36,8 +36,8 @@ final class ConnectionIdentity {
     private final ConnectionManager host;
     private final Connection connection;
     private final @Nullable SaslServerAuthenticator sasl;
-    private final @Nullable PluginClient<PrincipalPlugin> builder;
-    private PluginClient.Pending building = PluginClient.Pending.NONE;
+    private final @Nullable PluginCaller<PrincipalPlugin> builder;
+    private PluginCaller.Pending building = PluginCaller.Pending.NONE;
     private State state = State.CONNECTED;
     private ClientInfo client;
     /** The reason to audit if the connection closes with a TLS failure. */

@@ -8,7 +8,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ListenerShare;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
@@ -74,7 +74,7 @@ public final class ConnectionManager {
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
     private final ListenerPrincipals principals;
-    private final Map<String, PluginClient<PrincipalPlugin>> principalBuilders = new TreeMap<>();
+    private final Map<String, PluginCaller<PrincipalPlugin>> principalBuilders = new TreeMap<>();
     private final ResponseSender sender;
     private final RetainedFrames retainedFrames;
     private final RequestMetrics requests;
@@ -108,7 +108,7 @@ public final class ConnectionManager {
         this.sasl = sasl;
         this.principals = principals;
         principals.builders().forEach((listener, builder) -> principalBuilders.put(listener,
-                new PluginClient<>(env, builder, PrincipalPlugin.class)));
+                new PluginCaller<>(env, builder, PrincipalPlugin.class)));
         this.env = env;
         this.audit = new AuditLog(env.clock(), env.timers());
         this.sender = new ResponseSender(Dialect.of(env), env.shards());
@@ -259,7 +259,7 @@ public final class ConnectionManager {
         return principals;
     }
 
-    @Nullable PluginClient<PrincipalPlugin> principalBuilder(String listenerName) {
+    @Nullable PluginCaller<PrincipalPlugin> principalBuilder(String listenerName) {
         return principalBuilders.get(listenerName);
     }
 

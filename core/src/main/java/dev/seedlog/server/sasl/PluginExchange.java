@@ -1,7 +1,8 @@
 package dev.seedlog.server.sasl;
 
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.security.KerberosNameRules;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.plugin.SaslPlugin;
 import dev.seedlog.wire.sasl.PluginSaslSession;
 import org.jspecify.annotations.Nullable;
@@ -10,15 +11,19 @@ import org.jspecify.annotations.Nullable;
 final class PluginExchange implements SaslExchange {
 
     private final PluginSaslSession session;
+    private final SaslMechanism mechanism;
     private final String serverHost;
     private final @Nullable KerberosNameRules kerberosNames;
     private @Nullable String user;
+    private @Nullable String pendingFailure;
     private long expiresAtMillis = NEVER;
 
     /**
      * @param kerberosNames null if the authorization id is used as it is
      */
-    PluginExchange(PluginClient<SaslPlugin> plugin, String serverHost, @Nullable KerberosNameRules kerberosNames) {
+    PluginExchange(PluginCaller<SaslPlugin> plugin, SaslMechanism mechanism, String serverHost,
+            @Nullable KerberosNameRules kerberosNames) {
+        this.mechanism = mechanism;
         this.session = new PluginSaslSession(plugin);
         this.serverHost = serverHost;
         this.kerberosNames = kerberosNames;
@@ -26,6 +31,11 @@ final class PluginExchange implements SaslExchange {
 
     @Override
     public void evaluate(byte[] message, SaslExchange.Callback callback) {
+        if (pendingFailure != null) {
+            // Kafka's OAUTHBEARER server would accept additional tokens, without the delay that follows a failure.
+            callback.onRejected(pendingFailure);
+            return;
+        }
         session.evaluate(serverHost, message, step -> onStep(step, callback), callback::onFailure);
     }
 
@@ -40,6 +50,8 @@ final class PluginExchange implements SaslExchange {
                         + "' to a user name");
                 return;
             }
+        } else if (mechanism == SaslMechanism.OAUTHBEARER) {
+            pendingFailure = "the callback handler rejected the token";
         }
         callback.onResponse(step.replyBytes());
     }
@@ -62,5 +74,10 @@ final class PluginExchange implements SaslExchange {
     @Override
     public long expiresAtMillis() {
         return expiresAtMillis;
+    }
+
+    @Override
+    public @Nullable String pendingFailure() {
+        return pendingFailure;
     }
 }

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.SaslConfig;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.plugin.SaslPlugin;
@@ -23,7 +23,7 @@ public final class SaslListener {
     private final ShardEnv env;
     private final ScramCredentials credentials;
     private final RandomSource random;
-    private final Map<SaslMechanism, PluginClient<SaslPlugin>> plugins = new EnumMap<>(SaslMechanism.class);
+    private final Map<SaslMechanism, PluginCaller<SaslPlugin>> plugins = new EnumMap<>(SaslMechanism.class);
     private SaslConfig config;
     private @Nullable TokenVerifier tokens;
 
@@ -35,9 +35,9 @@ public final class SaslListener {
         this.tokens = verifierOf(config);
     }
 
-    private @Nullable TokenVerifier verifierOf(SaslConfig of) {
-        return of.tokens() == null || of.plugins().containsKey(SaslMechanism.OAUTHBEARER) ? null
-                : new TokenVerifier(env, of.tokens());
+    private @Nullable TokenVerifier verifierOf(SaslConfig sasl) {
+        return sasl.tokens() == null || sasl.plugins().containsKey(SaslMechanism.OAUTHBEARER) ? null
+                : new TokenVerifier(env, sasl.tokens());
     }
 
     /** Applies a new configuration to all future authentications, including on existing connections. */
@@ -81,8 +81,8 @@ public final class SaslListener {
         PluginConfig plugin = config.plugins().get(mechanism);
         if (plugin != null) {
             return new PluginExchange(
-                    plugins.computeIfAbsent(mechanism, unused -> new PluginClient<>(env, plugin, SaslPlugin.class)),
-                    serverHost,
+                    plugins.computeIfAbsent(mechanism, unused -> new PluginCaller<>(env, plugin, SaslPlugin.class)),
+                    mechanism, serverHost,
                     mechanism == SaslMechanism.GSSAPI && !hasPrincipalBuilder ? config.kerberosNames() : null);
         }
         return switch (mechanism) {

@@ -3,7 +3,7 @@ package dev.seedlog.wire.sasl;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.plugin.SaslPlugin;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ final class PluginSaslClient implements SaslClient {
     /** The plugin's response to the latest challenge; null while the plugin is working on it. */
     private SaslPlugin.@Nullable Step step;
 
-    PluginSaslClient(PluginClient<SaslPlugin> plugin) {
+    PluginSaslClient(PluginCaller<SaslPlugin> plugin) {
         this.session = new PluginSaslSession(plugin);
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.wire.sasl;
 
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.SaslPlugin;
 import java.util.function.Consumer;
@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** A shard's view of one SASL exchange that runs on a plugin's threads. Used by both clients and servers. */
 public final class PluginSaslSession {
 
-    private final PluginClient<SaslPlugin> plugin;
-    private PluginClient.Pending pending = PluginClient.Pending.NONE;
+    private final PluginCaller<SaslPlugin> plugin;
+    private PluginCaller.Pending pending = PluginCaller.Pending.NONE;
     private SaslPlugin.@Nullable Session session;
 
     private record Evaluated(SaslPlugin.Session session, SaslPlugin.Step step) {
     }
 
-    public PluginSaslSession(PluginClient<SaslPlugin> plugin) {
+    public PluginSaslSession(PluginCaller<SaslPlugin> plugin) {
         this.plugin = plugin;
     }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.security.SaslClientConfig;
 import dev.seedlog.base.config.security.TokenEndpoint;
-import dev.seedlog.env.PluginClient;
+import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.plugin.SaslPlugin;
@@ -48,7 +48,7 @@ public final class SaslCredentials {
         this.authentications = () -> new TokenClient(current);
     }
 
-    private SaslCredentials(SaslMechanism mechanism, PluginClient<SaslPlugin> plugin) {
+    private SaslCredentials(SaslMechanism mechanism, PluginCaller<SaslPlugin> plugin) {
         this.token = null;
         this.mechanism = mechanism;
         this.authentications = () -> new PluginSaslClient(plugin);
@@ -58,7 +58,7 @@ public final class SaslCredentials {
     public static SaslCredentials of(ShardEnv env, SaslClientConfig authentication) {
         if (authentication.plugin() != null) {
             return new SaslCredentials(authentication.mechanism(),
-                    new PluginClient<>(env, authentication.plugin(), SaslPlugin.class));
+                    new PluginCaller<>(env, authentication.plugin(), SaslPlugin.class));
         }
         return authentication.tokens() != null ? new SaslCredentials(env, authentication.tokens())
                 : new SaslCredentials(authentication.mechanism(), requireNonNull(authentication.username()),

@@ -81,7 +81,7 @@ public final class ConfigProviders {
             case "DirectoryConfigProvider" -> (path, value) -> read(name, pathOf(path).resolve(value));
             case "EnvVarConfigProvider" -> (path, value) -> fromEnvironment(name, value);
             case "" -> throw new ConfigException("Missing required configuration " + key + ": set it to a plugin class,"
-                    + " or to FileConfigProvider, DirectoryConfigProvider or EnvVarConfigProvider of"
+                    + " or to FileConfigProvider, DirectoryConfigProvider or EnvVarConfigProvider in the package"
                     + " org.apache.kafka.common.config.provider");
             default -> fromPlugin(name, className);
         };

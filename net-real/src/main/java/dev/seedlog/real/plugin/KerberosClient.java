@@ -55,8 +55,11 @@ final class KerberosClient implements SaslPlugin {
         Subject subject = tickets.current();
         SaslClient client = run(subject, serverHost,
                 () -> Sasl.createSaslClient(new String[] {"GSSAPI"}, null, serviceName, serverHost, Map.of(), null));
-        return message -> run(subject, serverHost,
-                () -> SaslPlugin.Step.of(client.evaluateChallenge(message), client.isComplete(), null));
+        return message -> {
+            GssTokens.requireSafe(message);
+            return run(subject, serverHost,
+                    () -> SaslPlugin.Step.of(client.evaluateChallenge(message), client.isComplete(), null));
+        };
     }
 
     private <T> T run(Subject subject, String serverHost, PrivilegedExceptionAction<T> action) throws PluginException {

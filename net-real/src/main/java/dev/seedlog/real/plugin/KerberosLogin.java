@@ -26,7 +26,7 @@ final class KerberosLogin {
             List.of("Cannot find key of appropriate type", CHECK_KEYTAB),
             List.of("version of key is not available", CHECK_KEYTAB),
             List.of("Pre-authentication information was invalid", CHECK_KEYTAB),
-            List.of("Server not found in Kerberos", "connect with the host name that is in the broker's principal"),
+            List.of("Server not found in Kerberos", "the service and host names must match the broker's principal"),
             List.of("Clock skew", "synchronize the clocks of both hosts and the KDC"),
             List.of("Cannot locate", "specify krb5.conf with -Djava.security.krb5.conf=FILE"),
             List.of("java.net.", CHECK_KDC));
@@ -53,7 +53,7 @@ final class KerberosLogin {
 
     /** Loads the principal's keys without contacting the KDC. The JDK rereads the keytab whenever the file changes. */
     Subject loadKeytab() throws PluginException {
-        if (!usesKeytab() || !options.containsKey("principal")) {
+        if (!usesKeytab() || options.getOrDefault("principal", "*").equals("*")) {
             throw PluginException.failed("the login module needs useKeyTab=true, keyTab=\"FILE\" and"
                     + " principal=\"SERVICE/HOST@REALM\"");
         }
@@ -61,7 +61,7 @@ final class KerberosLogin {
         local.keySet().removeAll(List.of("useTicketCache", "ticketCache", "renewTGT"));
         local.put("isInitiator", "false");
         local.put("storeKey", "true");
-        Subject subject = logIn(local);
+        Subject subject = runLoginModule(local);
         for (KerberosPrincipal principal : subject.getPrincipals(KerberosPrincipal.class)) {
             if (subject.getPrivateCredentials(KeyTab.class).stream()
                     .anyMatch(keytab -> keytab.getKeys(principal).length > 0)) {
@@ -73,7 +73,7 @@ final class KerberosLogin {
 
     /** Obtains a ticket-granting ticket from the ticket cache or the KDC. */
     Subject obtainTicket() throws PluginException {
-        return logIn(options);
+        return runLoginModule(options);
     }
 
     private String missingKey() {
@@ -82,7 +82,7 @@ final class KerberosLogin {
                 + options.get("principal") + "; list its keys with klist -k";
     }
 
-    private Subject logIn(Map<String, String> with) throws PluginException {
+    private Subject runLoginModule(Map<String, String> with) throws PluginException {
         try {
             Subject subject = new Subject();
             new LoginContext("seedlog", subject, null,

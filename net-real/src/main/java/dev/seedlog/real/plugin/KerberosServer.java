@@ -80,6 +80,7 @@ final class KerberosServer implements SaslPlugin {
 
         @Override
         public SaslPlugin.Step evaluate(byte[] message) throws PluginException {
+            GssTokens.requireSafe(message);
             try {
                 byte[] reply = JaasModules.runAs(subject, () -> server.evaluateResponse(message));
                 // As in Kafka, a connection outlives its ticket unless connections.max.reauth.ms is set.

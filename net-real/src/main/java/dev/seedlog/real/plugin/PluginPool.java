@@ -37,7 +37,7 @@ final class PluginPool {
                 onResult.accept(task.run(plugin));
             } catch (PluginException e) {
                 onFailure.accept(e);
-            } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            } catch (Exception | Error e) {
                 onFailure.accept(PluginFailures.of(name, e));
             }
         });

@@ -10,10 +10,8 @@ import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.PlacementCalls;
-import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
-import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.node.tool.DiscardCorruptProgram;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -25,6 +23,7 @@ import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import java.nio.ByteOrder;
@@ -48,7 +47,7 @@ class ReclaimedLogsTest {
             .roles("broker", "broker", "broker", "controller").config("seedlog.shards", "2")
             .config("log.flush.interval.messages", "1").config("log.roll.ms", "4")
             .config("log.cleaner.backoff.ms", "500").config("log.cleaner.min.cleanable.ratio", "0.01")
-            .config("seedlog.scrub.pause.ms", "1000").start();
+            .config("seedlog.scrub.pause.ms", "1000").feature("seedlog.version", 1).start();
     @AutoClose
     private final Codecs codecs = new Codecs(CodecInstances.pureJava());
     private final SimulatedNode leader = cluster.node(1);
@@ -178,6 +177,25 @@ class ReclaimedLogsTest {
     }
 
     @Test
+    void tieredRecordsAreOnlyACopyIfTheyCanBeRead() {
+        cluster.config("seedlog.remote.storage.url", "s3://bucket/cluster").config("log.retention.check.interval.ms", "500")
+                .config("remote.log.storage.system.enable", "true").config("log.initial.task.delay.ms", "0")
+                .config("remote.log.manager.task.interval.ms", "500");
+        cluster.nodes().forEach(SimulatedNode::restart);
+        cluster.awaitServing();
+        fillAndReassign("delete", 1, 3);
+        configure("remote.storage.enable", "true");
+        configure("local.retention.bytes", "1");
+        write(10, 20);
+        cluster.awaitUntil(() -> !filesOf(leader).offsets().contains(9L));
+        cluster.world().objectStore().faults().set(StoreFault.OUTAGE, 1_000);
+        assertKept("");
+        cluster.world().objectStore().clearFaults();
+        cluster.runFor(Duration.ofMinutes(5));
+        assertDeleted();
+    }
+
+    @Test
     void aCorruptLogStays() {
         fillAndReassign("delete", 1);
         filesOf(absent).flip(2, IN_RECORD);
@@ -252,7 +270,8 @@ class ReclaimedLogsTest {
     }
 
     private void configure(String key, String value) {
-        cluster.call(ConfigCalls.alter(ConfigResource.topic("orders"), Map.of(key, value), SimpleCall.ANY));
+        var result = cluster.call(ConfigCalls.alterTopic("orders", Map.of(key, value)));
+        assertTrue(result.isOk(), result.message());
     }
 
     private void discardCorruptRecords() {

@@ -99,7 +99,8 @@ class CommandConnectionTest {
         "--command-config /no/such/file | there is no such file",
         "-X acks=1 | -X acks would have no effect",
         "-X security.protocol=TLS | it must be PLAINTEXT, SSL",
-        "-X security.protocol=SASL_SSL -X sasl.mechanism=GSSAPI | it must be PLAIN, SCRAM-SHA-256",
+        "-X security.protocol=SASL_SSL -X sasl.mechanism=OAUTHBEARER | it must be PLAIN, SCRAM-SHA-256",
+        "-X security.protocol=SASL_SSL -X sasl.mechanism=GSSAPI | set sasl.kerberos.service.name",
         "-X security.protocol=SASL_SSL -X sasl.mechanism=PLAIN | Missing required configuration sasl.jaas.config",
         "-X security.protocol=SSL -X ssl.truststore.location=/no/such/file | cannot use the client's trust store"})
     void invalidSettingsAreRejected(String options, String sentence) {

@@ -48,7 +48,7 @@ class MigrateCommandTest {
         assertHas(check("-o authorizer.class.name=a.B -o create.topic.policy.class.name=c.D -o num.partitions=none"
                 + " -o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT -o no.such.key=1"
                 + " -o node.id=2").fails(ExitStatus.VIOLATION, "5 obstacles block the migration").out(),
-                "'a.B'", "'c.D'", "'none'", "Kerberos", "belongs to node 1", "is ignored: no.such.key");
+                "'a.B'", "create topic policy", "'none'", "Kerberos", "belongs to node 1", "to plugins: no.such.key");
     }
 
     @Test

@@ -64,7 +64,7 @@ final class SettingsPage {
 
             The following Kafka settings [have no effect](../decisions/settings-without-an-effect.md). A node logs a
             warning at startup if any of them has a non-default value. Settings that would be unsafe to ignore,
-            such as security or policy plugins, [prevent startup](../decisions/configuration-compatibility.md).
+            such as unsupported security plugins, [prevent startup](../decisions/configuration-compatibility.md).
 
             Nodes:%s
 

@@ -204,7 +204,14 @@ public final class NodeConfig {
 
     /** The plugins that the node loads at startup, including Kerberos. */
     public List<PluginConfig> plugins() {
-        List<@Nullable PluginConfig> all = new ArrayList<>(sasl().plugins());
+        List<PluginConfig> all = sasl().plugins();
+        all.addAll(buildersAndPolicies());
+        return all;
+    }
+
+    /** The plugins that do not depend on the SASL configuration. */
+    public List<PluginConfig> buildersAndPolicies() {
+        List<@Nullable PluginConfig> all = new ArrayList<>();
         for (ListenerConfig listener : listeners) {
             all.add(PluginConfig.principalBuilder(config, listener.name()));
         }

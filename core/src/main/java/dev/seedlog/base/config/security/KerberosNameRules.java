@@ -29,6 +29,8 @@ public final class KerberosNameRules {
             + "(?:\\((?<filter>[^)]*)\\))?(?:s/(?<from>[^/]*)/(?<to>[^/]*)/(?<all>g)?)?/?(?<letters>[LU]?)");
     private static final Pattern PRINCIPAL = Pattern.compile("([^/@\\\\]+)(?:/([^/@\\\\]+))?@([^/@]+)");
     private static final Pattern REFERENCE = Pattern.compile("\\$(\\d*)");
+    /** Bounds the time and stack space of the configured patterns, which run on a shard. */
+    private static final int MAX_PRINCIPAL_LENGTH = 512;
 
     private final List<Rule> rules = new ArrayList<>();
 
@@ -59,7 +61,7 @@ public final class KerberosNameRules {
     /** The user name; null if no rule applies, or the result is empty or still contains a host or a realm. */
     public @Nullable String userName(String principal, String defaultRealm) {
         Matcher name = PRINCIPAL.matcher(principal);
-        if (!name.matches()) {
+        if (principal.length() > MAX_PRINCIPAL_LENGTH || !name.matches()) {
             return null;
         }
         List<String> parts = Stream.of(name.group(3), name.group(1), name.group(2)).filter(Objects::nonNull).toList();

@@ -5,10 +5,12 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.JaasEntry;
+import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.base.config.SaslMechanism;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +97,18 @@ public record PluginConfig(Kind kind, String listener, @Nullable SaslMechanism m
     public List<ConfigKey> customClassKeys() {
         List<ConfigKey> custom = new ArrayList<>();
         for (ConfigKey key : kind.classKeys) {
-            if (BuiltInClasses.isPlugin(key, settings)) {
+            if (BuiltInClasses.isPlugin(key, settings) && !isForOtherMechanism(key)) {
                 custom.add(key);
             }
         }
         return custom;
+    }
+
+    /** A login handler without a mechanism prefix is meant for OAuth. Kafka's brokers ignore it altogether. */
+    private boolean isForOtherMechanism(ConfigKey key) {
+        return key.equals(PluginConfigKeys.LOGIN_CALLBACK_HANDLER) && mechanism != null
+                && mechanism != SaslMechanism.OAUTHBEARER && settings.entry(ListenerKey.PREFIX
+                        + (listener + "." + mechanism.mechanismName()).toLowerCase(Locale.ROOT) + "." + key).isEmpty();
     }
 
     /** Identifies the plugin within its node, for example "GSSAPI server for listener INTERNAL". */

@@ -93,9 +93,9 @@ class SaslConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sasl.server.callback.handler.class", "sasl.login.class",
-        "sasl.login.callback.handler.class", "sasl.oauthbearer.jwt.validator.class",
+        "sasl.oauthbearer.jwt.validator.class",
         "listener.name.sasl_plaintext.sasl.server.callback.handler.class",
-        "listener.name.sasl_plaintext.plain.sasl.server.callback.handler.class"})
+        "listener.name.sasl_plaintext.plian.sasl.server.callback.handler.class"})
     void unsupportedPluginsPreventStartup(String key) {
         String message = problem("sasl.enabled.mechanisms", "PLAIN", "sasl.jaas.config", PLAIN + "user_a=1;", key,
                 "com.example.Handler");

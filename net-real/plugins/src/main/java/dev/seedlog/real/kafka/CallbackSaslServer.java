@@ -62,8 +62,6 @@ final class CallbackSaslServer implements SaslPlugin {
     private final class ServerSession implements SaslServerSession {
         private final SessionCallbacks callbacks;
         private final SaslServer server;
-        /** Kafka's OAUTHBEARER server would accept further tokens, without the delay that follows a failure. */
-        private boolean hasRejectedToken;
 
         ServerSession(SessionCallbacks callbacks, SaslServer server) {
             this.callbacks = callbacks;
@@ -77,12 +75,8 @@ final class CallbackSaslServer implements SaslPlugin {
 
         @Override
         public SaslPlugin.Step evaluate(byte[] message) throws PluginException {
-            if (hasRejectedToken) {
-                throw rejection();
-            }
             try {
                 byte[] reply = callbacks.run(new Subject(), () -> server.evaluateResponse(message));
-                hasRejectedToken = mechanism == SaslMechanism.OAUTHBEARER && !server.isComplete();
                 return SaslPlugin.Step.of(reply, server.isComplete(), server.isComplete() ? identity() : null);
             } catch (SaslException | SaslAuthenticationException e) {
                 PluginException details = PluginFailures.of(name, e);
@@ -96,9 +90,12 @@ final class CallbackSaslServer implements SaslPlugin {
 
         private SaslPlugin.Identity identity() throws PluginException {
             String user = server.getAuthorizationID();
-            if (user == null || user.isEmpty() || mechanism.isScram() && Boolean
+            if (user == null || user.isEmpty()) {
+                throw PluginException.failed("the " + name + " returned no user name");
+            }
+            if (mechanism.isScram() && Boolean
                     .parseBoolean(String.valueOf(server.getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG)))) {
-                throw PluginException.failed("the " + name + " found no user name, or was sent a delegation token");
+                throw PluginException.failed("the " + name + " does not support delegation tokens");
             }
             Object expiry =
                     server.getNegotiatedProperty(

@@ -82,6 +82,15 @@ class PolicyPluginsTest extends SingleNodeTest {
         assertEquals("second", cluster.metadata().configs().value(SUBSCRIPTION, "metrics"));
     }
 
+    @Test
+    void theRequestsOfDisconnectedClientsAreDropped() {
+        WireClient gone = node.connect();
+        withSlowPolicy(2, () -> sendCreate(gone, false, "abandoned"));
+        gone.close();
+        cluster.runFor(Duration.ofSeconds(5));
+        assertNull(cluster.metadata().topics().topic("abandoned"));
+    }
+
     private void withSlowPolicy(int lookupSeconds, Runnable send) {
         cluster.world().network().disruptDns(node.machine(), Nanos.ofSeconds(lookupSeconds), false, Nanos.ofSeconds(1));
         send.run();

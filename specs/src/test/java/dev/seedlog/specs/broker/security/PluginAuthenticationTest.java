@@ -10,6 +10,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.request.Principal;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.plugin.SimulatedPlugins;
@@ -99,6 +100,12 @@ class PluginAuthenticationTest extends SingleNodeTest {
                 "principal.builder.class",
                 "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder")
                 .forEach((name, value) -> assertTrue(alter(name, value).message().contains("dynamically"), name));
+    }
+
+    @Test
+    void onlyUsersMayHaveDelegationTokens() {
+        assertTrue(new Principal("User", "admin").mayHaveDelegationTokens());
+        assertFalse(new Principal("Service", "admin").mayHaveDelegationTokens());
     }
 
     private void disruptPlugins(int lookupSeconds, boolean fails) {

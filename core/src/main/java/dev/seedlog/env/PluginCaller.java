@@ -17,12 +17,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param <P> the interface that the plugin implements
  */
-public final class PluginClient<P extends Plugin> {
+public final class PluginCaller<P extends Plugin> {
 
     /** Shorter than the default request timeout of Kafka's clients, so that they receive an error that names the cause. */
     public static final int TIMEOUT_SECONDS = 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(PluginClient.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PluginCaller.class);
 
     private final ShardEnv env;
     private final String name;
@@ -40,7 +40,7 @@ public final class PluginClient<P extends Plugin> {
     }
 
     /** The plugin must have been {@linkplain Plugins#load loaded} before the first call. */
-    public PluginClient(ShardEnv env, PluginConfig config, Class<P> type) {
+    public PluginCaller(ShardEnv env, PluginConfig config, Class<P> type) {
         this.env = env;
         this.name = config.name();
         this.type = type;
@@ -76,7 +76,7 @@ public final class PluginClient<P extends Plugin> {
             }
         }
 
-        /** A running task keeps its full time, because clients must not be able to interrupt plugin code at will. */
+        /** A running task is only interrupted at its timeout, so that clients cannot interrupt plugins at will. */
         @Override
         public void abandon() {
             if (onResult != null && submission.tryWithdraw()) {
