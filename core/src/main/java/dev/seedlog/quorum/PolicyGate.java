@@ -3,7 +3,6 @@ package dev.seedlog.quorum;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.security.PluginConfig;
-import dev.seedlog.cli.client.Pending;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.PolicyCall;
 import dev.seedlog.controller.call.PolicyDecisions;
