@@ -67,6 +67,17 @@ public final class Frames {
                 .limit(MAX_FRAMES).mapToObj(i -> "\n      at " + text(stack[i])).collect(Collectors.joining());
     }
 
+    /** The innermost frames, including JDK and library frames, as indented lines. */
+    static String innermostLines(StackTraceElement[] stack) {
+        return Stream.of(withoutSimulator(stack)).filter(frame -> !isHidden(frame)).limit(2 * MAX_FRAMES)
+                .map(frame -> "\n      at " + text(frame)).collect(Collectors.joining());
+    }
+
+    /** The JVM generates hidden classes for lambdas and method handles, and only their names contain a slash. */
+    private static boolean isHidden(StackTraceElement frame) {
+        return frame.getClassName().contains("/");
+    }
+
     private static String text(StackTraceElement frame) {
         return new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
                 frame.getLineNumber()).toString();

@@ -1,7 +1,6 @@
 package dev.seedlog.simjvm;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.simjvm.hook.NativeThreads;
 import dev.seedlog.simjvm.hook.ScheduledThread;
 import java.lang.management.ManagementFactory;
@@ -22,7 +21,6 @@ final class Scheduler {
 
     private static final int MAX_THREADS = 1_000;
     private static final int MAX_STACKS = 10;
-    private static final long WATCH_NANOS = Nanos.ofMillis(50);
 
     private final Thread driver = Thread.currentThread();
     private final List<SimulatedThread> threads = new ArrayList<>();
@@ -103,16 +101,18 @@ final class Scheduler {
     void transferControl(SimulatedThread first) {
         long seenSwitches = switches;
         long seenNanos = System.nanoTime();
+        watchdog.onSwitch();
         first.resume();
         while (ScheduledThread.holder() instanceof SimulatedThread holder) {
             long heldNanos = System.nanoTime() - seenNanos;
             if (seenSwitches != switches) {
                 seenSwitches = switches;
                 seenNanos += heldNanos;
-            } else if (heldNanos >= WATCH_NANOS && abandonIfStuck(holder, heldNanos)) {
+                watchdog.onSwitch();
+            } else if (heldNanos >= Watchdog.SAMPLE_NANOS && abandonIfStuck(holder, heldNanos)) {
                 return;
             }
-            NativeThreads.park(false, WATCH_NANOS);
+            NativeThreads.park(false, Watchdog.SAMPLE_NANOS);
         }
     }
 
@@ -120,12 +120,12 @@ final class Scheduler {
         String problem = isBlockedByPeer(holder)
                 ? "The " + holder + " needs a JDK-internal monitor (for example, in computeIfAbsent) that a"
                         + " waiting thread holds; the simulation cannot switch threads there."
-                : watchdog.stall(holder, heldNanos);
+                : watchdog.sample(holder, heldNanos);
         if (problem == null && !holder.isKilled()) {
             problem = watchdog.exceededLimit();
         }
         // A thread that has started to yield control gets twice the time, but must not hang the driver either.
-        if (problem == null || !holder.abandon() && watchdog.stall(holder, heldNanos / 2) == null) {
+        if (problem == null || !holder.abandon() && !watchdog.isStalled(heldNanos / 2)) {
             return false;
         }
         fail(problem + stacks());

@@ -24,12 +24,8 @@ import java.util.function.Supplier;
  */
 public final class SimulatedJvm implements AutoCloseable {
 
-    /**
-     * Spring Boot's JVM-wide threads would belong to the first process, and its logs are captured. Netty's native
-     * transports would use real sockets.
-     */
+    /** Spring Boot's JVM-wide threads would belong to the first process, and its logs are captured. */
     private static final Map<String, String> PROPERTIES = Map.of(
-            "io.netty.transport.noNative", "true",
             "spring.backgroundpreinitializer.ignore", "true",
             "spring.main.banner-mode", "off",
             "org.springframework.boot.logging.LoggingSystem", "none");

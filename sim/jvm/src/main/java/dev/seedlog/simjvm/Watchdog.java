@@ -12,12 +12,16 @@ final class Watchdog {
 
     static final boolean IS_DEBUGGED = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .anyMatch(option -> option.contains("jdwp"));
+    /** How often the driver samples a thread that has not yielded. */
+    static final long SAMPLE_NANOS = Nanos.ofMillis(50);
 
     private static final String STALL_PROPERTY = "seedlog.stall.seconds";
     private static final String RUN_PROPERTY = "seedlog.run.seconds";
     private static final String HEAP_PROPERTY = "seedlog.heap.mb";
     private static final int MB_SHIFT = 20;
     private static final long HEAP_CHECK_NANOS = Nanos.ofMillis(20);
+    /** A thread in an {@link ExternalWait} gets this fraction of the stall limit, which is 5 seconds by default. */
+    private static final int BLOCKED_DIVISOR = 12;
 
     private final long maxStallSeconds = Long.getLong(STALL_PROPERTY, 60);
     private final long maxRunSeconds = Long.getLong(RUN_PROPERTY, 300);
@@ -25,6 +29,11 @@ final class Watchdog {
     private final long startNanos = System.nanoTime();
     private long minHeapMb = usedHeapMb();
     private long heapCheckNanos = startNanos;
+    /**
+     * How often the running thread was seen in an {@link ExternalWait}. Counting samples instead of measuring time
+     * excludes pauses of the whole JVM.
+     */
+    private int blockedSamples;
 
     /** The sentence for a limit that the run has exceeded, or null. */
     @Nullable String exceededLimit() {
@@ -51,14 +60,37 @@ final class Watchdog {
         return usedHeapMb() - minHeapMb > maxGrowthMb;
     }
 
-    /** Returns an error message if the thread has run for too long without yielding, otherwise null. */
-    @Nullable String stall(SimulatedThread holder, long heldNanos) {
-        if (IS_DEBUGGED || heldNanos < Nanos.ofSeconds(maxStallSeconds)) {
+    /** Whether a thread that has had control for this long has exceeded the limit. */
+    boolean isStalled(long heldNanos) {
+        return !IS_DEBUGGED && heldNanos >= Nanos.ofSeconds(maxStallSeconds);
+    }
+
+    /** Called when control has passed to another thread. */
+    void onSwitch() {
+        blockedSamples = 0;
+    }
+
+    /**
+     * Samples a thread that has not yielded for at least {@link #SAMPLE_NANOS}. Returns an error message if the thread
+     * is blocked outside the simulation or has run for too long, otherwise null.
+     */
+    @Nullable String sample(SimulatedThread holder, long heldNanos) {
+        if (IS_DEBUGGED) {
             return null;
         }
-        return "The " + holder + " spins, or waits outside of the simulation, in "
-                + Frames.caller(holder.thread().getStackTrace()) + " for " + maxStallSeconds + " s of real time (-D"
-                + STALL_PROPERTY + ").";
+        StackTraceElement[] stack = holder.thread().getStackTrace();
+        // A shared class's static initializer runs in real time, and may wait for a real thread or a child process.
+        ExternalWait wait = holder.isInitializing() ? null : ExternalWait.of(stack).orElse(null);
+        if (wait != null && ++blockedSamples * SAMPLE_NANOS >= Nanos.ofSeconds(maxStallSeconds) / BLOCKED_DIVISOR) {
+            return "The " + holder + " is blocked outside the simulation. " + wait.remedy()
+                    + Frames.innermostLines(stack);
+        }
+        if (!isStalled(heldNanos)) {
+            return null;
+        }
+        return "The " + holder + " spins, or waits outside of the simulation, in " + Frames.caller(stack) + " for "
+                + maxStallSeconds + " s of real time. Add a sleep to a polling loop, replace blocking native code with"
+                + " a fake, or raise -D" + STALL_PROPERTY + " if the code is only slow." + Frames.innermostLines(stack);
     }
 
     private static long usedHeapMb() {

@@ -21,7 +21,7 @@ public final class Agent {
     private static final List<String> HOOK_CLASSES = List.of("Hook", "Hook$At", "HookedThread", "HookedProcess",
             "ProcessKilled", "ScheduledThread", "NativeThreads", "StaticFields", "StaticFields$Counter", "ThreadHooks",
             "ValueHooks", "ProcessHooks", "HookedFiles", "FileHooks", "NetworkHooks",
-            "EscapeHooks", "PropertyHooks", "LocaleHooks", "LogHooks", "MethodTypeHooks");
+            "EscapeHooks", "PropertyHooks", "LocaleHooks", "LogHooks", "MethodTypeHooks", "ReferenceHooks");
     private static final List<String> OPENED_PACKAGES =
             List.of("jdk.internal.misc", "java.lang", "java.util.concurrent.locks", "sun.net.www.http");
 

@@ -10,6 +10,7 @@ import dev.seedlog.simjvm.hook.MethodTypeHooks;
 import dev.seedlog.simjvm.hook.NetworkHooks;
 import dev.seedlog.simjvm.hook.ProcessHooks;
 import dev.seedlog.simjvm.hook.PropertyHooks;
+import dev.seedlog.simjvm.hook.ReferenceHooks;
 import dev.seedlog.simjvm.hook.ThreadHooks;
 import dev.seedlog.simjvm.hook.ValueHooks;
 import java.util.HashMap;
@@ -25,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class HookTable {
 
     private static final List<Class<?>> HOOK_CLASSES = List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class,
-            PropertyHooks.class,
-            LocaleHooks.class,
+            PropertyHooks.class, LocaleHooks.class, ReferenceHooks.class,
             EscapeHooks.class, FileHooks.class, NetworkHooks.class, LogHooks.class, MethodTypeHooks.class);
 
     /** The hook for one intercepted method or field. */

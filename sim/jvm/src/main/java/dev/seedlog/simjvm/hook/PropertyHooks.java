@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public final class PropertyHooks {
     private static final String SYSTEM = "java/lang/System.";
     private static final String STRING = "Ljava/lang/String;";
+    /**
+     * Netty's native transports would use real sockets, so {@code io.netty.transport.noNative} defaults to true.
+     * Shading changes the property's prefix along with the package names.
+     */
+    private static final String NETTY_NO_NATIVE_SUFFIX = ".transport.noNative";
 
     private static volatile boolean isFactoryOfProcess;
 
@@ -30,9 +35,15 @@ public final class PropertyHooks {
         return Objects.requireNonNull(ScheduledThread.require().process().properties());
     }
 
-    @Hook(at = At.BODY, of = SYSTEM + "getProperty(" + STRING + ")" + STRING, when = "hasOwn", in = PropertyHooks.class)
+    /** Whether the calling thread's value of a property can differ from the JVM's value. */
+    public static boolean isOverridden(@Nullable String name) {
+        return hasOwn() || ScheduledThread.isHeld() && name != null && name.endsWith(NETTY_NO_NATIVE_SUFFIX);
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "getProperty(" + STRING + ")" + STRING, when = "isOverridden",
+            in = PropertyHooks.class)
     public static @Nullable String get(String name) {
-        return all().getProperty(name);
+        return System.getProperties().getProperty(name, name.endsWith(NETTY_NO_NATIVE_SUFFIX) ? "true" : null);
     }
 
     @Hook(at = At.BODY, of = SYSTEM + "getProperty(" + STRING + STRING + ")" + STRING, when = "hasOwn",
