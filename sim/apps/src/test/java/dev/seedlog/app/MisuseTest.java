@@ -134,7 +134,8 @@ class MisuseTest {
     void stateThatOutlivesARunIsReportedWithTheFirstDifference() {
         assertFails(SMALL.topics("in"),
                 sim -> Forwarder.producer(sim, Map.of()).send(new ProducerRecord<>("in", "start " + starts++)).get(),
-                "Seed 1 ran twice and differed", "sends Produce", "the value of record 1", "second run: start 1");
+                "Seed 1 ran twice and differed", "sends Produce", "the value of record 1", "second run: start 1",
+                "sim.process(name, Main.class)");
     }
 
     @Test

@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.testkit.Simulation;
 import dev.seedlog.testkit.Simulator;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +59,36 @@ class StallsTest {
             });
             awaitOutput(sim);
         }, "blocked has left partitions without an owner, which lag by 10");
+    }
+
+    @Test
+    void aShareGroupReportNamesTheOwnerAndTheArchivedRecords() {
+        assertFails(SIMULATOR.brokers(1), sim -> {
+            sim.process("worker", () -> runFaultyWorker(sim));
+            sim.runFor(ofSeconds(11));
+            sim.feed(5, ofSeconds(5), i -> new ProducerRecord<>("in", 0, null, "job-" + i));
+            sim.awaitUntil(ofSeconds(16), () -> false);
+        }, "group workers is behind", "worker owns in-0, in-1, and lags by 1: in-0@4",
+                "share group workers archived records that no member accepted or rejected", ":\n    in-0@1..2\n");
+    }
+
+    /** Accepts offset 0, always releases offsets 1 and 2, rejects offset 3, and hangs at offset 4. */
+    private static void runFaultyWorker(Simulation sim) throws InterruptedException {
+        var consumer = new KafkaShareConsumer<>(Map.<String, Object>of("bootstrap.servers", sim.bootstrapServers(),
+                "group.id", "workers", "share.acknowledgement.mode", "explicit"),
+                new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of("in"));
+        while (true) {
+            for (var job : consumer.poll(Duration.ZERO)) {
+                switch (job.value()) {
+                    case "job-0" -> consumer.acknowledge(job, AcknowledgeType.ACCEPT);
+                    case "job-1", "job-2" -> consumer.acknowledge(job, AcknowledgeType.RELEASE);
+                    case "job-3" -> consumer.acknowledge(job, AcknowledgeType.REJECT);
+                    default -> Thread.currentThread().join();
+                }
+            }
+            Thread.sleep(50);
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicsImage;
@@ -9,6 +10,8 @@ import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
+import dev.seedlog.wire.coordinator.ShareGroupCurrentMemberAssignmentKey;
+import dev.seedlog.wire.coordinator.ShareGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.StreamsGroupTopologyKey;
@@ -63,6 +66,12 @@ final class Assignments {
             if (record.value() instanceof ConsumerGroupCurrentMemberAssignmentValue value) {
                 assign(key.groupId(), key.memberId(), partitionsOf(value));
             }
+        } else if (record.key() instanceof ShareGroupCurrentMemberAssignmentKey key) {
+            membersOf(key.groupId()).remove(key.memberId());
+            if (record.value() instanceof ShareGroupCurrentMemberAssignmentValue value) {
+                assign(key.groupId(), key.memberId(), value.assignedPartitions().stream()
+                        .flatMap(owned -> partitionsOf(owned.topicId(), owned.partitions())).toList());
+            }
         } else if (record.key() instanceof StreamsGroupCurrentMemberAssignmentKey key) {
             membersOf(key.groupId()).remove(key.memberId());
             if (record.value() instanceof StreamsGroupCurrentMemberAssignmentValue value) {
@@ -76,9 +85,11 @@ final class Assignments {
 
     private List<TopicPartition> partitionsOf(ConsumerGroupCurrentMemberAssignmentValue member) {
         return Stream.concat(member.assignedPartitions().stream(), member.partitionsPendingRevocation().stream())
-                .flatMap(owned -> product(Stream.ofNullable(topics.topic(owned.topicId())).map(TopicImage::name),
-                        owned.partitions()))
-                .toList();
+                .flatMap(owned -> partitionsOf(owned.topicId(), owned.partitions())).toList();
+    }
+
+    private Stream<TopicPartition> partitionsOf(Uuid topicId, List<Integer> numbers) {
+        return product(Stream.ofNullable(topics.topic(topicId)).map(TopicImage::name), numbers);
     }
 
     private List<TopicPartition> partitionsOf(String group, StreamsGroupCurrentMemberAssignmentValue member) {

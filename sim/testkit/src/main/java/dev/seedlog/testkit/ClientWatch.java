@@ -23,6 +23,9 @@ import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import dev.seedlog.wire.message.ShareAcknowledgeRequest;
+import dev.seedlog.wire.message.ShareFetchRequest;
+import dev.seedlog.wire.message.ShareFetchResponse;
 import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import java.lang.System.Logger.Level;
@@ -189,8 +192,11 @@ final class ClientWatch implements ProcessObserver {
                     partition.committedOffset())));
         } else if (request instanceof EndTxnRequest end) {
             process.note(Kind.STEP, "asks to " + (end.committed() ? "commit" : "abort") + " its transaction", null);
+        } else if (request instanceof ShareFetchRequest fetch) {
+            AcknowledgedRange.allIn(fetch).forEach(sent -> onAcknowledging(String.valueOf(fetch.groupId()), sent));
+        } else if (request instanceof ShareAcknowledgeRequest acks) {
+            AcknowledgedRange.allIn(acks).forEach(sent -> onAcknowledging(String.valueOf(acks.groupId()), sent));
         }
-        AcknowledgedRange.allIn(request).forEach(this::onAcknowledging);
         if (request instanceof ProduceRequest || isCommit(request)) {
             process.onMoment(isCommit(request) ? Moment.BEFORE_COMMIT : Moment.BEFORE_SEND);
         }
@@ -209,13 +215,24 @@ final class ClientWatch implements ProcessObserver {
                 || !AcknowledgedRange.allIn(request).isEmpty();
     }
 
-    private void onAcknowledging(AcknowledgedRange sent) {
-        if (sent.range().type() != ClientAcknowledgeType.GAP) {
-            RecordRange records = new RecordRange(new TopicPartition(topicName("", sent.topicId()), sent.partition()),
-                    sent.range().firstOffset(), sent.range().lastOffset());
-            process.note(Kind.STEP, "asks to " + sent.range().type().name().toLowerCase(Locale.ROOT) + " " + records,
-                    records);
+    private void onAcknowledging(String group, AcknowledgedRange sent) {
+        ClientAcknowledgeType type = sent.range().type();
+        RecordRange records = new RecordRange(new TopicPartition(topicName("", sent.topicId()), sent.partition()),
+                sent.range().firstOffset(), sent.range().lastOffset());
+        if (type != ClientAcknowledgeType.GAP) {
+            process.note(Kind.STEP, "asks to " + type.name().toLowerCase(Locale.ROOT) + " " + records, records);
         }
+        if (type != ClientAcknowledgeType.RELEASE && type != ClientAcknowledgeType.RENEW) {
+            run.stalls().deliveries().onCompleted(group, records);
+        }
+    }
+
+    private void onAcquired(String group, ShareFetchResponse response) {
+        response.responses().forEach(topic -> topic.partitions().forEach(data -> {
+            TopicPartition partition = new TopicPartition(topicName("", topic.topicId()), data.partitionIndex());
+            data.acquiredRecords().forEach(acquired -> run.stalls().deliveries().onAcquired(group,
+                    new RecordRange(partition, acquired.firstOffset(), acquired.lastOffset())));
+        }));
     }
 
     private void onCommit(String group, TopicPartition partition, long offset) {
@@ -228,6 +245,8 @@ final class ClientWatch implements ProcessObserver {
     private void onResponse(WireMessage request, WireMessage response) {
         if (response instanceof JoinGroupResponse joined) {
             run.journal().onJoined(joined.memberId(), process.name());
+        } else if (request instanceof ShareFetchRequest fetch && response instanceof ShareFetchResponse fetched) {
+            onAcquired(String.valueOf(fetch.groupId()), fetched);
         }
         if (isResponseLost || !(request instanceof ProduceRequest || isCommit(request))) {
             return;

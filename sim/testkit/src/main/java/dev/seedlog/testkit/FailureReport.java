@@ -82,7 +82,9 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
     AssertionError ofDifference(Outcome first, Outcome second) {
         Outcome.Failure failure = first.failure() != null ? first.failure() : second.failure();
         return error("Seed " + first.plan().seed() + " ran twice and differed, so some state outlives a run or comes "
-                + "from outside: look for a static field, a file or another thread."
+                + "from outside: look for a static field, a file or another thread. Libraries have static state too."
+                + " To reset it on every start, run the application from a main class, without shareLibraries():"
+                + " sim.process(name, Main.class)."
                 + Difference.between(first.journal(), second.journal())
                 + (failure == null ? "" : "\n  One of the runs failed: " + cut(failure.text(), MAX_REASON_CHARACTERS))
                 + howToRepeat(first) + writeLog(first) + "\n          " + writeLog(second, "-again.log"),

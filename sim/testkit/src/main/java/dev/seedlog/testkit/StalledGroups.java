@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports the consumer groups that had stopped making progress by the end of a run. These groups need their own section
+ * Reports the groups that had stopped making progress by the end of a run. These groups need their own section
  * in the failure report because a stalled process produces no events, so the end of the timeline shows only healthy
  * processes.
  */
@@ -34,6 +34,7 @@ final class StalledGroups {
 
     private final LongSupplier nowNanos;
     private final Map<String, Activity> processes = new HashMap<>();
+    private final ShareDeliveries deliveries = new ShareDeliveries();
 
     /** The last signs of life of a process. Times are -1 for never. */
     private static final class Activity {
@@ -45,6 +46,10 @@ final class StalledGroups {
 
     StalledGroups(LongSupplier nowNanos) {
         this.nowNanos = nowNanos;
+    }
+
+    ShareDeliveries deliveries() {
+        return deliveries;
     }
 
     /** A poll has returned these records, or none. */
@@ -97,6 +102,12 @@ final class StalledGroups {
                                 range -> names.apply(lastOwners.getOrDefault(range.partition(), "")), TreeMap::new,
                                 Collectors.toList()))
                         .forEach((process, ranges) -> describeUnowned(process, ranges, lines));
+            }
+            List<RecordRange> archived = deliveries.archived(group, offsets.getOrDefault(group, Map.of()));
+            if (!archived.isEmpty()) {
+                lines.add("share group " + group + " archived records that no member accepted or rejected"
+                        + " (see share.delivery.count.limit):");
+                lines.add("  " + listed(archived));
             }
         }
         return lines;
