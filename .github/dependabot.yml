@@ -47,6 +47,7 @@ updates:
       - /ci/packaging/image/testcontainers
       - /sim/examples
       - /sim/examples/libraries
+      - /sim/examples/quarkus
     schedule:
       interval: weekly
     commit-message:

@@ -37,20 +37,26 @@ check_bug() {
 
 check_bugs() {
     check_bug autocommit kafka-clients 3.2.1 3.2.3 'Found duplicate' 'polled .*\[order-[0-9]+ at'
-    check_bug asyncacks spring-kafka 4.0.7 4.0.8 '^  faults:' 'shipping-. owns orders-.* and lags by' 'it last got records'
+    check_bug asyncacks spring-kafka 4.0.7 4.0.8 '^  faults:' 'shipping-. owns orders-.* and lags by' \
+        'it last received records'
 }
 
 # check_row LINK VERSIONS: the folder of the linked test names its Maven profile
 check_row() {
     local project artifact version
+    local -a goal=()
     if [[ $1 =~ $libraries/src/test/java/example/([a-z]+)/([A-Za-z]+)\.java ]]; then
         project=$libraries
     elif [[ $1 =~ sim/examples/src/([a-z]+)/.*/([A-Za-z]+)\.java ]]; then
         project=sim/examples
+    elif [[ $1 == *sim/examples/quarkus/* ]]; then
+        project=sim/examples/quarkus
+        goal=(verify)
     else
         fail "$guide: the row '$1' links to no example"
     fi
-    maven_with_testkit "$project" test "-P${BASH_REMATCH[1]}" "-Dtest=${BASH_REMATCH[2]}" -DskipEmbedded -Dseedlog.seed=1..2
+    ((${#goal[@]})) || goal=(test "-P${BASH_REMATCH[1]}" "-Dtest=${BASH_REMATCH[2]}")
+    maven_with_testkit "$project" "${goal[@]}" -DskipEmbedded -Dseedlog.seed=1..2
     while read -r artifact version; do
         expect_jar "$project" "$artifact" "$version"
     done <<<"${2//,/$'\n'}"

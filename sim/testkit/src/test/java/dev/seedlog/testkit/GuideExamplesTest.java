@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each Java block in the test kit's guides must appear in {@code sim/examples}, run by {@code ci/sim/examples.sh}. */
+/** Each Java block in the test kit's guides must appear in {@code sim/examples}, which {@code ci/full} runs. */
 class GuideExamplesTest {
 
     private static final Pattern JAVA_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -21,7 +21,8 @@ class GuideExamplesTest {
     @ValueSource(strings = {"README.md", "specs/guides/embedded.md", "specs/guides/test.md"})
     void eachBlockIsInAnExample(String guide) throws IOException {
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(Path.of("../examples/src"))) {
+        try (Stream<Path> files = Stream.concat(Files.walk(Path.of("../examples/src")),
+                Files.walk(Path.of("../examples/quarkus/src")))) {
             for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
                 sources.append(withoutBlanks(Files.readString(file)));
             }
