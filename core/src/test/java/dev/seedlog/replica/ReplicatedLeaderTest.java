@@ -187,6 +187,35 @@ class ReplicatedLeaderTest {
         assertEquals(List.of(1, 2), proposed(), "a fetch after the backoff causes a new proposal");
     }
 
+    /** The restarted follower may have lost the records that qualified it (KAFKA-14139). */
+    @Test
+    void aRetryKeepsTheBrokerEpochsOfTheProposal() {
+        fixture.withTopic(1, 2);
+        fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
+        produce(2);
+        fetched(2, 2);
+        IsrProposal first = fixture.proposals.remove(0);
+        fixture.leader().followerFetched(2, 1_000, 0, 0);
+        first.response().rejected(ErrorCode.NOT_CONTROLLER);
+        assertEquals(first.isr(), fixture.proposals.remove(0).isr());
+    }
+
+    @Test
+    void theBackoffGrowsEvenIfTheNewPartitionEpochArrivesBeforeTheRejection() {
+        fixture.withTopic(1, 2);
+        fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
+        for (int backoffMs : List.of(1_000, 2_000, 4_000, 8_000, 8_000)) {
+            fetched(2, 0);
+            IsrResponse response = fixture.proposals.remove(0).response();
+            fixture.change(PartitionChangeRecord.builder());
+            response.rejected(ErrorCode.INELIGIBLE_REPLICA);
+            fixture.passMillis(backoffMs - 1);
+            fetched(2, 0);
+            assertEquals(List.of(), fixture.proposals);
+            fixture.passMillis(1);
+        }
+    }
+
     @Test
     void anOutdatedProposalWaitsForTheMetadata() {
         fixture.withTopic(1, 2);

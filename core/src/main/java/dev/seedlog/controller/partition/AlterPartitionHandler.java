@@ -34,6 +34,10 @@ import java.util.TreeSet;
  * <p>Unlike in Kafka, any replica may send an empty ISR to request its own removal, because its log is corrupt or it is
  * low on disk space. The replica leaves the ISR and, if it is the leader, loses the leadership, provided that another
  * ISR member can lead. A replica that is not in the ISR is removed from the eligible leader replicas (ELR) instead.
+ *
+ * <p>Also unlike in Kafka, INELIGIBLE_REPLICA advances the partition epoch. After that error the leader commits records
+ * without the rejected replica, so a delayed copy of the request must never succeed. Kafka leaders are exempt, because
+ * they retry without a backoff and would flood the metadata log.
  */
 public final class AlterPartitionHandler {
 
@@ -48,7 +52,7 @@ public final class AlterPartitionHandler {
 
     private static final long ANY_EPOCH = -1;
 
-    private final boolean acceptsResignations;
+    private final boolean hasExtensions;
     private final MetadataImage image;
     private final BrokerSessions sessions;
     private final LeadershipChanges changes;
@@ -57,9 +61,9 @@ public final class AlterPartitionHandler {
     private boolean wantsProof;
 
     AlterPartitionHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions,
-            boolean acceptsResignations) {
+            boolean hasExtensions) {
         this.sessions = sessions;
-        this.acceptsResignations = acceptsResignations;
+        this.hasExtensions = hasExtensions;
         this.image = image;
         this.changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
     }
@@ -93,6 +97,10 @@ public final class AlterPartitionHandler {
         }
         List<BrokerState> members = members(asked);
         ErrorCode problem = problem(broker, partition, asked, members);
+        if (problem == ErrorCode.INELIGIBLE_REPLICA && hasExtensions
+                && requireNonNull(image.cluster().broker(broker)).isSeedlog()) {
+            records.add(changes.nextPartitionEpoch(topicId, id));
+        }
         if (problem != ErrorCode.NONE) {
             return rejected(id, problem);
         }
@@ -157,7 +165,7 @@ public final class AlterPartitionHandler {
         if (asked.leaderEpoch() < partition.leaderEpoch()) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
-        boolean resigns = members.isEmpty() && acceptsResignations;
+        boolean resigns = members.isEmpty() && hasExtensions;
         if (resigns ? !partition.replicas().containsInt(broker) : broker != partition.leader()) {
             return ErrorCode.INVALID_REQUEST;
         }

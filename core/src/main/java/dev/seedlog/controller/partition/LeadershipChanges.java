@@ -306,8 +306,12 @@ public final class LeadershipChanges {
         MetadataRecord record = changer(topic, partition, others).isr(without(partition.isr(), broker))
                 .uncleanShutdown(partition.isr().containsInt(broker) ? List.of() : List.of(broker))
                 .change(topic.id(), partitionId);
-        return record != null ? record : MetadataRecord.of(
-                PartitionChangeRecord.builder().topicId(topic.id()).partitionId(partitionId).build(),
+        return record != null ? record : nextPartitionEpoch(topic.id(), partitionId);
+    }
+
+    /** A change that only advances the partition epoch, which invalidates all AlterPartition requests in flight. */
+    MetadataRecord nextPartitionEpoch(Uuid topicId, int partitionId) {
+        return MetadataRecord.of(PartitionChangeRecord.builder().topicId(topicId).partitionId(partitionId).build(),
                 rules.version().partitionRecordVersion());
     }
 

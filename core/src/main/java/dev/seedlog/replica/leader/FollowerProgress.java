@@ -15,7 +15,8 @@ final class FollowerProgress {
 
     /** The follower has not fetched in this epoch. */
     static final long UNKNOWN = -1;
-    private static final long INELIGIBLE_BACKOFF_NANOS = Nanos.ofSeconds(1);
+    private static final long MIN_BACKOFF_NANOS = Nanos.ofSeconds(1);
+    private static final long MAX_BACKOFF_NANOS = Nanos.ofSeconds(8);
 
     private final int brokerId;
     private boolean hasFetched;
@@ -29,6 +30,8 @@ final class FollowerProgress {
     private long caughtUpNanos;
     /** When the controller last rejected this follower as an ISR member; empty after the backoff. */
     private OptionalLong ineligibleNanos = OptionalLong.empty();
+    /** Doubles with each rejection, because every rejection costs a metadata record. */
+    private long backoffNanos;
     private boolean hasLeftIsrSinceLastFetch;
     private boolean hitCorruption;
     private long hitCorruptionNanos;
@@ -75,6 +78,7 @@ final class FollowerProgress {
 
     void onIneligible(long nowNanos) {
         ineligibleNanos = OptionalLong.of(nowNanos);
+        backoffNanos = Math.max(MIN_BACKOFF_NANOS, Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS));
     }
 
     /**
@@ -90,6 +94,7 @@ final class FollowerProgress {
         wake();
         everCaughtUp = false;
         hasLeftIsrSinceLastFetch = true;
+        backoffNanos = 0;
     }
 
     /**
@@ -110,7 +115,7 @@ final class FollowerProgress {
             // The follower repairs its log, or has lost records. The high watermark must not wait for it.
             everCaughtUp = false;
         }
-        if (isBackingOff() && nowNanos - ineligibleNanos.getAsLong() >= INELIGIBLE_BACKOFF_NANOS) {
+        if (isBackingOff() && nowNanos - ineligibleNanos.getAsLong() >= backoffNanos) {
             ineligibleNanos = OptionalLong.empty();
         }
         hitCorruption &= epoch == brokerEpoch;

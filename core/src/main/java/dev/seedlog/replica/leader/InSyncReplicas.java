@@ -1,7 +1,5 @@
 package dev.seedlog.replica.leader;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.replica.metrics.IsrMeters;
@@ -120,10 +118,10 @@ final class InSyncReplicas {
         proposed = null;
     }
 
-    /** The controller has rejected the proposal's new member, for example because its broker has a stalled shard. */
-    void onIneligible() {
+    /** The controller has rejected a proposal's new member, for example because its broker has a stalled shard. */
+    void onIneligible(IntList rejected) {
         for (FollowerProgress follower : followers.values()) {
-            if (isInMaximal(follower.brokerId()) && !isCommitted(follower.brokerId())) {
+            if (rejected.containsInt(follower.brokerId()) && !isCommitted(follower.brokerId())) {
                 follower.onIneligible(context.nowNanos());
             }
         }
@@ -337,11 +335,6 @@ final class InSyncReplicas {
     /** The proposed ISR; null if no proposal is pending. */
     @Nullable IntList proposed() {
         return proposed;
-    }
-
-    /** The pending proposal, for a retry. */
-    List<BrokerState> proposedMembers() {
-        return members(requireNonNull(proposed));
     }
 
     /** The partition epoch that a proposal is based on. */

@@ -42,7 +42,7 @@ final class IsrProposer {
 
     private void propose(List<BrokerState> isr) {
         context.proposals().propose(new IsrProposal(log.topicId(), log.partition().partition(), leader.leaderEpoch(),
-                replicas().partitionEpoch(), isr, new Proposed()));
+                replicas().partitionEpoch(), isr, new Proposed(isr)));
     }
 
     /**
@@ -104,6 +104,12 @@ final class IsrProposer {
     private final class Proposed implements IsrResponse {
         private final long proves = requestedChecks;
         private final IntList wanted = requireNonNull(replicas().proposed());
+        /** A retry keeps these broker epochs, because a member may have restarted and lost records since (KIP-903). */
+        private final List<BrokerState> members;
+
+        Proposed(List<BrokerState> members) {
+            this.members = members;
+        }
 
         /**
          * Whether the leader is still waiting for this response. The result may already have arrived through the
@@ -127,14 +133,15 @@ final class IsrProposer {
         @Override
         public void rejected(ErrorCode error) {
             context.isrChanges().failed();
+            if (error == ErrorCode.INELIGIBLE_REPLICA) {
+                // The partition epoch that comes with this error may already have ended the proposal.
+                replicas().onIneligible(wanted);
+            }
             if (!isPending()) {
                 return;
             }
             switch (error) {
                 case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> {
-                    if (error == ErrorCode.INELIGIBLE_REPLICA) {
-                        replicas().onIneligible();
-                    }
                     replicas().withdraw();
                     leader.noteIfMoved();
                     checkLeadership();
@@ -143,7 +150,7 @@ final class IsrProposer {
                         NEW_LEADER_ELECTED, INVALID_UPDATE_VERSION -> {
                     // The controller has newer metadata, which this broker will get.
                 }
-                default -> propose(replicas().proposedMembers());
+                default -> propose(members);
             }
         }
     }

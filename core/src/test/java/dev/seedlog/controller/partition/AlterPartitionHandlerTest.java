@@ -4,9 +4,11 @@ import static dev.seedlog.controller.ControllerFixture.assigned;
 import static dev.seedlog.controller.ControllerFixture.error;
 import static dev.seedlog.controller.ControllerFixture.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.ControllerFixture;
+import dev.seedlog.controller.node.BrokerRegistrationHandler;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -100,6 +102,24 @@ class AlterPartitionHandlerTest {
                 member(0), member(1).toBuilder().brokerEpoch(1).build())));
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0, 2);
         rejected(ErrorCode.INELIGIBLE_REPLICA, 0, isr(0, 1).partitionEpoch(1));
+    }
+
+    /** After the rejection, the leader commits records without waiting for the replica. */
+    @Test
+    void aDelayedCopyOfARejectedRequestCannotAddTheReplica() {
+        cluster = new ControllerFixture();
+        for (int id = 0; id < 3; id++) {
+            cluster.respond(BrokerRegistrationHandler.CALL, cluster.seedlogRegistration(id, 1).build());
+            cluster.heartbeat(id);
+        }
+        aPartition();
+        alter(0, isr(0));
+        PartitionData.Builder request = isr(0, 1).partitionEpoch(1);
+        cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0, 2);
+        assertEquals(ErrorCode.INELIGIBLE_REPLICA, error(alter(0, request).errorCode()));
+        cluster.passWhileAlive(3_000, 0, 1, 2);
+        assertTrue(cluster.image().cluster().isActive(1));
+        rejected(ErrorCode.INVALID_UPDATE_VERSION, 0, request);
     }
 
     @Test
