@@ -92,10 +92,12 @@ public final class DirectoryMover implements NodeProgram {
                 return;
             }
             // Only the broker itself accepts a path, and it may be down. An old metadata version rejects the setting.
+            // The balancer may also have decommissioned and unregistered the broker.
             admin().call(ConfigCalls.alter(ConfigResource.broker(brokerId), Map.of("cordoned.log.dirs", value),
                     new AdminCall.BrokerAt(address)),
                     new Expected<>(workload().recorder(), "cordoning '" + value + "' of broker " + brokerId,
-                            EnumSet.of(ErrorCode.INVALID_CONFIG, ErrorCode.BROKER_NOT_AVAILABLE),
+                            EnumSet.of(ErrorCode.INVALID_CONFIG, ErrorCode.BROKER_NOT_AVAILABLE,
+                                    ErrorCode.BROKER_ID_NOT_REGISTERED),
                             done -> {}, (error, certain) -> {}));
         }
 
