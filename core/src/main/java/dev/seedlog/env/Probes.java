@@ -67,6 +67,11 @@ public interface Probes {
         // Only the simulator compares replicas.
     }
 
+    /** A log's end offset or high watermark has been set. Reported immediately, in order with the events. */
+    default void offsetsChanged(String directory, long endOffset, long highWatermark) {
+        // Only the simulator validates traces.
+    }
+
     /** The records of a log below {@code logStartOffset} are deleted. Their segments are still there. */
     default void deleted(Uuid topicId, String directory, long logStartOffset) {
         // Only the simulator checks retention.

@@ -166,6 +166,7 @@ final class LogAppender {
     /** Moves the log end to a higher offset, where a new segment begins. The queue must be empty. */
     void skipTo(long offset) {
         log.offsets.advanceEnd(offset);
+        log.reportOffsets();
         dropQueued();
         try {
             roll(offset);
@@ -216,6 +217,7 @@ final class LogAppender {
         }
         long records = queue.records();
         log.offsets.advanceEnd(queuedEndOffset);
+        log.reportOffsets();
         queue.clear();
         releaseViews();
         flushes.onWritten(records);

@@ -252,4 +252,8 @@ final class LogState implements LogView {
     LogOffsets checkpointedOffsets() {
         return new LogOffsets(offsets.recoveryPoint(), offsets.start(), checkpointedHighWatermark());
     }
+
+    void reportOffsets() {
+        context.probes().offsetsChanged(directory, offsets.end(), offsets.highWatermark());
+    }
 }

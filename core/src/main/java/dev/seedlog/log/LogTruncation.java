@@ -134,6 +134,7 @@ final class LogTruncation {
                                 log.offsets.highWatermark()));
         truncated.onTruncating(endOffset);
         log.offsets.truncate(startOffset, endOffset);
+        log.reportOffsets();
         log.epochs.truncateFromEnd(endOffset);
         flushes.onTruncated(endOffset);
         appender.dropQueued();

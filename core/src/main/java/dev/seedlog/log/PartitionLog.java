@@ -290,6 +290,7 @@ public final class PartitionLog {
     /** Stores the high watermark computed by the replica, for use by checkpointing and retention. */
     public void highWatermark(long offset) {
         log.offsets.setHighWatermark(offset);
+        log.reportOffsets();
         log.producers.onHighWatermark(log.offsets.highWatermark());
         log.context.probes().committed(log.topicId, log.directory, log.offsets.highWatermark(), log.lastStableOffset());
     }

@@ -17,7 +17,14 @@ public final class SimProbes {
     private final Map<String, long[]> counts = new TreeMap<>();
     private LogObserver logs = LogObserver.NONE;
     private MemoryObserver memory = MemoryObserver.NONE;
+    private OffsetObserver offsets = (node, directory, endOffset, highWatermark) -> {};
     private Function<SimNode, FetchProbes> fetchObservers = node -> FetchProbes.NONE;
+
+    /** Observes {@link Probes#offsetsChanged} on all nodes. */
+    @FunctionalInterface
+    public interface OffsetObserver {
+        void offsetsChanged(SimNode node, String directory, long endOffset, long highWatermark);
+    }
 
     SimProbes(SimContext context) {
         this.context = context;
@@ -26,6 +33,10 @@ public final class SimProbes {
     /** Sets the observer of all logs. */
     public void observeLogs(LogObserver observer) {
         logs = observer;
+    }
+
+    public void observeOffsets(OffsetObserver observer) {
+        offsets = observer;
     }
 
     /** The observer of all logs. */
@@ -106,6 +117,11 @@ public final class SimProbes {
             @Override
             public void memoryChecked(long excessBytes, long leakedBytes) {
                 memory.memoryChecked(node, excessBytes, leakedBytes);
+            }
+
+            @Override
+            public void offsetsChanged(String directory, long endOffset, long highWatermark) {
+                offsets.offsetsChanged(node, directory, endOffset, highWatermark);
             }
 
             @Override

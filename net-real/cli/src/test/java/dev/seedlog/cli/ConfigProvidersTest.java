@@ -64,7 +64,8 @@ class ConfigProvidersTest {
         assertRejected("does not match allowlist.pattern=KAFKA_.*", "${env:STORE_PASSWORD}",
                 "config.providers.env.param.allowlist.pattern", "KAFKA_.*");
         assertRejected("it has no path", "${dir:password}");
-        assertRejected("Failed to load the config provider 'env'", "${env:x}", "config.providers.env.class", "org.example.Vault");
+        assertRejected("Failed to load the config provider 'env'", "${env:x}", "config.providers.env.class",
+                "org.example.Vault");
     }
 
     @Test

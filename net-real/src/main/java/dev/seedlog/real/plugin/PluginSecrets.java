@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 public final class PluginSecrets {
 
     private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)^user_|pass|pwd|secret|credential|user.info|authorization|jaas|(token|key|assertion)$");
+            Pattern.compile(
+                    "(?i)^user_|pass|pwd|secret|credential|user.info|authorization|jaas|(token|key|assertion)$");
     private static final Pattern URL_CREDENTIALS = Pattern.compile("(?<=://)[^/@\\s]+(?=@)");
     private static final String HIDDEN = "(hidden)";
 

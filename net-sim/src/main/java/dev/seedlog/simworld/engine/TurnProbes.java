@@ -51,6 +51,11 @@ public final class TurnProbes implements Probes {
     }
 
     @Override
+    public void offsetsChanged(String directory, long endOffset, long highWatermark) {
+        node.offsetsChanged(directory, endOffset, highWatermark);
+    }
+
+    @Override
     public void leads(Uuid topicId, String directory, int leaderEpoch) {
         reports.add(() -> node.leads(topicId, directory, leaderEpoch));
     }

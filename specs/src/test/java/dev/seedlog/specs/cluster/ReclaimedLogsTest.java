@@ -178,7 +178,8 @@ class ReclaimedLogsTest {
 
     @Test
     void tieredRecordsAreOnlyACopyIfTheyCanBeRead() {
-        cluster.config("seedlog.remote.storage.url", "s3://bucket/cluster").config("log.retention.check.interval.ms", "500")
+        cluster.config("seedlog.remote.storage.url", "s3://bucket/cluster")
+                .config("log.retention.check.interval.ms", "500")
                 .config("remote.log.storage.system.enable", "true").config("log.initial.task.delay.ms", "0")
                 .config("remote.log.manager.task.interval.ms", "500");
         cluster.nodes().forEach(SimulatedNode::restart);

@@ -1,0 +1,61 @@
+package dev.seedlog.sim.model;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Model-checks {@code specs/tla}. Each argument is a configuration that must satisfy all invariants, such as
+ * {@code failover}, or a rule whose removal must lose an acknowledged record.
+ */
+public final class ModelCheck {
+
+    private static final String MODULE = "BoundedReplication";
+    private static final String SURVIVAL = "AcknowledgedRecordsSurvive";
+    private static final Pattern STATES = Pattern.compile("(?m)^\\d+ states generated, (\\d+) distinct");
+
+    private ModelCheck() {
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        for (String name : arguments) {
+            if (Files.exists(Tlc.SPECS.resolve(name + ".cfg"))) {
+                verify(name);
+            } else if (Files.readString(Tlc.SPECS.resolve("Replication.tla")).contains('"' + name + '"')) {
+                refute(name);
+            } else {
+                System.err.println("specs/tla has no configuration or rule named " + name);
+                System.exit(2);
+            }
+        }
+    }
+
+    private static void verify(String configuration) throws IOException {
+        Tlc tlc = new Tlc(configuration);
+        String output = tlc.run(MODULE, configuration + ".cfg", Runtime.getRuntime().availableProcessors());
+        Matcher states = STATES.matcher(output);
+        if (!output.contains(Tlc.SUCCESS) || !states.find()) {
+            throw tlc.failure("all invariants to hold");
+        }
+        System.out.printf(Locale.ROOT, "%s: all invariants hold in %,d distinct states%n", configuration,
+                Long.parseLong(states.group(1)));
+    }
+
+    /** One record is enough to lose. A single worker finds a shortest counterexample. */
+    private static void refute(String rule) throws IOException {
+        Tlc tlc = new Tlc(rule);
+        String bounds =
+                Files.readString(Tlc.SPECS.resolve(rule.equals("SafeRemoval") ? "reassignment.cfg" : "failover.cfg"));
+        tlc.write("rule.cfg", bounds.replace("RemovedRules = {}", "RemovedRules = {\"" + rule + "\"}")
+                .replace("MaxRecords = 2", "MaxRecords = 1").replaceAll("INVARIANT .*", "") + "INVARIANT " + SURVIVAL);
+        String output = tlc.run(MODULE, "rule.cfg", 1);
+        if (!output.contains("Invariant " + SURVIVAL + " is violated")) {
+            throw tlc.failure("a counterexample without the rule " + rule);
+        }
+        System.out.printf("without %s: an acknowledged record is lost after %d steps; see target/tla/%1$s/tlc.log%n",
+                rule,
+                output.lines().filter(line -> line.startsWith("State ")).count() - 1);
+    }
+}
