@@ -205,6 +205,8 @@ public final class ReplicaRepairs implements CorruptionListener {
     private void resign(Replica replica, RepairProgress repair, boolean truncates) {
         PartitionImage partition = replica.metadata();
         int rangesVersion = repair.rangesVersion();
+        PartitionLog log = replica.requireLog();
+        long refetchOffset = following.refetchOffset(log);
         repair.onResignationSent();
         resignations.propose(new IsrProposal(replica.topicId(), replica.partition(), partition.leaderEpoch(),
                 partition.partitionEpoch(), List.of(), new IsrResponse() {
@@ -214,7 +216,9 @@ public final class ReplicaRepairs implements CorruptionListener {
                         env.probes().report(LOG,
                                 new RepairEvent.Resigned(replica.name(), brokerId, state.leaderId(), state.isr()));
                         if (mayTruncate()) {
-                            truncate(replica, () -> {});
+                            truncate(replica, following.refetchOffset(log), () -> {});
+                        } else if (isWanted() && followsSameLeaderInNextEpoch(state)) {
+                            truncate(replica, refetchOffset, () -> {});
                         }
                     }
 
@@ -231,9 +235,17 @@ public final class ReplicaRepairs implements CorruptionListener {
                     }
 
                     private boolean mayTruncate() {
-                        return truncates && rangesVersion == repair.rangesVersion()
-                                && isRefetchable(replica.requireLog())
-                                && following.epochOf(replica.requireLog()) == partition.leaderEpoch();
+                        return isWanted() && isRefetchable(log) && following.epochOf(log) == partition.leaderEpoch();
+                    }
+
+                    private boolean isWanted() {
+                        return truncates && rangesVersion == repair.rangesVersion();
+                    }
+
+                    /** The resignation's new leader epoch can arrive before the response, and restarts the fetcher. */
+                    private boolean followsSameLeaderInNextEpoch(AlterPartitionResponse.PartitionData state) {
+                        return state.leaderId() == partition.leader() && following.epochOf(log) == state.leaderEpoch()
+                                && !following.isRepairDeferred(log) && !replica.metadata().isInSyncOrEligible(brokerId);
                     }
                 }));
     }
@@ -250,15 +262,14 @@ public final class ReplicaRepairs implements CorruptionListener {
      * could leave a truncated log that appears intact.
      */
     private void truncateUnconfirmed(Replica replica) {
-        truncate(replica, replica.requireLog().corruption()::addMissingEnd);
+        truncate(replica, following.refetchOffset(replica.requireLog()), replica.requireLog().corruption()::addMissingEnd);
         if (isUsable(replica.requireLog())) {
             replicas.roles().update(replica);
         }
     }
 
-    private void truncate(Replica replica, Runnable beforeTruncation) {
+    private void truncate(Replica replica, long offset, Runnable beforeTruncation) {
         PartitionLog log = replica.requireLog();
-        long offset = following.refetchOffset(log);
         RangeRepair first = RangeRepair.ofFirstRange(log);
         if (first == null) {
             return;

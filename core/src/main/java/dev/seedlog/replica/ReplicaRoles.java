@@ -148,7 +148,7 @@ final class ReplicaRoles {
 
     private void lead(Replica replica, PartitionImage partition) {
         if (replica.leader() != null) {
-            if (replica.leader().update(partition)) {
+            if (replica.leader().update(partition, configs.settings(replica.topic()))) {
                 listeners.forEach(listener -> listener.onNewEpoch(replica));
             }
             return;

@@ -23,6 +23,8 @@ import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 leads a partition that brokers 2 and 3 follow. */
 class ReplicatedLeaderTest {
@@ -53,6 +55,9 @@ class ReplicatedLeaderTest {
         assertEquals(List.of(1, 2), proposed());
         assertEquals(List.of(), responses, "the ISR change is not confirmed yet");
         commit(IntList.of(1, 2), 1);
+        assertEquals(List.of(), responses, "the metadata may contain a higher minimum");
+        fixture.change(PartitionChangeRecord.builder().isr(List.of(1, 2)));
+        fixture.replicas.endTurn();
         assertEquals(List.of(ErrorCode.NONE), responses);
     }
 
@@ -214,6 +219,22 @@ class ReplicatedLeaderTest {
             assertEquals(List.of(), fixture.proposals);
             fixture.passMillis(1);
         }
+    }
+
+    /** With the higher minimum, the controller has made broker 2 an eligible leader replica. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSmallerIsrCommitsNothingUnderAnOutdatedMinimum(boolean responseArrivesFirst) {
+        fixture.withTopic(1, 2);
+        produce(2);
+        if (responseArrivesFirst) {
+            fixture.passMillis(ReplicasFixture.LAG_MS + 1);
+            fixture.leader().shrinkIsr();
+            fixture.proposals.remove(0).response().committed(state(IntList.of(1), 1));
+        }
+        fixture.minInsyncReplicas = 2;
+        fixture.change(PartitionChangeRecord.builder().isr(List.of(1)).eligibleLeaderReplicas(List.of(2)));
+        assertEquals(0, fixture.leader().highWatermark());
     }
 
     @Test

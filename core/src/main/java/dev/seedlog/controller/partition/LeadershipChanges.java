@@ -292,8 +292,9 @@ public final class LeadershipChanges {
     }
 
     /**
-     * Removes a resigning replica from the ISR or, if it is not a member, from the ELR. The partition epoch advances in
-     * any case, so that a proposal in flight cannot add the replica again.
+     * Removes a resigning replica from the ISR or, if it is not a member, from the ELR. In the second case the replica
+     * may truncate its log next. A new leader epoch ensures that no proposal or delayed fetch request from before the
+     * truncation can add the replica to the ISR again.
      *
      * @return null if no other ISR member can lead
      */
@@ -303,10 +304,11 @@ public final class LeadershipChanges {
         if (partition.isr().stream().noneMatch(inOnlineDirectory(partition, others)::test)) {
             return null;
         }
-        MetadataRecord record = changer(topic, partition, others).isr(without(partition.isr(), broker))
-                .uncleanShutdown(partition.isr().containsInt(broker) ? List.of() : List.of(broker))
-                .change(topic.id(), partitionId);
-        return record != null ? record : nextPartitionEpoch(topic.id(), partitionId);
+        PartitionChangeBuilder changer = changer(topic, partition, others).isr(without(partition.isr(), broker));
+        if (!partition.isr().containsInt(broker)) {
+            changer.uncleanShutdown(List.of(broker)).newLeaderEpoch();
+        }
+        return changer.change(topic.id(), partitionId);
     }
 
     /** A change that only advances the partition epoch, which invalidates all AlterPartition requests in flight. */

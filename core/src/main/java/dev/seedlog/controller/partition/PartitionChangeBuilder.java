@@ -78,6 +78,7 @@ public final class PartitionChangeBuilder {
     private List<Integer> lastKnownElr;
     private int leader;
     private boolean electedUncleanly;
+    private boolean needsNewLeaderEpoch;
 
     /**
      * Starts a change of a partition.
@@ -163,6 +164,12 @@ public final class PartitionChangeBuilder {
     /** Records that the leader requested this change in the current partition epoch, and so still has its log. */
     PartitionChangeBuilder confirmedBy(int broker) {
         confirmedBy = broker;
+        return this;
+    }
+
+    /** Starts a new leader epoch even if the leader stays, which invalidates all fetch requests in flight. */
+    PartitionChangeBuilder newLeaderEpoch() {
+        needsNewLeaderEpoch = true;
         return this;
     }
 
@@ -332,7 +339,7 @@ public final class PartitionChangeBuilder {
         // Without eligible leader replicas, an ISR never becomes empty: the last member stays.
         boolean newIsr = (!isr.isEmpty() || rules.elrEnabled()) && !isr.equals(partition.isr());
         boolean shrunk = newIsr && !isr.containsAll(partition.isr());
-        boolean bump = !replicas.containsAll(partition.replicas())
+        boolean bump = needsNewLeaderEpoch || !replicas.containsAll(partition.replicas())
                 || shrunk && rules.version().bumpsLeaderEpochWhenIsrShrinks();
         if (newIsr) {
             record.isr(IntList.copyOf(isr));

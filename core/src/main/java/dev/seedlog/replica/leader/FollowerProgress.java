@@ -32,6 +32,7 @@ final class FollowerProgress {
     private OptionalLong ineligibleNanos = OptionalLong.empty();
     /** Doubles with each rejection, because every rejection costs a metadata record. */
     private long backoffNanos;
+    private int leftIsrInEpoch = -1;
     private boolean hasLeftIsrSinceLastFetch;
     private boolean hitCorruption;
     private long hitCorruptionNanos;
@@ -89,8 +90,14 @@ final class FollowerProgress {
         return ineligibleNanos.isPresent();
     }
 
+    /** The partition epoch in which this follower last left the ISR, or -1. */
+    int leftIsrInEpoch() {
+        return leftIsrInEpoch;
+    }
+
     /** Stops the high watermark from waiting for this follower until the follower has caught up again. */
-    void onLeftIsr() {
+    void onLeftIsr(int partitionEpoch) {
+        leftIsrInEpoch = partitionEpoch;
         wake();
         everCaughtUp = false;
         hasLeftIsrSinceLastFetch = true;
@@ -115,6 +122,7 @@ final class FollowerProgress {
             // The follower repairs its log, or has lost records. The high watermark must not wait for it.
             everCaughtUp = false;
         }
+        backoffNanos = epoch == brokerEpoch ? backoffNanos : 0;
         if (isBackingOff() && nowNanos - ineligibleNanos.getAsLong() >= backoffNanos) {
             ineligibleNanos = OptionalLong.empty();
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.replica.metrics.IsrMeters;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A proposal carries the partition epoch that it is based on, so the controller rejects it if another change came
  * first. It also carries each member's broker epoch, because a follower may have restarted with an empty disk since its
  * last fetch (KIP-903).
+ * <p>A removed member stays in the maximal ISR until the metadata log shows its removal. The AlterPartition response is
+ * not enough: {@code min.insync.replicas} may have been raised in the meantime, in which case the removed member is an
+ * eligible leader replica, and nothing may be committed without it.
  *
  * <p>Invariant: at most one proposal is pending, and the maximal ISR includes the controller's ISR.
  */
@@ -46,6 +51,8 @@ final class InSyncReplicas {
     private @Nullable IntList proposed;
     /** The partition epoch of {@code committed}. */
     private int partitionEpoch;
+    /** The partition epoch in the latest metadata, which can lag behind an AlterPartition response. */
+    private int metadataEpoch;
     /** The latest partition epoch that is known to have no eligible leader replicas, or -1. */
     private int epochWithoutElr;
 
@@ -57,6 +64,7 @@ final class InSyncReplicas {
         this.assignment = image.assignment();
         this.committed = image.isr();
         this.partitionEpoch = image.partitionEpoch();
+        this.metadataEpoch = partitionEpoch;
         this.epochWithoutElr = image.elr().isEmpty() ? partitionEpoch : -1;
         long now = context.nowNanos();
         for (int replica : replicas) {
@@ -76,6 +84,7 @@ final class InSyncReplicas {
      * assignment.
      */
     void update(PartitionImage image) {
+        metadataEpoch = image.partitionEpoch();
         if (image.partitionEpoch() < partitionEpoch) {
             return;
         }
@@ -110,7 +119,7 @@ final class InSyncReplicas {
         changes.changed(committed.size(), isr.size());
         for (FollowerProgress follower : followers.values()) {
             if (committed.containsInt(follower.brokerId()) && !isr.containsInt(follower.brokerId())) {
-                follower.onLeftIsr();
+                follower.onLeftIsr(epoch);
             }
         }
         committed = isr;
@@ -118,13 +127,10 @@ final class InSyncReplicas {
         proposed = null;
     }
 
-    /** The controller has rejected a proposal's new member, for example because its broker has a stalled shard. */
-    void onIneligible(IntList rejected) {
-        for (FollowerProgress follower : followers.values()) {
-            if (rejected.containsInt(follower.brokerId()) && !isCommitted(follower.brokerId())) {
-                follower.onIneligible(context.nowNanos());
-            }
-        }
+    /** The follower that the pending proposal adds; null if it adds none. */
+    @Nullable FollowerProgress joining() {
+        return requireNonNull(proposed).stream().filter(id -> !isCommitted(id)).findFirst().map(followers::get)
+                .orElse(null);
     }
 
     /** Drops the proposal, because the controller did not attempt it. */
@@ -209,7 +215,13 @@ final class InSyncReplicas {
 
     /** Whether a broker is in the maximal ISR. */
     boolean isInMaximal(int brokerId) {
-        return committed.containsInt(brokerId) || proposed != null && proposed.containsInt(brokerId);
+        return committed.containsInt(brokerId) || proposed != null && proposed.containsInt(brokerId)
+                || metadataEpoch < partitionEpoch && isRemovedAheadOfMetadata(brokerId);
+    }
+
+    private boolean isRemovedAheadOfMetadata(int brokerId) {
+        FollowerProgress follower = followers.get(brokerId);
+        return follower != null && follower.leftIsrInEpoch() > metadataEpoch;
     }
 
     /**

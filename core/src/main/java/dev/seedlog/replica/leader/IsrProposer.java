@@ -9,6 +9,7 @@ import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.AlterPartitionRequest.BrokerState;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,6 +105,7 @@ final class IsrProposer {
     private final class Proposed implements IsrResponse {
         private final long proves = requestedChecks;
         private final IntList wanted = requireNonNull(replicas().proposed());
+        private final @Nullable FollowerProgress joining = replicas().joining();
         /** A retry keeps these broker epochs, because a member may have restarted and lost records since (KIP-903). */
         private final List<BrokerState> members;
 
@@ -133,9 +135,9 @@ final class IsrProposer {
         @Override
         public void rejected(ErrorCode error) {
             context.isrChanges().failed();
-            if (error == ErrorCode.INELIGIBLE_REPLICA) {
+            if (error == ErrorCode.INELIGIBLE_REPLICA && joining != null) {
                 // The partition epoch that comes with this error may already have ended the proposal.
-                replicas().onIneligible(wanted);
+                joining.onIneligible(context.nowNanos());
             }
             if (!isPending()) {
                 return;

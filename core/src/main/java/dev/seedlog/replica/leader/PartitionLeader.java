@@ -456,10 +456,11 @@ public final class PartitionLeader extends ServedPartition {
      * Applies a metadata change. A new leader epoch begins when a reassignment removes a replica, for example. Requests
      * that wait for replication go on waiting: an error would make producers without idempotence send their records
      * again.
-     *
+     * @param newSettings from the same metadata, because an ISR must never be combined with an older minimum
      * @return true if a new leader epoch has begun
      */
-    public boolean update(PartitionImage image) {
+    public boolean update(PartitionImage image, TopicSettings newSettings) {
+        settings = newSettings;
         boolean isNewEpoch = image.leaderEpoch() > leaderEpoch();
         if (isNewEpoch) {
             log.probes().report(LOG,

@@ -155,12 +155,14 @@ class AlterPartitionHandlerTest {
         rejected(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 0, isr().partitionEpoch(1));
     }
 
+    /** The replica will truncate its log, so its earlier fetches must not qualify it for the ISR either. */
     @Test
-    void aResignationFencesAProposalThatAddsTheReplica() {
+    void aResignationFencesProposalsAndFetchesInFlight() {
         alter(0, isr(0, 1));
         assertEquals(ErrorCode.NONE, error(alter(2, isr().partitionEpoch(1)).errorCode()));
 
-        rejected(ErrorCode.INVALID_UPDATE_VERSION, 0, isr(0, 1, 2).partitionEpoch(1));
+        rejected(ErrorCode.FENCED_LEADER_EPOCH, 0, isr(0, 1, 2).partitionEpoch(1));
+        rejected(ErrorCode.FENCED_LEADER_EPOCH, 0, isr(0, 1, 2).partitionEpoch(2));
     }
 
     @Test
