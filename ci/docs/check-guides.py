@@ -59,7 +59,7 @@ def run(commands, folder):
     """Runs the examples, and returns the exit status. The output of each is in a file with its number."""
     script = PRELUDE + ''.join(f'exec >{folder}/{number}.out 2>&1\n' + SERVER.sub(r'serve \1', text)
                                for number, text in enumerate(commands))
-    for name in ('bin', 'specs'):
+    for name in ('bin', 'ci', 'specs'):
         (folder / name).symlink_to(ROOT / name)
     (folder / 'examples.sh').write_text(script)
     shell = subprocess.Popen(['bash', 'examples.sh'], cwd=folder, stdin=subprocess.DEVNULL, start_new_session=True,

@@ -4,18 +4,21 @@ EXTENDS Replication
 
 CONSTANTS
     FirstLeader,
-    ReplicationFactor,
+    ReplicationFactors,
     MaxRecords,             \* Appended by all leaders together
     MaxLeaderEpoch,
     MaxMetadataChanges,
     MaxCrashes,             \* With or without data loss
     MaxReassignments
 
+ASSUME MaxCrashes <= 1      \* See RestartsNow
+
 VARIABLE used               \* How much of each bound the behavior has used
 
 Init ==
     /\ \E replicas \in SUBSET Brokers : \E isr \in SUBSET replicas :
-        /\ Cardinality(replicas) = ReplicationFactor /\ Cardinality(isr) >= 2 /\ FirstLeader \in isr
+        /\ Cardinality(replicas) \in ReplicationFactors /\ FirstLeader \in isr
+        /\ Cardinality(isr) >= Min(2, Cardinality(replicas))
         /\ InitWith([minIsr |-> 2, hasElr |-> TRUE, bumpsEpochOnShrink |-> FALSE],
                     FirstLeader, isr, replicas)
     /\ used = [records |-> 0, crashes |-> 0, reassignments |-> 0]
@@ -26,8 +29,15 @@ Leaders == IF Current.leaderEpoch < MaxLeaderEpoch THEN Brokers \cup {None} ELSE
 
 (* To keep the search small, the steps below leave out choices that have the same effect as another choice. *)
 
-\* Having no leader is like electing an ISR member that never starts to lead.
-HasLeaderIfPossible == Current'.leader = None => Current'.isr \subseteq {Current.leader}
+\* Having no leader is like electing an ISR member that never starts to lead, except to a cancellation.
+HasLeaderIfPossible == Current'.leader = None /\ Current'.adding = {} => Current'.isr \subseteq {Current.leader}
+
+\* A leader with a pending proposal to shrink the ISR still waits for all members, so Propose and AcceptRequest are
+\* taken as one step.
+ShrinkIsr(isr, leader) ==
+    /\ Current.leader \in isr /\ broker[Current.leader].isLeading
+    /\ Own(Current.leader).version = Len(metadata)
+    /\ AcceptRequest([isr |-> isr, joining |-> <<>>], leader)
 
 ControllerStep ==
     /\ CanChange
@@ -35,12 +45,14 @@ ControllerStep ==
                 \/ (leader \notin {Current.leader, None} \/ requests # {}) /\ Elect(leader)
                 \/ \E b \in Current.isr : Fence(b, leader)
                 \/ \E request \in requests : AcceptRequest(request, leader)
+                \/ \E isr \in SUBSET Current.isr \ {Current.isr} : ShrinkIsr(isr, leader)
                 \/ CancelReassignment(leader)
           /\ UNCHANGED used
        \/ /\ Use("reassignments", MaxReassignments)
           /\ \E target \in SUBSET Brokers \ {{}, Target(Current)}, leader \in Leaders : Reassign(target, leader)
     /\ HasLeaderIfPossible
 
+\* Losing no records is left out; losing at least one record is worse.
 CrashStep(b) ==
     /\ Use("crashes", MaxCrashes)
     /\ \/ \E length \in 0..Len(broker[b].log) : Crash(b, length)
@@ -52,7 +64,7 @@ RestartStep(b) ==
     /\ HasLeaderIfPossible
     /\ UNCHANGED used
 
-\* A proposal that can no longer be accepted only restricts its leader, and shrinking the ISR is like fencing.
+\* A proposal that can no longer be accepted only restricts its leader.
 Proposals(b) ==
     IF ~CanChange \/ Own(b).version < Len(metadata) THEN {}
     ELSE {Current.isr \cup {f} : f \in IF IsReadyToComplete(Current) THEN Brokers ELSE Brokers \ Current.isr}

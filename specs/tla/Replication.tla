@@ -301,7 +301,7 @@ Fetch(b, epoch, length) ==
 \* A broker may lose data if another candidate is intact. A partition is only as durable as its target assignment once
 \* the leader has confirmed a reassignment.
 IsWithinBudget(b) ==
-    /\ settings.minIsr >= 2
+    /\ MinIsr(Current) >= 2
     /\ \A other \in Brokers : ~broker[other].hasLoss
     /\ Candidates(Current) \ {b} # {}
     /\ ~(Target(Current) = {b} /\ Current.leader = b /\ requests # {})

@@ -26,7 +26,8 @@ Versions(epoch) == {v \in DOMAIN metadata : metadata[v].leaderEpoch = epoch}
 
 Observed(s) ==
     CASE s.action = "CHANGE" -> ControllerChange(s.state) /\ Current' = s.state
-      [] s.action = "UNCLEAN_ELECTION" -> ElectUncleanly(s.state.leader) /\ Current' = s.state
+      [] s.action = "UNCLEAN_ELECTION" -> (ElectUncleanly(s.state.leader) \/ ControllerChange(s.state))
+                                          /\ Current' = s.state
       [] s.action = "UPDATE_FEATURES" -> UpdateFeatures(s.state)
       [] s.action = "CRASH" -> Crash(s.broker, s.offset)
       [] s.action = "LOSE_DATA" -> LoseData(s.broker, s.offset)

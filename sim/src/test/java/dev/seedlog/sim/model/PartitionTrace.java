@@ -131,9 +131,9 @@ final class PartitionTrace {
                                 || before.isInSyncOrEligible(member.id) && !current.isInSyncOrEligible(member.id)))
                 .findFirst().orElse(null);
         // Without the ELR, the specification cannot tell that the last ISR member is no longer a candidate.
-        if ((allowsUncleanElections || !settings.hasElr && before.needsUncleanRecovery()) && current.hasLeader()
+        if ((allowsUncleanElections || !before.isr().isEmpty() && before.needsUncleanRecovery()) && current.hasLeader()
                 && current.recovery() == LeaderRecoveryState.RECOVERING
-                && !before.isInSyncOrEligible(current.leader())) {
+                && !before.isr().containsInt(current.leader())) {
             add(withState(Action.UNCLEAN_ELECTION, -1));
         } else if (reporter != null) {
             reportLoss(reporter);
@@ -315,6 +315,7 @@ final class PartitionTrace {
         } else if (endOffset > member.endOffset) {
             add(step(Action.FETCH, member, endOffset));
             member.role = Role.FOLLOWER;
+            member.wasRemoved &= member.epoch < current.leaderEpoch();
         }
         if (member.role == Role.LEADER && highWatermark > member.highWatermark) {
             pollFollowers(member);
