@@ -246,6 +246,11 @@ final class PartitionTrace {
     void onEvent(int broker, Event event) {
         Member member = member(broker);
         if (event instanceof ReplicaEvent.BecameLeader leader) {
+            if (!member.wasRemoved && leader.log().endOffset() < member.endOffset) {
+                // Nothing excuses a leader whose log has silently become shorter, so let TLC reject the next step.
+                member.endOffset = leader.log().endOffset();
+                add(step(Action.LOSE_DATA, member, member.endOffset));
+            }
             open(member, leader.log());
             lead(member, leader.epoch());
         } else if (event instanceof ReplicaEvent.StayedLeader leader) {
@@ -264,6 +269,8 @@ final class PartitionTrace {
             logStartOffset = Math.max(logStartOffset, removal.lastOffset() + 1);
         } else if (event instanceof RepairEvent.FoundCorruption || event instanceof RecoveryEvent.FoundStartMissing) {
             end("a corrupt log");
+        } else if (event instanceof LogEvent.QuarantinedLog && current.replicas().containsInt(broker)) {
+            end("a log that is quarantined, for example after losing its topic id");
         } else if (event instanceof ReplicaEvent.FoundOutdatedLog) {
             end("a log from an earlier assignment");
         }
