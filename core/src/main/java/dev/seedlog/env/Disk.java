@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A power failure may also undo the creation, renaming or deletion of a file unless the parent directory has been
  * flushed. It may undo a truncation unless both the file and its directory have been flushed.
  *
+ * <p>Open files remain usable after they are renamed, replaced or deleted, even on Windows ({@link WindowsHandles}).
+ *
  * <p>Every method throws {@link DiskException} if the disk fails.
  */
 public interface Disk {
@@ -27,15 +29,12 @@ public interface Disk {
         return null;
     }
 
-    /** The absolute path of the directory against which relative paths are resolved. */
-    default String workingDirectory() {
-        return "/";
-    }
-
-    /** A path from the root, without {@code .} and redundant slashes. Links and {@code ..} are not resolved. */
+    /**
+     * The absolute path in the operating system's notation, without {@code .} and redundant separators. Links and
+     * {@code ..} are not resolved. By default, the working directory is the root.
+     */
     default String absolutePath(String path) {
-        String whole = path.startsWith("/") ? path : workingDirectory() + "/" + path;
-        return Arrays.stream(whole.split("/")).filter(name -> !name.isEmpty() && !name.equals("."))
+        return Arrays.stream(path.split("/")).filter(name -> !name.isEmpty() && !name.equals("."))
                 .collect(Collectors.joining("/", "/", ""));
     }
 

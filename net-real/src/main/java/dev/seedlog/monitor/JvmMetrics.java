@@ -42,9 +42,11 @@ final class JvmMetrics {
     }
 
     private static void addProcess(MetricReport report, OperatingSystemMXBean system) {
-        if (system instanceof UnixOperatingSystemMXBean unix) {
+        if (system instanceof com.sun.management.OperatingSystemMXBean extended) {
             number(report, MetricName.attribute("process", "cpu", "seconds-total"),
-                    unix.getProcessCpuTime() / (double) TimeUnit.SECONDS.toNanos(1));
+                    extended.getProcessCpuTime() / (double) TimeUnit.SECONDS.toNanos(1));
+        }
+        if (system instanceof UnixOperatingSystemMXBean unix) {
             report.gauge(MetricName.of("process", "open", "fds"), unix.getOpenFileDescriptorCount());
             report.gauge(MetricName.of("process", "max", "fds"), unix.getMaxFileDescriptorCount());
         }

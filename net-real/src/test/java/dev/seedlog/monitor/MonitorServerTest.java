@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 
 class MonitorServerTest {
 
@@ -61,9 +62,10 @@ class MonitorServerTest {
         assertTrue(lines.contains("kafka_server_replicamanager_leadercount 1"), response.body());
         assertTrue(lines.contains("kafka_log_log_size{topic=\"orders\"} 1"), response.body());
         for (String name : List.of("jvm_memory_used_bytes{area=\"heap\"} ", "jvm_gc_collection_seconds_count{",
-                "jvm_threads_current ", "process_cpu_seconds_total ", "process_open_fds ")) {
+                "jvm_threads_current ", "process_cpu_seconds_total ")) {
             assertTrue(lines.stream().anyMatch(line -> line.startsWith(name)), name);
         }
+        assertEquals(!OS.WINDOWS.isCurrentOs(), response.body().contains("\nprocess_open_fds "));
     }
 
     @Test

@@ -29,6 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Behaviour that only sockets of the operating system have, seen from a blocking client. */
 class KernelSocketsTest extends WorldTest {
@@ -104,6 +106,7 @@ class KernelSocketsTest extends WorldTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "under Wine, the reset arrives as an orderly close")
     void reportsAConnectionReset() throws IOException {
         Socket socket = client(0);
         socket.setSoLinger(true, 0);

@@ -167,7 +167,8 @@ public final class PropertiesParser {
         for (int i = from; i < from + HEX_DIGITS; i++) {
             int digit = i < escaped.length() ? Character.digit(escaped.charAt(i), HEX_RADIX) : -1;
             if (digit < 0) {
-                throw new ConfigException(fileName + ":" + line + ": malformed \\u escape");
+                throw new ConfigException(
+                        fileName + ":" + line + ": malformed \\u escape; in a path, use forward slashes");
             }
             value = value * HEX_RADIX + digit;
         }

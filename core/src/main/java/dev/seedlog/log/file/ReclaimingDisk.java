@@ -149,8 +149,8 @@ public final class ReclaimingDisk implements Disk {
     }
 
     @Override
-    public String workingDirectory() {
-        return disk.workingDirectory();
+    public String absolutePath(String path) {
+        return disk.absolutePath(path);
     }
 
     @Override

@@ -33,7 +33,7 @@ class PropertiesParserTest {
     void aMalformedEscapeIsRejectedWithItsLine() {
         ConfigException rejected = assertThrows(ConfigException.class,
                 () -> PropertiesParser.parse("a=1\nb=\\u12x", "s"));
-        assertEquals("s:2: malformed \\u escape", rejected.getMessage());
+        assertEquals("s:2: malformed \\u escape; in a path, use forward slashes", rejected.getMessage());
     }
 
     @Property

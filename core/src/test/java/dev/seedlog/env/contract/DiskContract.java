@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
@@ -16,6 +17,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +132,36 @@ public abstract class DiskContract extends WorldTest {
             disk.rename(path("topic-0"), path("topic-0.delete"));
             assertFalse(disk.exists(path("topic-0")));
             assertEquals("records", get(disk, path("topic-0.delete/segment")));
+        });
+    }
+
+    @Test
+    void aRegionSurvivesTheRenamingAndDeletionOfItsDirectory() {
+        run(shard, env -> {
+            Disk disk = env.disk();
+            disk.createDirectories(path("topic-0"));
+            put(disk, path("topic-0/segment"), "records");
+            DiskFile segment = disk.open(path("topic-0/segment"), OpenMode.READ_WRITE);
+            FileRegion region = segment.region(0, 7);
+            segment.close();
+
+            disk.rename(path("topic-0"), path("topic-0.delete"));
+            disk.delete(path("topic-0.delete/segment"));
+            disk.delete(path("topic-0.delete"));
+
+            UnsafeBuffer content = new UnsafeBuffer(new byte[7]);
+            region.read(0, content, 0, 7);
+            region.release();
+            assertEquals("records", content.getStringWithoutLengthAscii(0, 7));
+        });
+    }
+
+    @Test
+    void equivalentPathsHaveTheSameAbsolutePath() {
+        run(shard, env -> {
+            String absolute = env.disk().absolutePath("my data/logs");
+            assertEquals(absolute, env.disk().absolutePath("./my data//./logs/"));
+            assertEquals(absolute, env.disk().absolutePath(absolute));
         });
     }
 

@@ -1,10 +1,10 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.real.disk.Platform;
 import dev.seedlog.real.tls.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -36,15 +36,10 @@ final class ClusterSecurity {
         ClusterSecurity security = new ClusterSecurity(directory.toAbsolutePath());
         if (!Files.exists(security.settings())) {
             Files.createDirectories(directory);
-            makePrivate(directory);
+            Platform.restrictToOwner(directory);
             security.create();
         }
         return security;
-    }
-
-    /** Makes a directory inaccessible to other users on this host. */
-    static void makePrivate(Path directory) throws IOException {
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     }
 
     private void create() throws IOException {
@@ -67,9 +62,9 @@ final class ClusterSecurity {
                 "listener.security.protocol.map=CLIENTS:SASL_SSL,BROKERS:SASL_SSL,CONTROLLER:SASL_SSL",
                 "inter.broker.listener.name=BROKERS",
                 "ssl.keystore.type=PEM",
-                "ssl.keystore.location=" + directory.resolve("node.pem"),
+                "ssl.keystore.location=" + Platform.withSlashes(directory.resolve("node.pem")),
                 "ssl.truststore.type=PEM",
-                "ssl.truststore.location=" + trusted(),
+                "ssl.truststore.location=" + Platform.withSlashes(trusted()),
                 "listener.name.brokers.ssl.client.auth=required",
                 "listener.name.controller.ssl.client.auth=required",
                 "sasl.enabled.mechanisms=PLAIN",
@@ -94,7 +89,7 @@ final class ClusterSecurity {
         return List.of(
                 "security.protocol=SASL_SSL",
                 "ssl.truststore.type=PEM",
-                "ssl.truststore.location=" + trusted(),
+                "ssl.truststore.location=" + Platform.withSlashes(trusted()),
                 "sasl.mechanism=PLAIN",
                 "sasl.jaas.config=" + PLAIN + " username=\"" + name + "\" password=\"" + password + "\";");
     }

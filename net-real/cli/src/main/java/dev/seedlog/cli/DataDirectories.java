@@ -4,8 +4,10 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,7 @@ final class DataDirectories {
         List<String> problems = new ArrayList<>();
         for (String directory : config.logDirs()) {
             try {
-                prepare(Path.of(directory), mayCreate, "log.dirs", access);
+                prepare(pathOf(directory), mayCreate, "log.dirs", access);
             } catch (ConfigException e) {
                 if (directory.equals(config.metadataLogDir())) {
                     throw e;
@@ -44,9 +46,23 @@ final class DataDirectories {
             throw new ConfigException(problems);
         }
         if (!config.logDirs().contains(config.metadataLogDir())) {
-            prepare(Path.of(config.metadataLogDir()), isNewNode, BrokerConfigKeys.METADATA_LOG_DIR.name(), access);
+            prepare(pathOf(config.metadataLogDir()), isNewNode, BrokerConfigKeys.METADATA_LOG_DIR.name(), access);
         }
         return problems;
+    }
+
+    /** In a properties file, an unescaped Windows path loses its backslashes and would name a different directory. */
+    private static Path pathOf(String directory) {
+        String problem = "it has a drive letter but is not absolute";
+        try {
+            if (!Platform.IS_WINDOWS || !directory.matches("[A-Za-z]:[^/\\\\].*")) {
+                return Path.of(directory);
+            }
+        } catch (InvalidPathException e) {
+            problem = e.getReason();
+        }
+        throw new ConfigException("Invalid directory '" + directory + "': " + problem
+                + ". In a properties file, use forward slashes or double each backslash");
     }
 
     private static void prepare(Path directory, boolean mayCreate, String key, FileAccess access) {

@@ -17,6 +17,7 @@ import dev.seedlog.node.tool.FormatProgram;
 import dev.seedlog.node.tool.InitialVoters;
 import dev.seedlog.real.SystemRandom;
 import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.disk.Platform;
 import dev.seedlog.record.CodecInstances;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -153,7 +154,7 @@ public final class LocalCluster implements AutoCloseable {
         settings.putAll(topology.internalTopicSettings());
         settings.put("default.replication.factor", String.valueOf(topology.defaultReplicationFactor()));
         settings.put("min.insync.replicas", String.valueOf(topology.defaultMinInSyncReplicas()));
-        settings.put("log.dirs", data.toString());
+        settings.put("log.dirs", Platform.withSlashes(data));
         List<String> lines = new ArrayList<>(List.of("# Written by 'seedlog' at each start of a local cluster."));
         settings.forEach((name, value) -> lines.add(name + "=" + value));
         if (metricsPort != 0) {
@@ -161,7 +162,7 @@ public final class LocalCluster implements AutoCloseable {
         }
         if (security != null) {
             // The configuration has the passwords of all users.
-            ClusterSecurity.makePrivate(folder(node));
+            Platform.restrictToOwner(folder(node));
             lines.addAll(security.lines(ports.client(node), brokerPort + node - 1, ports.controller(node)));
         }
         lines.addAll(overrides);

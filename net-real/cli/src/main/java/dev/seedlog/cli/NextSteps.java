@@ -1,6 +1,7 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.cli.help.ShellWord;
+import dev.seedlog.real.disk.Platform;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,18 +24,22 @@ final class NextSteps {
      * @param security null if the cluster is not secure
      */
     static List<String> of(String launcher, String address, @Nullable ClusterSecurity security) {
-        String seedlog = ShellWord.of(launcher);
+        String seedlog = quote(launcher);
         List<String> lines = new ArrayList<>(List.of("", "Try this in another terminal:"));
         if (!address.equals(DEFAULT_ADDRESS)) {
-            lines.add("  export SEEDLOG_BOOTSTRAP_SERVER=" + address);
+            lines.add(Platform.IS_WINDOWS ? "  set SEEDLOG_BOOTSTRAP_SERVER=" + address
+                    : "  export SEEDLOG_BOOTSTRAP_SERVER=" + address);
         }
         if (security != null) {
-            lines.add("  export SEEDLOG_COMMAND_CONFIG=" + ShellWord.of(security.clientProperties("admin").toString()));
+            String admin = security.clientProperties("admin").toString();
+            lines.add(Platform.IS_WINDOWS ? "  set " + quote("SEEDLOG_COMMAND_CONFIG=" + admin)
+                    : "  export SEEDLOG_COMMAND_CONFIG=" + quote(admin));
         }
         lines.addAll(List.of(
                 "  " + seedlog + " status",
                 "  " + seedlog + " topic create orders -p 6 --if-not-exists",
-                "  seq 10 | " + seedlog + " produce orders",
+                (Platform.IS_WINDOWS ? "  (for /l %i in (1,1,10) do @echo %i) | " : "  seq 10 | ")
+                        + seedlog + " produce orders",
                 "  " + seedlog + " consume orders --group billing -n 4",
                 "  " + seedlog + " group describe billing"));
         if (security != null) {
@@ -42,8 +47,13 @@ final class NextSteps {
             lines.addAll(List.of("", "Those commands run as the superuser admin. The user alice needs ACLs:",
                     "  " + seedlog + " acl create --principal alice --consumer --topic orders --group billing",
                     "  " + seedlog + " consume orders --group billing -n 6 --command-config "
-                            + ShellWord.of(alice.toString())));
+                            + quote(alice.toString())));
         }
         return lines;
+    }
+
+    /** Quotes a word for cmd.exe on Windows, and for bash elsewhere. */
+    private static String quote(String word) {
+        return Platform.IS_WINDOWS ? '"' + word + '"' : ShellWord.of(word);
     }
 }

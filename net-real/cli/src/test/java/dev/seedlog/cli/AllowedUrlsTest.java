@@ -51,11 +51,11 @@ class AllowedUrlsTest {
     void theTokenOfTheNodeIsReadFromAnAllowedAddressOnly(@TempDir Path folder) throws IOException {
         Path token = folder.resolve("token");
         NodeConfig config = config("inter.broker.listener.name", "APPS", "sasl.mechanism.inter.broker.protocol",
-                "OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url", "file:" + token);
+                "OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url", token.toUri().toString());
         System.setProperty(AllowedUrls.PROPERTY, "https://login/keys");
         String message = assertThrows(ConfigException.class, () -> AllowedUrls.check(config)).getMessage();
         assertTrue(message.contains("sasl.oauthbearer.token.endpoint.url"), message);
-        System.setProperty(AllowedUrls.PROPERTY, "file:" + token + ", https://login/keys");
+        System.setProperty(AllowedUrls.PROPERTY, token.toUri() + ", https://login/keys");
         message = assertThrows(ConfigException.class, () -> AllowedUrls.check(config)).getMessage();
         assertTrue(message.contains("there is no such file"), message);
         Files.writeString(token, "a.b.c");

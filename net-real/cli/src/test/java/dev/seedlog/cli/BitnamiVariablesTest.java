@@ -17,10 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The variables of {@code bitnami/kafka} mean what they mean to that image's scripts. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the container image uses Linux paths")
 class BitnamiVariablesTest extends ImageFixture {
 
     private static final String LISTENERS = "KAFKA_CFG_LISTENERS=CLIENT://:9092,NODES://:9094,CONTROLLER://:9093";

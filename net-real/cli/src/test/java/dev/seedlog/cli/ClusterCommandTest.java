@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,7 +69,7 @@ class ClusterCommandTest {
 
     @Test
     void theNextStepsFollowTheLastNodeThatIsReady() {
-        StringWriter out = new StringWriter();
+        StringWriter out = new CapturedText();
         ClusterGreeting greeting = new ClusterGreeting(new PrintWriter(out), folder, 2, List.of("next"));
         greeting.ready(2, "b", 12);
         greeting.ready(1, "a", 11);
@@ -75,6 +77,7 @@ class ClusterCommandTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "expects bash syntax")
     void theNextStepsAreValidCommands() throws IOException {
         Files.createFile(folder.resolve("server.properties"));
         List<String> lines = NextSteps.of("my tools/seedlog", "localhost:7000", ClusterSecurity.in(folder));
@@ -97,7 +100,7 @@ class ClusterCommandTest {
     private static String reject(Path cluster, String arguments) {
         List<String> all = new ArrayList<>(List.of("cluster", "--dir", cluster.toString()));
         all.addAll(List.of(arguments.split(" ")));
-        StringWriter err = new StringWriter();
+        StringWriter err = new CapturedText();
         assertEquals(ExitStatus.USAGE, SeedlogCommand.execute(
                 SeedlogCommand.commandLine(Main.commands(), "cluster").setErr(new PrintWriter(err, true)),
                 all.toArray(String[]::new)));

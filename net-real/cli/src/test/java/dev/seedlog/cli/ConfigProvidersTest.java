@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets are read from files, directories and the environment. */
@@ -44,6 +46,7 @@ class ConfigProvidersTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a reference cannot contain a drive letter")
     void referencesAreReplacedByTheirValues() throws IOException {
         Path file = Files.writeString(directory.resolve("secrets.properties"), "a=1\nb = two words\n");
         Files.writeString(directory.resolve("password"), "three");
@@ -54,6 +57,7 @@ class ConfigProvidersTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a reference cannot contain a drive letter")
     void missingAndForbiddenReferencesPreventTheStart() throws IOException {
         Path file = Files.writeString(directory.resolve("secrets.properties"), "a=1");
         assertRejected("the file has no entry 'b'", "${file:" + file + ":b}");

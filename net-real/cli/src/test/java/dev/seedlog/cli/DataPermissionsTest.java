@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Other users and other hosts cannot get around the ACLs of a node with the default configuration. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
 class DataPermissionsTest {
 
     @TempDir

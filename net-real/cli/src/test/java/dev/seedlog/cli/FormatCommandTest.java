@@ -27,8 +27,8 @@ class FormatCommandTest {
     @TempDir
     Path folder;
 
-    private final StringWriter err = new StringWriter();
-    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new CapturedText();
+    private final StringWriter out = new CapturedText();
     private Path file;
 
     @BeforeEach

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The variables and files of Kafka's images, below a temporary root. ci/packaging/check-image.sh runs them in the
  * image.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the container image uses Linux paths")
 class ImageEnvironmentTest extends ImageFixture {
 
     @Test

@@ -16,9 +16,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals and POSIX permissions")
 class LocalClusterTest {
 
     private static final int NODES = 3;

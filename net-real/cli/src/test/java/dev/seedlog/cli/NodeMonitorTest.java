@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class NodeMonitorTest {
 
@@ -55,6 +57,7 @@ class NodeMonitorTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the loopback address 127.0.0.2")
     void thereIsAServerIfAPortIsSet() throws IOException {
         assertNull(NodeMonitor.start(config(), node));
         try (MonitorServer server = NodeMonitor.start(

@@ -14,8 +14,8 @@ import picocli.CommandLine;
 
 class SeedlogCommandTest {
 
-    private final StringWriter err = new StringWriter();
-    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new CapturedText();
+    private final StringWriter out = new CapturedText();
 
     @Test
     void theOverviewListsTheCommands() {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.real.plugin.SystemJaasFile;
+import dev.seedlog.real.disk.Platform;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +37,8 @@ class StartCommandTest {
     Path folder;
 
     private final Map<String, String> environment = new TreeMap<>();
-    private final StringWriter err = new StringWriter();
-    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new CapturedText();
+    private final StringWriter out = new CapturedText();
     private NodeConfig started;
 
     @Test
@@ -164,6 +168,14 @@ class StartCommandTest {
         assertFalse(Files.exists(missing));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"C:\\my data", "C:\\temp"})
+    @EnabledOnOs(value = OS.WINDOWS, disabledReason = "needs drive letters")
+    void unescapedBackslashesAreExplained(String directory) throws IOException {
+        assertEquals(ExitStatus.USAGE, start("--config", config("log.dirs=" + directory).toString()));
+        assertTrue(err.toString().contains("use forward slashes"), err.toString());
+    }
+
     @Test
     void aFailedDiskOfSeveralIsAWarning() throws IOException {
         Path missing = folder.resolve("mnt");
@@ -263,7 +275,8 @@ class StartCommandTest {
     private Path config(String... lines) throws IOException {
         List<String> all = new ArrayList<>(List.of("process.roles=broker,controller", "node.id=1",
                 "listeners=PLAINTEXT://:9092,CONTROLLER://:9093", "controller.listener.names=CONTROLLER"));
-        all.addAll(List.of(lines));
+        List.of(lines).forEach(line -> all.add(line.replace(folder.toString() + File.separator, folder + "/")
+                .replace(folder.toString(), Platform.withSlashes(folder))));
         return Files.write(folder.resolve("server.properties"), all);
     }
 

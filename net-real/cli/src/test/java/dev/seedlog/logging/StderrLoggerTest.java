@@ -152,7 +152,8 @@ class StderrLoggerTest {
                 + NEW_LINE, printed());
         logger.error("failed", new IllegalStateException("disk full"));
         assertEquals(2, printed().lines().count());
-        assertTrue(printed().contains("\"exception\":\"java.lang.IllegalStateException: disk full\\u000a"), printed());
+        assertTrue(printed().replace("\\u000d", "")
+                .contains("\"exception\":\"java.lang.IllegalStateException: disk full\\u000a"), printed());
     }
 
     @Test

@@ -3,9 +3,7 @@ package dev.seedlog.real.disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +49,8 @@ final class DirectoryFlush {
      */
     @Nullable DiskException run() {
         begin();
-        try (FileChannel channel = FileChannel.open(at, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            Platform.flushDirectory(at);
             return null;
         } catch (IOException e) {
             return DiskErrors.ofFlush(directory, e);

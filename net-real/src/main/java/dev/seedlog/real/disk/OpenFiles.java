@@ -2,6 +2,7 @@ package dev.seedlog.real.disk;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks a node's open files so that they can be closed after a failure, leaving no file locks in the process. */
 public final class OpenFiles {
@@ -14,6 +15,12 @@ public final class OpenFiles {
     }
 
     private final Set<Entry> entries = ConcurrentHashMap.newKeySet();
+    private final @Nullable WindowsFiles windows = Platform.IS_WINDOWS ? new WindowsFiles() : null;
+
+    /** The node's file operations on Windows, or null on other systems. */
+    @Nullable WindowsFiles windows() {
+        return windows;
+    }
 
     void add(Entry entry) {
         entries.add(entry);

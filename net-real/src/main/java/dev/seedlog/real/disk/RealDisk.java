@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,6 +41,7 @@ public final class RealDisk implements Disk {
     private final DiskTasks tasks;
     private final OpenFiles openFiles;
     private final FileAccess access;
+    private final @Nullable WindowsFiles windows;
     private final NioViews views = new NioViews();
     /** The pending flush of each directory. */
     private final Map<String, DirectoryFlush> directoryFlushes = new HashMap<>();
@@ -51,6 +51,7 @@ public final class RealDisk implements Disk {
         this.tasks = tasks;
         this.openFiles = openFiles;
         this.access = access;
+        this.windows = openFiles.windows();
     }
 
     @Override
@@ -83,12 +84,16 @@ public final class RealDisk implements Disk {
         }
         FileInUse.begin(path);
         try {
-            return opened(path, access.open(at, optionsOf(mode)));
+            return opened(path, openChannel(at, mode));
         } catch (IOException e) {
             throw DiskErrors.of(path, "opening", e);
         } finally {
             FileInUse.end();
         }
+    }
+
+    private FileChannel openChannel(Path file, OpenMode mode) throws IOException {
+        return windows == null ? access.open(file, optionsOf(mode)) : windows.open(file, optionsOf(mode), access);
     }
 
     /** The file of an open channel. */
@@ -149,7 +154,11 @@ public final class RealDisk implements Disk {
     public void rename(String from, String to) {
         FileInUse.begin(from);
         try {
-            Files.move(pathOf(from), pathOf(to), StandardCopyOption.ATOMIC_MOVE);
+            if (windows == null) {
+                Platform.rename(pathOf(from), pathOf(to));
+            } else {
+                windows.rename(pathOf(from), pathOf(to));
+            }
         } catch (IOException e) {
             throw DiskErrors.of(from, "renaming to " + to, e);
         } finally {
@@ -161,7 +170,11 @@ public final class RealDisk implements Disk {
     public void delete(String path) {
         FileInUse.begin(path);
         try {
-            queues.of(path).unlinks().delete(pathOf(path));
+            if (windows == null) {
+                queues.of(path).unlinks().delete(pathOf(path));
+            } else {
+                windows.delete(pathOf(path));
+            }
         } catch (IOException e) {
             throw DiskErrors.of(path, "deleting", e);
         } finally {
@@ -199,7 +212,7 @@ public final class RealDisk implements Disk {
         if (exists(path)) {
             delete(path);
         }
-        try (FileChannel channel = access.open(pathOf(path), optionsOf(OpenMode.CREATE_NEW))) {
+        try (FileChannel channel = openChannel(pathOf(path), OpenMode.CREATE_NEW)) {
             for (ByteBuffer bytes = ByteBuffer.wrap(content); bytes.hasRemaining();) {
                 channel.write(bytes);
             }
@@ -230,8 +243,10 @@ public final class RealDisk implements Disk {
     }
 
     @Override
-    public String workingDirectory() {
-        return Path.of("").toAbsolutePath().toString();
+    public String absolutePath(String path) {
+        // Unlike Path, File accepts invalid names, which a client may send.
+        String absolute = new File(path).getAbsolutePath();
+        return Platform.IS_WINDOWS ? absolute.replaceAll("\\\\\\.(?=\\\\|$)", "") : Disk.super.absolutePath(absolute);
     }
 
     @Override

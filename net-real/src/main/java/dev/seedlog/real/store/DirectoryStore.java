@@ -8,6 +8,7 @@ import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.disk.DiskErrors;
 import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.disk.Platform;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +17,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
@@ -96,7 +96,7 @@ final class DirectoryStore implements BlockingStore {
     }
 
     private void publish(Path temporary, Path object) throws IOException {
-        Files.move(temporary, object, StandardCopyOption.ATOMIC_MOVE);
+        Platform.rename(temporary, object);
         files.flushFolders(object);
     }
 

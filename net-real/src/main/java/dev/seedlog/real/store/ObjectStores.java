@@ -4,6 +4,7 @@ import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.base.HelperThreads;
 import dev.seedlog.real.disk.FileAccess;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +60,9 @@ public final class ObjectStores {
     /** Opens the object store at a location. Called on a helper thread. */
     BlockingStore open(ObjectStoreConfig config) {
         if (config.url().startsWith(FILE_SCHEME + "/")) {
+            // Unlike Path, File accepts the slash before the drive letter in file:///C:/data.
             return directories.computeIfAbsent(config.url(),
-                    url -> new DirectoryStore(Path.of(url.substring(FILE_SCHEME.length())), fileAccess));
+                    url -> new DirectoryStore(new File(url.substring(FILE_SCHEME.length())).toPath(), fileAccess));
         }
         if (!config.url().startsWith("s3://")) {
             throw new StoreException(StoreError.Kind.REJECTED, "the location must start with s3:// or file:///");

@@ -2,6 +2,7 @@ package dev.seedlog.real.store;
 
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -72,8 +73,10 @@ final class StoreFiles {
         createRoot();
         for (int attempt = 1;; attempt++) {
             try {
-                access.createDirectories(folderOf(file));
-                return openOrCreate(file);
+                return Platform.retryWhileInUse(() -> {
+                    access.createDirectories(folderOf(file));
+                    return openOrCreate(file);
+                });
             } catch (NoSuchFileException | FileAlreadyExistsException e) {
                 // Another writer has removed an empty folder meanwhile.
                 if (attempt == MAX_ATTEMPTS) {
@@ -165,8 +168,8 @@ final class StoreFiles {
 
     private static void flushFolders(Path file, Path top) {
         for (Path folder = file.getParent(); folder != null && folder.startsWith(top); folder = folder.getParent()) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
+            try {
+                Platform.flushDirectory(folder);
             } catch (IOException e) {
                 // The change is visible already, so not even a full disk may be reported as REJECTED.
                 throw new StoreException(StoreError.Kind.UNAVAILABLE, "flushing " + folder + " failed: " + e);

@@ -38,6 +38,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Behaviour that only files of the operating system have. */
 class KernelFilesTest extends WorldTest {
@@ -61,6 +63,7 @@ class KernelFilesTest extends WorldTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     void reportsAFullDiskAsNoSpace() {
         assumeTrue(java.nio.file.Files.exists(Path.of("/dev/full")));
         run(shard, env -> {
@@ -78,6 +81,7 @@ class KernelFilesTest extends WorldTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "mounts a tmpfs")
     void aFullFileSystemKeepsThePartialWrite() throws Exception {
         Path mountPoint = Path.of(path("tiny"));
         java.nio.file.Files.createDirectory(mountPoint);
@@ -109,6 +113,7 @@ class KernelFilesTest extends WorldTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void reportsAccessErrorsByKind() {
         run(shard, env -> {
             Files.append(env.disk().open(path("f"), OpenMode.CREATE), new byte[10]);
@@ -306,7 +311,7 @@ class KernelFilesTest extends WorldTest {
 
     private static List<String> openPaths() throws IOException {
         Path descriptors = Path.of("/proc/self/fd");
-        assumeTrue(java.nio.file.Files.isDirectory(descriptors));
+        assumeTrue(java.nio.file.Files.isDirectory(descriptors), "needs /proc");
         List<String> paths = new ArrayList<>();
         for (String name : Arrays.asList(descriptors.toFile().list())) {
             try {

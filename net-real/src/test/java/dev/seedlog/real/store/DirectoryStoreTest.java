@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** The contract of the store in a directory, and what only a directory or a real node has. */
 class DirectoryStoreTest extends ObjectStoreContract {
@@ -40,7 +43,8 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     private ObjectStoreConfig locationWithTimeout(int timeoutMs) {
-        return new ObjectStoreConfig("file://" + root, "", "", "", "", timeoutMs);
+        return new ObjectStoreConfig("file://" + root.toUri().getPath().replaceFirst("/$", ""), "", "", "", "",
+                timeoutMs);
     }
 
     @Override
@@ -68,6 +72,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void filesHaveTheAccessOfTheNode() throws IOException {
         client().put("a/b", ONE).value();
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a"))));
@@ -113,6 +118,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     void aFullDiskRejectsAPut() throws IOException {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));

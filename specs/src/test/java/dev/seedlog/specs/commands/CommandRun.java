@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.cli.CapturedText;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.cli.client.Screen;
@@ -31,7 +32,7 @@ public final class CommandRun {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final StringWriter err = new StringWriter();
+    private final StringWriter err = new CapturedText();
     private final Map<String, String> environment = new TreeMap<>();
     private final CompletableFuture<Runnable> interrupt = new CompletableFuture<>();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
@@ -125,7 +126,7 @@ public final class CommandRun {
 
     /** Standard output so far. */
     public String out() {
-        return out.toString(UTF_8);
+        return out.toString(UTF_8).replace(System.lineSeparator(), "\n");
     }
 
     /** Standard output so far. */

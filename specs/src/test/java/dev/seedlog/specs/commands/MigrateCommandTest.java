@@ -30,7 +30,8 @@ class MigrateCommandTest {
     void describeTheNode(@TempDir Path folder) throws IOException {
         cluster.createTopic("orders", 3, 1);
         data = cluster.node(1).directory();
-        file = Files.write(folder.resolve("server.properties"), List.of("node.id=1", "log.dirs=" + data,
+        file = Files.write(folder.resolve("server.properties"), List.of("node.id=1",
+                "log.dirs=" + data.toString().replace("\\", "\\\\"),
                 "process.roles=broker,controller", "listeners=PLAINTEXT://localhost:1,CONTROLLER://localhost:2",
                 "controller.listener.names=CONTROLLER", "controller.quorum.bootstrap.servers=localhost:2"));
     }

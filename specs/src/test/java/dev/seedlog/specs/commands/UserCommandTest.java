@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code seedlog user} against a real node with SASL. */
@@ -68,7 +69,9 @@ class UserCommandTest {
                 bob   SCRAM-SHA-256  4096
                 """, as(admin).input("a \"b\" \\ ü;\r\nignored\n")
                 .run("user create bob -m SCRAM-SHA-512,SCRAM-SHA-256 --write-config " + first).succeeds());
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(first)));
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(first)));
+        }
         assertFalse(Files.readString(first).contains("top-secret"));
         awaitAuthentication(first, ExitStatus.OK);
         Properties properties = new Properties();

@@ -26,10 +26,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without a reserve on a real file system that is full. The test needs the permission to mount one. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "mounts a tmpfs")
 class FullDiskTest {
 
     private static final int PARTITIONS = 4;

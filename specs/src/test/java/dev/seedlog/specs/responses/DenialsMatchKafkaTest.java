@@ -11,6 +11,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("apache-kafka")
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the loopback address 127.0.0.2")
 class DenialsMatchKafkaTest {
 
     private static final String NODES = "127.0.0.1";

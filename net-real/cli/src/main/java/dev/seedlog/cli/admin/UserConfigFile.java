@@ -3,12 +3,15 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.client.admin.UserCalls;
+import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -36,7 +39,10 @@ final class UserConfigFile {
         properties.put("sasl.jaas.config", SaslMechanism.SCRAM_SHA_256.loginModule() + " required username="
                 + quoted(credential.user()) + " password=" + quoted(password) + ";");
         try {
-            Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            FileAccess.OWNER.open(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)).close();
+            if (Platform.IS_WINDOWS) {
+                Platform.restrictToOwner(path);
+            }
             Files.write(path, properties.entrySet().stream()
                     .map(property -> property.getKey() + "=" + escaped(property.getValue())).toList());
         } catch (IOException e) {

@@ -11,6 +11,7 @@ import dev.seedlog.base.config.node.TieredStorageSettings;
 import dev.seedlog.cli.ConfigProviders;
 import dev.seedlog.cli.PropertiesFile;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,8 @@ final class StoreOptions {
                 add(entries, URL, "", source);
                 entries.addAll(read(Path.of(text), environment));
             } else {
-                add(entries, URL, Path.of(text).toAbsolutePath().normalize().toString(), source);
+                String directory = Platform.withSlashes(Path.of(text).toAbsolutePath().normalize());
+                add(entries, URL, directory.startsWith("/") ? directory : "/" + directory, source);
             }
             add(entries, BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ENDPOINT, endpoint, "--endpoint");
             add(entries, BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_REGION, region, "--region");

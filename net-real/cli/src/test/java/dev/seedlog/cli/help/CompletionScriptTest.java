@@ -9,11 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script in a real bash. {@code ci/packaging/check-completion.py} types into bash and zsh on a terminal. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
 class CompletionScriptTest {
 
     @TempDir

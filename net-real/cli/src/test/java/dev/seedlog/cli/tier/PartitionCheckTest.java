@@ -61,7 +61,8 @@ class PartitionCheckTest {
             segments = segments.with(index.toSegment(index.encode()), epochs);
         }
         writeManifest(segments);
-        topic = new Bucket(session, new ObjectStoreConfig("file://" + root, "", "", "", "", 60_000)).findOne("t");
+        topic = new Bucket(session, new ObjectStoreConfig("file://" + root.toUri().getPath().replaceFirst("/$", ""), "",
+                "", "", "", 60_000)).findOne("t");
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package dev.seedlog.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.cli.CapturedText;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.histories.F;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,8 +42,8 @@ class CheckCommandTest {
 
     @TempDir
     private Path directory;
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final StringWriter out = new CapturedText();
+    private final StringWriter err = new CapturedText();
 
     private int check(String... files) {
         CommandLine line = SimMain.commandLine();
@@ -77,6 +80,7 @@ class CheckCommandTest {
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs mkfifo")
     void aPipeIsCheckedLikeAFile() throws IOException, InterruptedException {
         Path pipe = directory.resolve("pipe");
         assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());

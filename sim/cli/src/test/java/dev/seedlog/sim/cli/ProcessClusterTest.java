@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the process driver. The test is in this module because the nodes need the command line classes. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and signals")
 class ProcessClusterTest {
 
     private static final NodeImplementation READY = script("echo ready; exec cat");

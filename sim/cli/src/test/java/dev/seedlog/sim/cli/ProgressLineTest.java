@@ -2,6 +2,7 @@ package dev.seedlog.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.cli.CapturedText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressLineTest {
 
-    private final StringWriter written = new StringWriter();
+    private final StringWriter written = new CapturedText();
     private final PrintWriter terminal = new PrintWriter(written);
 
     @Test

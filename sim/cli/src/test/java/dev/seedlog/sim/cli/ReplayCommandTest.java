@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.BuildVersion;
+import dev.seedlog.cli.CapturedText;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -32,7 +33,7 @@ class ReplayCommandTest {
     private static final BiFunction<Plan, RunOptions, SeedResult> LOSES_WITH_A_FAULT =
             (plan, options) -> plan.faults().isEmpty() ? result(plan) : result(plan, "lost-write");
 
-    private final StringWriter printed = new StringWriter();
+    private final StringWriter printed = new CapturedText();
     @TempDir
     private Path dir;
     private Path plan;
@@ -69,7 +70,7 @@ class ReplayCommandTest {
                 dir.resolve("LostTest.java")));
 
         assertPrinted(" runs to 1 fault, 0 clients, 1 node, ");
-        assertPrinted("    " + PlanFile.read(small).faults().get(0) + System.lineSeparator());
+        assertPrinted("    " + PlanFile.read(small).faults().get(0) + "\n");
         assertTrue(Files.readString(dir.resolve("LostTest.java")).contains("class LostTest {"));
     }
 

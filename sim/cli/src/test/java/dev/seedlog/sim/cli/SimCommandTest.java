@@ -3,6 +3,7 @@ package dev.seedlog.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.cli.CapturedText;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -31,8 +32,8 @@ import picocli.CommandLine;
 /** The output and the exit status of {@code seedlog sim}. */
 class SimCommandTest {
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final StringWriter out = new CapturedText();
+    private final StringWriter err = new CapturedText();
     private int runs;
 
     private int execute(LongFunction<SeedResult> runner, String... arguments) {

@@ -29,6 +29,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Complete, corrupt and interrupted TLS handshakes over sockets. {@code -Dseedlog.test.handshakes} sets their number.
@@ -56,6 +58,7 @@ class ManyHandshakesTest extends RealSingleNodeTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "counts file descriptors")
     void handshakesLeakNoFilesOrMemory() throws Exception {
         SSLContext context = trustingContext();
         // The first ones load classes and fill caches.
