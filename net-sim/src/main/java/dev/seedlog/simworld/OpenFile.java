@@ -21,17 +21,19 @@ final class OpenFile implements DiskFile {
     private final SimFile file;
     private final String path;
     private final boolean writable;
+    private final Runnable closeHandle;
     private final long truncationsBefore;
     private int holders;
     private boolean regionFailed;
     private boolean closed;
 
-    OpenFile(DiskIo io, SimFile file, String path, boolean writable) {
+    OpenFile(DiskIo io, SimFile file, String path, boolean writable, Runnable closeHandle) {
         this.io = io;
         this.disk = io.disk();
         this.file = file;
         this.path = path;
         this.writable = writable;
+        this.closeHandle = closeHandle;
         this.truncationsBefore = file.truncations();
         io.process().addOpenFiles(1);
     }
@@ -184,6 +186,7 @@ final class OpenFile implements DiskFile {
     void release() {
         if (--holders == 0 && closed) {
             io.process().addOpenFiles(-1);
+            closeHandle.run();
         }
     }
 
@@ -214,6 +217,7 @@ final class OpenFile implements DiskFile {
     public void close() {
         if (!closed && holders == 0) {
             io.process().addOpenFiles(-1);
+            closeHandle.run();
         }
         closed = true;
     }

@@ -25,10 +25,12 @@ final class ShardDisk implements Disk {
 
     private final DiskIo io;
     private final SimDisk disk;
+    private final @Nullable WindowsRule windows;
 
     ShardDisk(DiskIo io) {
         this.io = io;
         this.disk = io.disk();
+        this.windows = io.process().windowsRule();
     }
 
     @Override
@@ -68,7 +70,8 @@ final class ShardDisk implements Disk {
             throw new DiskException(Kind.NOT_FOUND, path, "cannot open", null);
         }
         SimFile file = found == null ? create(path) : (SimFile) found;
-        return new OpenFile(io, file, path, mode != OpenMode.READ);
+        Runnable closeHandle = windows == null ? () -> {} : windows.open(absolutePath(path), file);
+        return new OpenFile(io, file, path, mode != OpenMode.READ, closeHandle);
     }
 
     @Override
@@ -101,6 +104,20 @@ final class ShardDisk implements Disk {
 
     @Override
     public void rename(String from, String to) {
+        if (windows == null) {
+            renameEntry(from, to);
+        } else {
+            windows.handles().rename(absolutePath(from), absolutePath(to), () -> renameEntry(from, to));
+        }
+    }
+
+    private void requireClosed(String path) {
+        if (windows != null) {
+            windows.requireClosed(path);
+        }
+    }
+
+    private void renameEntry(String from, String to) {
         io.access(from);
         SimDirectory source = disk.parent(from);
         Inode moved = source.entries().get(SimPaths.lastName(from));
@@ -112,6 +129,8 @@ final class ShardDisk implements Disk {
         if (replaced instanceof SimDirectory || replaced != null && moved instanceof SimDirectory) {
             throw new DiskException(Kind.ALREADY_EXISTS, to, "cannot rename " + from + " to it", null);
         }
+        requireClosed(from);
+        requireClosed(to);
         disk.faults().beforeFileOperation("rename", from);
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
@@ -131,6 +150,14 @@ final class ShardDisk implements Disk {
 
     @Override
     public void delete(String path) {
+        if (windows == null) {
+            deleteEntry(path);
+        } else {
+            windows.handles().delete(absolutePath(path), () -> deleteEntry(path));
+        }
+    }
+
+    private void deleteEntry(String path) {
         io.access(path);
         SimDirectory parent = disk.parent(path);
         Inode gone = parent.entries().get(SimPaths.lastName(path));
@@ -140,6 +167,7 @@ final class ShardDisk implements Disk {
         if (gone instanceof SimDirectory directory && !directory.entries().isEmpty()) {
             throw new DiskException(Kind.IO_ERROR, path, "cannot delete: the directory is not empty", null);
         }
+        requireClosed(path);
         disk.faults().beforeFileOperation("delete", path);
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);

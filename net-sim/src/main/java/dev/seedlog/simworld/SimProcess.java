@@ -59,6 +59,7 @@ final class SimProcess {
     private @Nullable String fatalReason;
     private long turns;
     private int openFiles;
+    private @Nullable WindowsRule windowsRule;
 
     SimProcess(SimContext context, SimHost machine, String name, int node, int incarnation, int shardCount,
             boolean hasControlLoop) {
@@ -75,6 +76,14 @@ final class SimProcess {
     void started() {
         context.trace().note(Trace.Kind.START, node, shardCount, incarnation, 0);
         report(new HostEvent.Started());
+    }
+
+    /** The restrictions on this process's open files, or null if the disk has POSIX semantics. */
+    @Nullable WindowsRule windowsRule() {
+        if (windowsRule == null && context.options().disk().windows()) {
+            windowsRule = new WindowsRule(machine.disk());
+        }
+        return windowsRule;
     }
 
     void addOpenFiles(int count) {

@@ -41,8 +41,15 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, EventLoopOpti
      * @param maxFlushNanos the maximum duration on a healthy disk
      * @param slowFlushPermille the probability that a flush takes twenty times as long, in thousandths
      * @param capacityBytes the disk capacity
+     * @param windows whether the disk applies Windows' restrictions on renaming and deleting open files
      */
-    public record DiskOptions(long minFlushNanos, long maxFlushNanos, int slowFlushPermille, long capacityBytes) {
+    public record DiskOptions(long minFlushNanos, long maxFlushNanos, int slowFlushPermille, long capacityBytes,
+            boolean windows) {
+
+        /** A disk with POSIX semantics. */
+        public DiskOptions(long minFlushNanos, long maxFlushNanos, int slowFlushPermille, long capacityBytes) {
+            this(minFlushNanos, maxFlushNanos, slowFlushPermille, capacityBytes, false);
+        }
     }
 
     /**
@@ -95,6 +102,12 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, EventLoopOpti
     /** These options with other disks. */
     public SimOptions withDisk(DiskOptions other) {
         return new SimOptions(network, other, eventLoop, buggifyPermille, serviceNanosPerByte);
+    }
+
+    /** Returns a copy whose disks apply Windows' restrictions on renaming and deleting open files. */
+    public SimOptions withWindowsDisks() {
+        return withDisk(new DiskOptions(disk.minFlushNanos(), disk.maxFlushNanos(), disk.slowFlushPermille(),
+                disk.capacityBytes(), true));
     }
 
     /** Returns a copy with different event loop settings. */

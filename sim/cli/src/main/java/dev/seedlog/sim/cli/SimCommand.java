@@ -8,6 +8,7 @@ import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.Launcher;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -134,6 +135,10 @@ final class SimCommand implements Callable<Integer> {
             description = "Disables this kind of fault; repeatable.")
     private List<String> withoutIds = List.of();
 
+    @Option(names = "--windows-disks",
+            description = "Applies Windows' restrictions on renaming and deleting open files to the simulated disks.")
+    private boolean windowsDisks;
+
     @Option(names = "--twice",
             description = "Runs all seeds a second time and compares the hashes.")
     private boolean twice;
@@ -201,7 +206,8 @@ final class SimCommand implements Callable<Integer> {
 
     private int run(SeedChoice choice) {
         failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
-                withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds));
+                (withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds))
+                        + (windowsDisks ? " --windows-disks" : ""));
         firstRun = new RunProgress(PlanGenerator.generate(choice.first()));
         RunOptions options =
                 new RunOptions(without(), null).observedBy(choice.single() ? firstRun : VirtualTimeLog::install);
@@ -240,10 +246,10 @@ final class SimCommand implements Callable<Integer> {
     }
 
     /** Passes the trace and the history of the first run only. A second run of the seed checks determinism. */
-    private static LongFunction<SeedResult> recordingFirst(RunOptions options) {
+    private LongFunction<SeedResult> recordingFirst(RunOptions options) {
         AtomicBoolean recorded = new AtomicBoolean();
         RunOptions others = new RunOptions(options.without(), null).observedBy(VirtualTimeLog::install);
-        return one -> SeedRun.run(one, recorded.getAndSet(true) ? others : options);
+        return one -> SeedRun.run(planOf(one), new SeedlogNodes(), recorded.getAndSet(true) ? others : options);
     }
 
     private int trace(SeedChoice choice, RunOptions options) {
@@ -314,7 +320,13 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private Run runOf(SeedResult result) {
-        return new Run(PlanGenerator.generate(result.seed()).without(without()), result);
+        return new Run(planOf(result.seed()), result);
+    }
+
+    private Plan planOf(long planSeed) {
+        Plan plan = PlanGenerator.generate(planSeed).without(without());
+        return windowsDisks ? plan.withSettings(plan.settings().withWorld(plan.settings().world().withWindowsDisks()))
+                : plan;
     }
 
     private void print(SeedChoice choice, RunTable table, Run run) {
@@ -475,7 +487,7 @@ final class SimCommand implements Callable<Integer> {
             throw usage("--search needs --for");
         }
         for (String option : List.of("--seed", "--seeds", "--save-in", "--without", "--skip-open", "--twice",
-                "--json")) {
+                "--json", "--windows-disks")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw usage("--search cannot be combined with " + option);
             }
