@@ -12,8 +12,10 @@ import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
 import java.io.BufferedOutputStream;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,6 +79,19 @@ class FilesTest {
         try (var files = Files.list(directory)) {
             assertEquals(List.of(directory.toFile().listFiles()), files.map(Path::toFile).toList());
         }
+    }
+
+    @Test
+    void filesThatAreLeftOpenAreDeletedToo() {
+        List<File> files = new ArrayList<>();
+        List<AutoCloseable> unclosed = new ArrayList<>();
+        SMALL.run(sim -> sim.process("app", () -> {
+            files.add(new File(STATE));
+            unclosed.add(new FileOutputStream(STATE));
+            unclosed.add(new FileInputStream(STATE));
+            unclosed.add(new RandomAccessFile(STATE, "r"));
+        }).awaitExit());
+        assertFalse(files.get(0).exists(), () -> "the file is held by " + unclosed);
     }
 
     @Test

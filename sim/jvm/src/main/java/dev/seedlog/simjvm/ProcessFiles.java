@@ -2,6 +2,8 @@ package dev.seedlog.simjvm;
 
 import dev.seedlog.simjvm.hook.HookedFiles;
 import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.channels.Channel;
 import java.nio.channels.FileLock;
@@ -23,6 +25,7 @@ final class ProcessFiles implements HookedFiles {
     private final Directories directories;
     private final String machine;
     private final List<Channel> lockedChannels = new ArrayList<>();
+    private final List<FileDescriptor> descriptors = new ArrayList<>();
     private final List<AutoCloseable> databases = new ArrayList<>();
     private final Deque<File> deletedOnExit = new ArrayDeque<>();
 
@@ -44,6 +47,12 @@ final class ProcessFiles implements HookedFiles {
     @Override
     public void deleteOnExit(File file) {
         deletedOnExit.push(file);
+    }
+
+    @Override
+    public void closeAtEnd(FileDescriptor descriptor) {
+        descriptors.removeIf(earlier -> !earlier.valid());
+        descriptors.add(descriptor);
     }
 
     @Override
@@ -88,6 +97,9 @@ final class ProcessFiles implements HookedFiles {
         try {
             for (Channel channel : lockedChannels) {
                 channel.close();
+            }
+            for (FileDescriptor descriptor : descriptors) {
+                new FileInputStream(descriptor).close();
             }
             for (AutoCloseable database : databases) {
                 if ((Boolean) call(database, "isOwningHandle")) {

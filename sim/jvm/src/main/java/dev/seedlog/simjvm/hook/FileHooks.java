@@ -2,9 +2,14 @@ package dev.seedlog.simjvm.hook;
 
 import dev.seedlog.simjvm.hook.Hook.At;
 import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -56,8 +61,13 @@ public final class FileHooks {
     @Hook(at = At.ARGUMENT, of = {FILE + "<init>(Ljava/lang/String;)V",
         FILE + "<init>(Ljava/lang/String;Ljava/lang/String;)V", "java/nio/file/Path.of"})
     public static @Nullable String translate(@Nullable String name) {
-        return ScheduledThread.isScheduled() && name != null && name.startsWith(marked)
+        return ScheduledThread.isScheduled() && name != null && isMarked(name)
                 ? new File(files().directory().toFile(), name.substring(marked.length())).getPath() : name;
+    }
+
+    /** On Windows, libraries such as H2 replace the separators with slashes. */
+    private static boolean isMarked(String name) {
+        return name.replace('/', File.separatorChar).startsWith(marked.replace('/', File.separatorChar));
     }
 
     @Hook(at = At.RESULT, of = "java/io/File$TempDirectory.location")
@@ -134,14 +144,36 @@ public final class FileHooks {
     }
 
     @Hook(at = At.ENTRY, of = "java/io/FileOutputStream.open")
-    public static void onOpenStream(Object stream, String file) {
+    public static void onOpenStream(FileOutputStream stream, String file) throws IOException {
         onWrite(file);
+        if (mustBeClosed(file)) {
+            files().closeAtEnd(stream.getFD());
+        }
+    }
+
+    @Hook(at = At.ENTRY, of = "java/io/FileInputStream.open")
+    public static void onOpenInput(FileInputStream stream, String file) throws IOException {
+        if (mustBeClosed(file)) {
+            files().closeAtEnd(stream.getFD());
+        }
+    }
+
+    /** Windows cannot delete a file that a crashed process has left open, so the next run would see the file. */
+    private static boolean mustBeClosed(String file) {
+        try {
+            return File.separatorChar == '\\' && ScheduledThread.isScheduled() && files().contains(pathOf(file));
+        } catch (InvalidPathException e) {
+            return false;
+        }
     }
 
     @Hook(at = At.ENTRY, of = "java/io/RandomAccessFile.open")
-    public static void onOpenRandomAccess(Object opened, String file, int mode) {
+    public static void onOpenRandomAccess(RandomAccessFile opened, String file, int mode) throws IOException {
         if ((mode & READ_WRITE) != 0) {
             onWrite(file);
+        }
+        if (mustBeClosed(file)) {
+            files().closeAtEnd(opened.getFD());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm.hook;
 
 import java.io.File;
+import java.io.FileDescriptor;
 import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Path;
@@ -17,6 +18,9 @@ public interface HookedFiles {
     boolean contains(Path file);
 
     void deleteOnExit(File file);
+
+    /** Closes the descriptor when the process ends. */
+    void closeAtEnd(FileDescriptor descriptor);
 
     void onLock(FileLock lock);
 
