@@ -13,7 +13,10 @@ build_sim_tests() {
 
 # run_sim_program MINUTES [JVM OPTION]... CLASS [ARGUMENT]...: runs a program in the directory of its module, as a test
 run_sim_program() {
-    (cd "$test_module" && exec timeout --foreground "$1m" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
+    local limit=(env)
+    # macOS has no timeout command.
+    if command -v timeout >/dev/null; then limit=(timeout --foreground "$1m"); fi
+    (cd "$test_module" && exec "${limit[@]}" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
         --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Dseedlog.log.level=off \
         -cp "target/test-classes:target/classes:$(<target/test.classpath)" "${@:2}")
 }
