@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# Checks, on Linux, that the scripts that users run need only what macOS has. Neither Debian nor conda-forge has bash 3.2
+# or the BSD tools, so this combines a search for newer constructs with runs that use stand-ins.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
+
+SCRIPTS=(mvnw bin/{seedlog,plant,install-test-kit} ci/lib/{sim-tests,testkit}.sh ci/sim/examples.sh
+    net-real/cli/src/main/resources/dev/seedlog/cli/help/completion.bash)
+BASH_4='\b(mapfile|readarray|coproc|globstar|lastpipe|inherit_errexit|BASHPID|EPOCH[A-Z]+|wait -n)\b|&>>|\|&|;&'
+BASH_4+='|(declare|local) -[a-z]*[Agnlu]|\$\{\w+(\[.\])?([,^]|@[A-Za-z])|\[-[0-9]+\]|\[\[ (! )?-v |[^$]\{\w+\}[<>]'
+GNU='\b(sed -[a-z]*[irsz]|grep -[a-z]*P|date -d|find .*-printf|head -n -|nproc|realpath|tac|shuf|setsid)\b'
+GNU+='|\b(cp|mv|rm|ln|mkdir|mktemp|touch|sed|cut) --[a-z]'
+! grep -nE "$BASH_4|$GNU" "${SCRIPTS[@]}" || fail "these lines need bash 4 or GNU tools"
+
+work=$(mktemp -d) root=$PWD
+trap 'rm -rf "$work"' EXIT
+release="$work/my release"
+mkdir -p "$work/tools" "$release"/{bin,lib}
+# The PATH has only commands that macOS also has; in particular, no timeout, flock or sha512sum.
+for tool in bash sh env cat cksum cut basename dirname expr find grep ls mkdir mktemp mv rm sed touch tr uname which \
+    curl tar gzip shasum git mvn; do
+    if path=$(command -v $tool); then ln -s "$path" "$work/tools"; fi
+done
+cat >"$work/tools/stat" <<END
+#!/bin/sh
+[ "\$1 \$2" = '-f %N %z %m' ] && shift 2 && exec $(command -v stat) -c '%n %s %Y' "\$@"
+END
+cat >"$work/tools/readlink" <<END
+#!/bin/sh
+[ \$# = 1 ] && exec $(command -v readlink) "\$1"
+END
+chmod +x "$work"/tools/{stat,readlink}
+as_macos() { PATH=$work/tools BASH_COMPAT=32 "$@"; }
+
+JAVA_HOME=$(jdk_home 17)
+export JAVA_HOME
+as_macos bin/seedlog >/dev/null
+as_macos bin/seedlog sim --seeds 3..3 --jobs 1
+(cd "$work" && as_macos "$root/bin/plant" TORN_BATCH_KEPT "$root/specs/tour/log.edn" >/dev/null)
+
+cp bin/seedlog "$release/bin"
+cp net-real/cli/target/{lib/,}*.jar "$release/lib"
+rm -f "$release"/lib/*-{tests,sources,javadoc}.jar
+ln -s 'my release/bin/seedlog' "$work/link"
+jdk=$(jdk_home 25)
+ln -s "${jdk:-$JAVA_HOME}/bin/java" "$work/tools"
+unset JAVA_HOME
+
+# Whether a JVM notices a stale class archive depends on its version, so this checks that the archive is replaced.
+for archive in on "$release/named.jsa"; do
+    rm -rf "$release/lib/.classes"
+    SEEDLOG_CDS=$archive as_macos "$work/link" --version
+    [[ -n $(find "$release" -name '*.jsa' -size +0) ]] || fail "SEEDLOG_CDS=$archive: no archive was created"
+    touch "$work/rebuilt" "$release"/lib/seedlog-cli-*.jar
+    SEEDLOG_CDS=$archive as_macos "$work/link" --version
+    [[ -z $(find "$release" -name '*.jsa' ! -newer "$work/rebuilt") ]] || fail "SEEDLOG_CDS=$archive: stale archive"
+done
+echo "ok: the scripts work with the stand-ins"
