@@ -1,6 +1,7 @@
 package dev.seedlog.cli.records;
 
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -64,13 +65,19 @@ final class InputRecords {
         int start = 0;
         int end = indexOf(delimiter, buffer, searched, length);
         while (end >= 0) {
-            records.add(Arrays.copyOfRange(buffer, start, end));
+            records.add(Arrays.copyOfRange(buffer, start, endsWithCrLf(start, end) ? end - 1 : end));
             start = end + delimiter.length;
             end = indexOf(delimiter, buffer, start, length);
         }
         length -= start;
         System.arraycopy(buffer, start, buffer, 0, start == 0 ? 0 : length);
         return records;
+    }
+
+    /** On Windows, the carriage return before a line feed is part of the line ending, not of the record. */
+    private boolean endsWithCrLf(int start, int end) {
+        return Platform.IS_WINDOWS && delimiter.length == 1 && delimiter[0] == '\n' && end > start
+                && buffer[end - 1] == '\r';
     }
 
     /** The first index of some bytes in a range of others, or -1. */
