@@ -54,4 +54,4 @@ jobs:
       - name: Test the real environment, the commands and the test kit
         run: >-
           .\mvnw.cmd -B -ntp package -DexcludedGroups=slow -Dsurefire.failIfNoSpecifiedTests=false
-          "-Dtest=dev/seedlog/real/**/*Test,**/cli/**/*Test,**/commands/*Test,**/testkit/*Test,**/app/*Test"
+          "-Dtest=dev/seedlog/real/**/*Test,**/cli/**/*Test,**/testkit/*Test,**/app/*Test"

@@ -13,6 +13,7 @@ import dev.seedlog.env.contract.StoreClient.Request;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.RealTestWorld;
+import dev.seedlog.real.disk.Platform;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     private List<String> paths() {
-        return below(root.toFile()).map(file -> root.relativize(file.toPath()).toString()).sorted().toList();
+        return below(root.toFile()).map(file -> Platform.withSlashes(root.relativize(file.toPath()))).sorted().toList();
     }
 
     @Test
