@@ -1,5 +1,5 @@
 # Each week, Dependabot opens at most one pull request for each group.
-# It cannot see the versions in scripts: ci/clients/run.sh, ci/lib/seaweedfs.sh, and Maven's own in .mvn/wrapper.
+# It cannot see the versions in scripts: ci/clients/run.sh, ci/lib/s3.sh, and Maven's own in .mvn/wrapper.
 version: 2
 updates:
   # The build, with all of its modules.

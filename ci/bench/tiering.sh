@@ -7,15 +7,15 @@ cd "$(dirname "$0")/../.."
 source ci/lib/common.sh
 # shellcheck source=ci/lib/node.sh
 source ci/lib/node.sh
-# shellcheck source=ci/lib/seaweedfs.sh
-source ci/lib/seaweedfs.sh
+# shellcheck source=ci/lib/s3.sh
+source ci/lib/s3.sh
 # shellcheck source=ci/bench/kafka.sh
 source ci/bench/kafka.sh
 
 work=$(mktemp -d)
-trap 'seaweedfs_kill "$work/store"; rm -rf "$work"' EXIT
+trap 's3_kill "$work/store"; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 bench_prepare
-seaweedfs_start "$work/store"
+s3_start "$work/store"
 bench_scenario "$work" tiering seedlog "127.0.0.1:$(sed -n 's/^-metricsPort=//p' "$work/store/ports")"

@@ -11,6 +11,7 @@
 #   ci/clients/run.sh --share         share groups (KIP-932) with Java, librdkafka and Kafka's tools, on small nodes
 #   ci/clients/run.sh kcat kafkajs    only these clients; each can have one of the suffixes below
 #   SIZE_MB=300                   shortens size-on-3-nodes, the check at size, which writes 3 GB by default
+#   TEST_S3_SERVER=minio-tls      selects the S3 server for tiering-on-3-nodes; see ci/lib/s3.sh
 #   SEEDLOG_CI_TARGET=kafka       uses Apache Kafka: a client that fails there, too, shows no bug of Seedlog
 #
 # With the suffix -on-N-shards, the node has N shards. With -on-3-nodes, there is a cluster, and the active controller
@@ -29,8 +30,8 @@ source ci/lib/common.sh
 source ci/lib/node.sh
 # shellcheck source=ci/lib/cluster.sh
 source ci/lib/cluster.sh
-# shellcheck source=ci/lib/seaweedfs.sh
-source ci/lib/seaweedfs.sh
+# shellcheck source=ci/lib/s3.sh
+source ci/lib/s3.sh
 
 ALL=(kafka-clients-4-secure kafka-clients-4-on-3-shards kafka-clients-3-apart kcat-secure confluent-kafka
     librdkafka-2-on-3-shards librdkafka-2-apart kafkajs-secure kafka-tools-apart-secure kafka-transactions
@@ -71,7 +72,7 @@ trap 'exit 130' INT TERM
 # Kills a node and its controller, or all nodes of a cluster, with its object store and its successor.
 end_if_alive() {
     local folder
-    seaweedfs_kill "$1/store"
+    s3_kill "$1/store"
     [[ ! -e $1/restored ]] || end_if_alive "$1/restored"
     for folder in "$1" "$1/controller" "$1"/node-*; do node_end_if_alive "$folder"; done
 }
@@ -340,8 +341,8 @@ run_flink() {
 before_tiering() {
     need_package curl
     need_package kcat
-    seaweedfs_start "$node/store"
-    seaweedfs_tier_to old
+    s3_start "$node/store"
+    s3_tier_to old
 }
 
 # The scenario kills this cluster, and starts and stops a second cluster.

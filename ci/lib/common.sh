@@ -15,6 +15,18 @@ copy_sources() {
     tar --create --exclude=target --exclude=node_modules . | tar --extract --directory "$1"
 }
 
+# use_conda NAME PACKAGE...: installs conda-forge packages into target/NAME on first use, and adds them to PATH
+use_conda() {
+    local prefix=$PWD/target/$1
+    if [[ ! -e $prefix/complete ]]; then
+        command -v micromamba >/dev/null || fail "micromamba is missing; it installs ${*:2} from conda-forge"
+        rm -rf "$prefix"
+        micromamba create -q -y -p "$prefix" -c conda-forge "${@:2}" >&2 || fail "micromamba"
+        touch "$prefix/complete"
+    fi
+    PATH=$prefix/bin:$PATH
+}
+
 # The folder of an installed JDK with this major version; empty if there is none.
 jdk_home() {
     local home line

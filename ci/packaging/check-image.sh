@@ -12,14 +12,14 @@ source ci/lib/checks.sh
 source ci/lib/containers.sh
 # shellcheck source=ci/lib/node.sh
 source ci/lib/node.sh
-# shellcheck source=ci/lib/seaweedfs.sh
-source ci/lib/seaweedfs.sh
+# shellcheck source=ci/lib/s3.sh
+source ci/lib/s3.sh
 
 MAX_PULL_BYTES=60000000
 work=$(mktemp -d)
 chmod 755 "$work"
 node=seedlog-check-$$
-trap 'remove; seaweedfs_kill "$work/store"; rm -rf "$work"' EXIT
+trap 'remove; s3_kill "$work/store"; rm -rf "$work"' EXIT
 use_podman "$work"
 need curl curl
 need kcat kcat
@@ -134,12 +134,12 @@ bitnami_variables() {
 
 # The image's JDK has few modules, and the S3 client must work with them.
 tiering() {
-    seaweedfs_start "$work/store"
+    s3_start "$work/store"
     remove
     podman run --detach --name $node --network host --read-only \
-        --env KAFKA_SEEDLOG_REMOTE_STORAGE_URL="s3://$SEAWEEDFS_BUCKET/image" \
-        --env KAFKA_SEEDLOG_REMOTE_STORAGE_ENDPOINT="$SEAWEEDFS_ENDPOINT" \
-        --env AWS_ACCESS_KEY_ID="$SEAWEEDFS_KEY_ID" --env AWS_SECRET_ACCESS_KEY="$SEAWEEDFS_SECRET" \
+        --env KAFKA_SEEDLOG_REMOTE_STORAGE_URL="s3://$TEST_S3_BUCKET/image" \
+        --env KAFKA_SEEDLOG_REMOTE_STORAGE_ENDPOINT="$TEST_S3_ENDPOINT" \
+        --env AWS_ACCESS_KEY_ID="$TEST_S3_KEY_ID" --env AWS_SECRET_ACCESS_KEY="$TEST_S3_SECRET" \
         --env KAFKA_REMOTE_LOG_MANAGER_TASK_INTERVAL_MS=1000 $IMAGE >/dev/null
     await_ready $node
     podman exec $node seedlog topic create orders -p 1 -c remote.storage.enable=true -c local.retention.ms=1000
@@ -147,7 +147,7 @@ tiering() {
     eventually "the record leaves the disk" has_logged $node 'are now read from the object store'
     [[ $(records) == hello ]] || fail "the record was not read from the store: $(podman logs $node 2>&1)"
     remove
-    seaweedfs_kill "$work/store"
+    s3_kill "$work/store"
 }
 
 bad_volumes() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests tiered storage on three nodes with SeaweedFS. Kafka's Java consumer and kcat read a topic from offset 0 again and
+# Tests tiered storage on three nodes with S3. Kafka's Java consumer and kcat read a topic from offset 0 again and
 # again, while a producer commits and aborts transactions, and while nodes and the store are killed. Each reader must
 # get exactly the committed records at their acknowledged offsets. Then the cluster is lost, and a new one restores the topic.
 #
@@ -14,8 +14,8 @@ source ci/clients/lines.sh
 source ci/lib/node.sh
 # shellcheck source=ci/lib/cluster.sh
 source ci/lib/cluster.sh
-# shellcheck source=ci/lib/seaweedfs.sh
-source ci/lib/seaweedfs.sh
+# shellcheck source=ci/lib/s3.sh
+source ci/lib/s3.sh
 read -r -a java <<<"$TOOLS_JAVA"
 readonly PATIENCE=90
 clients=()
@@ -85,7 +85,7 @@ expect_no_secret() {
     local id
     for id in 1 2 3; do seedlog config get --broker "$id"; done >"$scratch/configs"
     contains "$(<"$scratch/configs")" seedlog.remote.storage.secret.access.key "DescribeConfigs"
-    ! grep -F "$SEAWEEDFS_SECRET" "$scratch/configs" "$1"/node-*/node.log || fail "the secret is shown"
+    ! grep -F "$TEST_S3_SECRET" "$scratch/configs" "$1"/node-*/node.log || fail "the secret is shown"
 }
 
 tiered=(-c remote.storage.enable=true -c local.retention.ms=1000)
@@ -107,13 +107,13 @@ sleep 5
 ci/lib/restart-node "$folder" kill
 # A replica that is behind its leader's local log needs the store to return to the ISR.
 eventually 0 "the exit status of seedlog status" health
-seaweedfs_kill "$folder/store"
+s3_kill "$folder/store"
 # The new leaders cannot read their manifests, and the restarted node has an empty cache.
 ci/lib/restart-node "$folder" term
 before=$(wc -l <"$folder/committed")
 sleep 5
 (($(wc -l <"$folder/committed") > before)) || fail "no transaction was committed while the store was down"
-seaweedfs_start "$folder/store"
+s3_start "$folder/store"
 sleep 10
 ci/lib/restart-node "$folder" kill
 sleep 10
@@ -133,14 +133,14 @@ kafka -C -t large -o 0 -e | cmp - "$folder/large" || fail "the large records"
 done_with "${#passes[@]} passes from offset 0, of up to $(wc -l <"$folder/committed") records, while nodes and the store were killed"
 expect_no_secret "$folder"
 
-export AWS_ACCESS_KEY_ID=$SEAWEEDFS_KEY_ID AWS_SECRET_ACCESS_KEY=$SEAWEEDFS_SECRET
-source=("s3://$SEAWEEDFS_BUCKET/old" --endpoint "$SEAWEEDFS_ENDPOINT")
+export AWS_ACCESS_KEY_ID=$TEST_S3_KEY_ID AWS_SECRET_ACCESS_KEY=$TEST_S3_SECRET
+source=("s3://$TEST_S3_BUCKET/old" --endpoint "$TEST_S3_ENDPOINT")
 seedlog tier verify "${source[@]}"
 cluster_request "$folder" kill
 seedlog tier describe "${source[@]}" orders
 done_with "the bucket is intact, and the cluster is lost"
 
-seaweedfs_tier_to new
+s3_tier_to new
 CLUSTER_ID=of-the-restore cluster_start "$folder/restored" 3 together
 seedlog tier restore "${source[@]}" orders --execute
 check "$ends" "$(offsets orders -1)" "the end offsets of the restored topic"
@@ -152,7 +152,7 @@ ci/lib/restart-node "$folder/restored" kill
 expect_same "$scratch/new" "the new records, by the same group" client group
 cat "$scratch/new" >>"$folder/committed"
 expect_same "$folder/committed" "the old and the new records" read_java
-seedlog tier verify "s3://$SEAWEEDFS_BUCKET/new" --endpoint "$SEAWEEDFS_ENDPOINT"
+seedlog tier verify "s3://$TEST_S3_BUCKET/new" --endpoint "$TEST_S3_ENDPOINT"
 expect_no_secret "$folder/restored"
 done_with "a group read the restored topic at the same offsets, committed, and continued with new records"
 cluster_request "$folder/restored" stop

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The bucket of {@code ci/lib/seaweedfs.sh}, as curl sees it. */
+/** The bucket of {@code ci/lib/s3.sh}, as curl sees it. */
 record S3Bucket(String metricsAddress) {
 
     private static final Pattern SEGMENT = Pattern.compile("<Key>([^<]+\\.log)</Key>");
@@ -31,12 +31,12 @@ record S3Bucket(String metricsAddress) {
     }
 
     private static String url() {
-        return System.getenv("SEAWEEDFS_ENDPOINT") + "/" + System.getenv("SEAWEEDFS_BUCKET");
+        return System.getenv("TEST_S3_ENDPOINT") + "/" + System.getenv("TEST_S3_BUCKET");
     }
 
     private static String signed(List<String> arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user",
-                System.getenv("SEAWEEDFS_KEY_ID") + ":" + System.getenv("SEAWEEDFS_SECRET"), "--header",
+                System.getenv("TEST_S3_KEY_ID") + ":" + System.getenv("TEST_S3_SECRET"), "--header",
                 "x-amz-content-sha256: UNSIGNED-PAYLOAD"));
         all.addAll(arguments);
         return curl(all);

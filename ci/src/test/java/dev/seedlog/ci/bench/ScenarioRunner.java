@@ -66,10 +66,10 @@ final class ScenarioRunner {
                 new Topology.Member(2, Set.of(ProcessRole.BROKER)),
                 new Topology.Member(100, Set.of(ProcessRole.CONTROLLER)));
         builder.topology(new Topology(members, false))
-                .config("seedlog.remote.storage.url", "s3://" + System.getenv("SEAWEEDFS_BUCKET"))
-                .config("seedlog.remote.storage.endpoint", System.getenv("SEAWEEDFS_ENDPOINT"))
-                .config("seedlog.remote.storage.access.key.id", System.getenv("SEAWEEDFS_KEY_ID"))
-                .config("seedlog.remote.storage.secret.access.key", System.getenv("SEAWEEDFS_SECRET"))
+                .config("seedlog.remote.storage.url", "s3://" + System.getenv("TEST_S3_BUCKET"))
+                .config("seedlog.remote.storage.endpoint", System.getenv("TEST_S3_ENDPOINT"))
+                .config("seedlog.remote.storage.access.key.id", System.getenv("TEST_S3_KEY_ID"))
+                .config("seedlog.remote.storage.secret.access.key", System.getenv("TEST_S3_SECRET"))
                 .config("remote.log.manager.task.interval.ms", "1000")
                 .config("log.retention.check.interval.ms", "1000")
                 .config("log.segment.delete.delay.ms", "1000");

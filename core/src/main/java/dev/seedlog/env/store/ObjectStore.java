@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * that have succeeded.
  *
  * <p>A write that fails with {@link StoreError.Kind#UNAVAILABLE} may have taken effect, or may still take effect much
- * later. Implementations never retry a request; retries are up to the caller.
+ * later. Retries are up to the caller, except that an implementation may resend a request once if its connection
+ * breaks. The result then describes only the second attempt. A conditional write is never resent.
  */
 public interface ObjectStore {
     /** The number of objects in a full page of {@link #list}, as in S3. */

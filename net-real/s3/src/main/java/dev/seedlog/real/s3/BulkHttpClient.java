@@ -4,8 +4,12 @@ import dev.seedlog.real.store.BlockingStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Authenticator;
 import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
@@ -19,6 +23,16 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 /**
  * An HTTP client for the AWS SDK that uses {@link HttpURLConnection} with large writes. The SDK's equivalent client
  * makes a system call for every 8 KiB of request body, which adds about 50% to the CPU time of uploads.
+ *
+ * <p>A server may close a pooled connection without notice, as MinIO does after it rejects a conditional write. The
+ * next request on that connection fails, and the client cannot tell whether the server processed the request. The JDK
+ * repeats a GET or DELETE once, and tests the connection before a POST. This class handles PUT requests:
+ * <ul>
+ * <li>An unconditional PUT is idempotent, so it is repeated once on a new connection.
+ * <li>A conditional PUT is never repeated: if the first attempt succeeded, the second attempt would wrongly report that
+ *     nothing was written. Instead, a conditional PUT always uses a new connection. There is about one such request per
+ *     uploaded segment.
+ * </ul>
  */
 final class BulkHttpClient implements SdkHttpClient {
     private final int timeoutMs;
@@ -29,11 +43,7 @@ final class BulkHttpClient implements SdkHttpClient {
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        try {
-            return new Exchange((HttpURLConnection) request.httpRequest().getUri().toURL().openConnection(), request);
-        } catch (IOException e) {
-            throw S3Errors.of(e);
-        }
+        return new Exchange(request);
     }
 
     @Override
@@ -41,18 +51,66 @@ final class BulkHttpClient implements SdkHttpClient {
         // The JDK owns the idle connections, and closes them after some seconds.
     }
 
+    /**
+     * Keeps a request off the pooled connections. The JDK has no option for this, but it never shares a connection
+     * between authenticator instances. Proxy credentials still come from the default authenticator.
+     */
+    private static final class UnsharedAuthenticator extends Authenticator {
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            return requestPasswordAuthentication(getRequestingHost(), getRequestingSite(), getRequestingPort(),
+                    getRequestingProtocol(), getRequestingPrompt(), getRequestingScheme(), getRequestingURL(),
+                    getRequestorType());
+        }
+    }
+
     /** One HTTP request and its response. On timeout, the SDK aborts the exchange from another thread. */
     private final class Exchange implements ExecutableHttpRequest {
-        private final HttpURLConnection connection;
         private final HttpExecuteRequest request;
+        private volatile HttpURLConnection connection;
+        private volatile boolean isAborted;
 
-        private Exchange(HttpURLConnection connection, HttpExecuteRequest request) {
-            this.connection = connection;
+        private Exchange(HttpExecuteRequest request) {
             this.request = request;
+            this.connection = open(request);
+        }
+
+        private static HttpURLConnection open(HttpExecuteRequest request) {
+            try {
+                return (HttpURLConnection) request.httpRequest().getUri().toURL().openConnection();
+            } catch (IOException e) {
+                throw S3Errors.of(e);
+            }
         }
 
         @Override
         public HttpExecuteResponse call() throws IOException {
+            SdkHttpRequest head = request.httpRequest();
+            if (head.method() != SdkHttpMethod.PUT) {
+                return attempt();
+            }
+            if (head.firstMatchingHeader("If-Match").or(() -> head.firstMatchingHeader("If-None-Match")).isPresent()) {
+                return attemptOnNewConnection();
+            }
+            try {
+                return attempt();
+            } catch (IOException e) {
+                connection.disconnect();
+                connection = open(request);
+                if (isAborted || e instanceof SocketTimeoutException) {
+                    throw e;
+                }
+                return attemptOnNewConnection();
+            }
+        }
+
+        private HttpExecuteResponse attemptOnNewConnection() throws IOException {
+            connection.setAuthenticator(new UnsharedAuthenticator());
+            connection.setRequestProperty("Connection", "close");
+            return attempt();
+        }
+
+        private HttpExecuteResponse attempt() throws IOException {
             SdkHttpRequest head = request.httpRequest();
             connection.setConnectTimeout(timeoutMs);
             connection.setReadTimeout(timeoutMs);
@@ -101,6 +159,7 @@ final class BulkHttpClient implements SdkHttpClient {
 
         @Override
         public void abort() {
+            isAborted = true;
             connection.disconnect();
         }
     }

@@ -3,6 +3,9 @@ package dev.seedlog.real.s3;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.store.StoreException;
 import java.net.HttpURLConnection;
+import java.security.InvalidAlgorithmParameterException;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.CertificateException;
 import java.util.Objects;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -17,7 +20,8 @@ final class S3Errors {
 
     static StoreException of(Exception failure) {
         Throwable cause = failure;
-        while (!(cause instanceof StoreException || cause instanceof AwsServiceException) && cause.getCause() != null) {
+        while (!(cause instanceof StoreException || cause instanceof AwsServiceException
+                || cause instanceof CertificateException) && cause.getCause() != null) {
             cause = cause.getCause();
         }
         if (cause instanceof StoreException own) {
@@ -26,9 +30,26 @@ final class S3Errors {
         if (cause instanceof AwsServiceException response) {
             return ofResponse(response);
         }
+        if (cause instanceof CertificateException) {
+            return rejected("failed to verify the object store's TLS certificate; check the endpoint's host name, or"
+                    + " set -Djavax.net.ssl.trustStore in SEEDLOG_OPTS (" + oneLine(String.valueOf(cause.getMessage()))
+                    + ")");
+        }
+        if (cause instanceof InvalidAlgorithmParameterException || cause instanceof UnrecoverableKeyException) {
+            return rejected("failed to load the TLS trust store; check -Djavax.net.ssl.trustStore and"
+                    + " -Djavax.net.ssl.trustStorePassword (" + oneLine(String.valueOf(cause.getMessage())) + ")");
+        }
         return new StoreException(StoreError.Kind.UNAVAILABLE, "the object store cannot be reached ("
                 + cause.getClass().getSimpleName() + ": " + oneLine(String.valueOf(cause.getMessage()))
                 + "); check the network and the endpoint");
+    }
+
+    static StoreException ofConditionalWrite(AwsServiceException response) {
+        if (response.statusCode() == HttpURLConnection.HTTP_NOT_IMPLEMENTED) {
+            return rejected("the object store does not support conditional writes (HTTP 501); use an object store that"
+                    + " accepts If-Match and If-None-Match on PUT requests");
+        }
+        return ofResponse(response);
     }
 
     private static StoreException ofResponse(AwsServiceException response) {

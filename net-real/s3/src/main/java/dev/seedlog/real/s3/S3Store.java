@@ -23,6 +23,7 @@ import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.io.DirectBufferInputStream;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -30,8 +31,9 @@ import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListMultipartUploadsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
-import software.amazon.awssdk.services.s3.model.MultipartUpload;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -61,10 +63,48 @@ final class S3Store implements BlockingStore {
                 .ifNoneMatch(condition.kind() == PutCondition.Kind.IF_ABSENT ? "*" : null)
                 .ifMatch(condition.kind() == PutCondition.Kind.IF_VERSION ? condition.version() : null).build();
         try {
-            return versionOf(call(() -> client.putObject(request, bodyOf(content))).eTag());
+            if (condition.kind() == PutCondition.Kind.IF_VERSION) {
+                requireObject(key);
+            }
+            return call(() -> {
+                try {
+                    return versionOf(client.putObject(request, bodyOf(content)).eTag());
+                } catch (S3Exception e) {
+                    throw condition.kind() == PutCondition.Kind.NONE ? e : S3Errors.ofConditionalWrite(e);
+                } catch (SdkClientException e) {
+                    if (content.remaining() > MAX_IO_BYTES && e.getCause() instanceof IOException) {
+                        failIfBucketIsMissing();
+                    }
+                    throw e;
+                }
+            });
         } catch (StoreException e) {
             // Amazon responds to If-Match with NoSuchKey if the object is missing.
             throw e.kind() == StoreError.Kind.NOT_FOUND ? StoreException.conditionFailed() : e;
+        }
+    }
+
+    /**
+     * Fails if the object is missing, in which case MinIO (2025-01-20) would ignore {@code If-Match} and create it. A
+     * write that races with a deletion can still recreate the object. That is harmless, because manifests are deleted
+     * only with their topic, and the cleanup of a deleted topic expects late writes.
+     */
+    private void requireObject(String key) {
+        // Unlike HEAD, a GET distinguishes a missing object from a missing bucket.
+        get(key, 0, 1, byte[]::new);
+    }
+
+    /**
+     * Explains a broken connection. MinIO closes the connection while it receives a large body for a missing bucket,
+     * and the JDK then discards the error response.
+     */
+    private void failIfBucketIsMissing() {
+        try {
+            client.listObjectsV2(request -> request.bucket(bucket).prefix(root).maxKeys(1));
+        } catch (SdkException e) {
+            if (e instanceof NoSuchBucketException) {
+                throw e;
+            }
         }
     }
 
@@ -148,12 +188,18 @@ final class S3Store implements BlockingStore {
 
     @Override
     public void abortUploads(String prefix) {
-        List<MultipartUpload> uploads = call(() -> client
-                .listMultipartUploadsPaginator(request -> request.bucket(bucket).prefix(root + prefix)).uploads()
-                .stream().toList());
-        for (MultipartUpload upload : uploads) {
-            abortUpload(upload.key(), upload.uploadId());
+        List<ListMultipartUploadsResponse> pages = listUploads(root + prefix);
+        if (pages.get(0).sdkHttpResponse().firstMatchingHeader("Server").orElse("").startsWith("MinIO")) {
+            // MinIO treats the prefix as a complete key, but it can list the uploads of the entire bucket.
+            pages = listUploads(null);
         }
+        pages.stream().flatMap(page -> page.uploads().stream()).filter(upload -> upload.key().startsWith(root + prefix))
+                .forEach(upload -> abortUpload(upload.key(), upload.uploadId()));
+    }
+
+    private List<ListMultipartUploadsResponse> listUploads(@Nullable String fullPrefix) {
+        return call(() -> client.listMultipartUploadsPaginator(request -> request.bucket(bucket).prefix(fullPrefix))
+                .stream().toList());
     }
 
     private void abortUpload(String fullKey, String id) {

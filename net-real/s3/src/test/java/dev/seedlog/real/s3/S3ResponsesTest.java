@@ -33,7 +33,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the S3 store sends, and how it takes responses that SeaweedFS does not give. */
+/** What the S3 store sends, and how it takes responses that MinIO and SeaweedFS do not give. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class S3ResponsesTest {
 
@@ -114,13 +114,21 @@ class S3ResponsesTest {
         "503, SlowDown, THROTTLED, throttled the request", "429, '', THROTTLED, HTTP 429",
         "503, '', UNAVAILABLE, HTTP 503", "500, InternalError, UNAVAILABLE, two lines",
         "400, BadDigest, UNAVAILABLE, corrupted", "301, PermanentRedirect, REJECTED, region",
-        "404, '', REJECTED, HTTP 404", "501, NotImplemented, REJECTED, NotImplemented",
+        "404, '', REJECTED, HTTP 404", "501, NotImplemented, REJECTED, does not support conditional writes",
         "507, XMinioStorageFull, REJECTED, full"})
     void anErrorHasItsKindAndIsNotRetried(int status, String code, StoreError.Kind kind, String reason) {
         respond(status, code.isEmpty() ? "" : "<Error><Code>" + code + "</Code><Message>two\nlines</Message></Error>",
                 0);
-        assertFails(kind, reason, () -> store.put("a", CONTENT, PutCondition.ifVersion("1")));
+        assertFails(kind, reason, () -> store.put("a", CONTENT, PutCondition.IF_ABSENT));
         assertEquals(1, requests.size());
+    }
+
+    @Test
+    void ifMatchIsNotSentForAMissingObject() {
+        respond(404, "<Error><Code>NoSuchKey</Code></Error>", 0);
+        assertFails(StoreError.Kind.CONDITION_FAILED, "expected state",
+                () -> store.put("a", CONTENT, PutCondition.ifVersion("1")));
+        assertTrue(requests.stream().noneMatch(headers -> headers.containsKey("If-Match")));
     }
 
     @Test

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** The contract of the S3 store, with signed requests to the SeaweedFS that ci/cluster/s3.sh starts. */
-@EnabledIfEnvironmentVariable(named = "SEAWEEDFS_ENDPOINT", matches = ".+")
-class SeaweedFsTest extends ObjectStoreContract {
+/** Runs the object store contract with signed requests against each S3 server that ci/cluster/s3.sh starts. */
+@EnabledIfEnvironmentVariable(named = "TEST_S3_ENDPOINT", matches = ".+")
+class S3ServerTest extends ObjectStoreContract {
 
-    private static final String BUCKET = System.getenv("SEAWEEDFS_BUCKET");
-    private static final String KEY_ID = System.getenv("SEAWEEDFS_KEY_ID");
-    private static final String SECRET = System.getenv("SEAWEEDFS_SECRET");
+    private static final String BUCKET = System.getenv("TEST_S3_BUCKET");
+    private static final String KEY_ID = System.getenv("TEST_S3_KEY_ID");
+    private static final String SECRET = System.getenv("TEST_S3_SECRET");
 
     private final String prefix = UUID.randomUUID().toString();
 
@@ -40,14 +40,16 @@ class SeaweedFsTest extends ObjectStoreContract {
     }
 
     private ObjectStoreConfig locationWithKey(String keyId, String secret) {
-        return new ObjectStoreConfig("s3://" + BUCKET + "/" + prefix, System.getenv("SEAWEEDFS_ENDPOINT"), "", keyId,
+        return new ObjectStoreConfig("s3://" + BUCKET + "/" + prefix, System.getenv("TEST_S3_ENDPOINT"), "", keyId,
                 secret, 60_000);
     }
 
     @Override
     protected int unfinishedUploads() {
         try (S3Client sdk = SdkS3Provider.newClient(config())) {
-            return sdk.listMultipartUploads(request -> request.bucket(BUCKET).prefix(prefix)).uploads().size();
+            // MinIO cannot list uploads by prefix.
+            return (int) sdk.listMultipartUploads(request -> request.bucket(BUCKET)).uploads().stream()
+                    .filter(upload -> upload.key().startsWith(prefix)).count();
         }
     }
 
@@ -73,6 +75,17 @@ class SeaweedFsTest extends ObjectStoreContract {
     void aWrongKeyIsRejected() {
         assertRejectsAll(locationWithKey("unknown", SECRET), "did not recognize the access key id");
         assertRejectsAll(locationWithKey(KEY_ID, SECRET + "x"), "the secret access key is wrong");
+    }
+
+    @Test
+    void anotherHostNameIsRejectedOnlyWithTls() {
+        String endpoint = config().endpoint().replace("127.0.0.1", "localhost");
+        var location = new ObjectStoreConfig(config().url(), endpoint, "", KEY_ID, SECRET, 60_000);
+        if (endpoint.startsWith("https:")) {
+            assertRejectsAll(location, "failed to verify the object store's TLS certificate");
+        } else {
+            clientOf(location).put("a", ONE).value();
+        }
     }
 
     @Test
