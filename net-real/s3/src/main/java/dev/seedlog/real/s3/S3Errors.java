@@ -4,6 +4,7 @@ import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.store.StoreException;
 import java.net.HttpURLConnection;
 import java.security.InvalidAlgorithmParameterException;
+import java.security.KeyManagementException;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
@@ -35,7 +36,8 @@ final class S3Errors {
                     + " set -Djavax.net.ssl.trustStore in SEEDLOG_OPTS (" + oneLine(String.valueOf(cause.getMessage()))
                     + ")");
         }
-        if (cause instanceof InvalidAlgorithmParameterException || cause instanceof UnrecoverableKeyException) {
+        if (cause instanceof InvalidAlgorithmParameterException || cause instanceof KeyManagementException
+                || cause instanceof UnrecoverableKeyException) {
             return rejected("failed to load the TLS trust store; check -Djavax.net.ssl.trustStore and"
                     + " -Djavax.net.ssl.trustStorePassword (" + oneLine(String.valueOf(cause.getMessage())) + ")");
         }
