@@ -4,7 +4,7 @@
 ARG FILES=build
 
 FROM eclipse-temurin:25-jdk-noble AS build
-RUN apt-get update && apt-get install --yes --no-install-recommends busybox curl git netcat-traditional
+RUN apt-get update && apt-get install --yes --no-install-recommends binutils busybox curl git netcat-traditional
 WORKDIR /sources
 COPY . .
 RUN ci/packaging/dist && ci/packaging/image/root-files target/dist/seedlog-*.tar.gz /image
