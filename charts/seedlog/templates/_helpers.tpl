@@ -8,6 +8,15 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{ .Release.Name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{- define "seedlog.clusterId" -}}
+{{- $derivedId := printf "%s/%s" .Release.Namespace .Release.Name | sha256sum | trunc 16 | b64enc | trimSuffix "==" -}}
+{{ .Values.clusterId | default $derivedId }}
+{{- end }}
+
+{{- define "seedlog.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (ternary .Release.Name "default" .Values.serviceAccount.create) }}
+{{- end }}
+
 {{/* Settings shared by all nodes. Kafka's config providers supply the per-pod values. */}}
 {{- define "seedlog.settings" -}}
 {{- if not (has (int .Values.voters) (list 1 3 5)) }}{{ fail "voters must be 1, 3 or 5" }}{{ end -}}
@@ -15,18 +24,15 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- range $id := until (int .Values.voters) }}
 {{- $voters = append $voters (printf "%d@%s-%d.%s:9093" $id $.Release.Name $id (include "seedlog.domain" $)) }}
 {{- end }}
-{{- $replicas := min 3 .Values.voters }}
-{{- $protocol := ternary "PLAINTEXT" "SSL" (empty .Values.tls.secretName) }}
-{{- $derivedId := printf "%s/%s" .Release.Namespace .Release.Name | sha256sum | trunc 16 | b64enc | trimSuffix "==" -}}
+{{- $replicas := min 3 .Values.voters -}}
 config.providers=env,directory
 config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
 config.providers.directory.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
-seedlog.cluster.id={{ .Values.clusterId | default $derivedId }}
+seedlog.cluster.id={{ include "seedlog.clusterId" . }}
 node.id=${env:POD_INDEX}
 controller.quorum.voters={{ join "," $voters }}
 controller.listener.names=CONTROLLER
 inter.broker.listener.name=BROKER
-listener.security.protocol.map=CLIENT:{{ $protocol }},BROKER:{{ $protocol }},CONTROLLER:{{ $protocol }}
 log.dirs=/var/lib/kafka/data/logs
 default.replication.factor={{ $replicas }}
 min.insync.replicas={{ max 1 (sub $replicas 1) }}
@@ -34,6 +40,9 @@ offsets.topic.replication.factor={{ $replicas }}
 transaction.state.log.replication.factor={{ $replicas }}
 transaction.state.log.min.isr={{ max 1 (sub $replicas 1) }}
 seedlog.metrics.port=9404
+{{- if .Values.rack.enabled }}
+broker.rack=${env:POD_RACK}
+{{- end }}
 {{- if .Values.tls.secretName }}
 ssl.client.auth=required
 listener.name.client.ssl.client.auth={{ .Values.tls.clientAuth }}
@@ -52,12 +61,10 @@ ssl.keystore.certificate.chain=${directory:/etc/kafka/secrets:tls.crt}
 {{/* Renders the properties file for a node type. Takes the root context and either "voter" or "broker". */}}
 {{- define "seedlog.properties" -}}
 {{- $root := index . 0 }}
-{{- $isVoter := eq (index . 1) "voter" }}
-{{- $host := printf "${env:POD_NAME}.%s" (include "seedlog.domain" $root) -}}
+{{- $isVoter := eq (index . 1) "voter" -}}
 {{ include "seedlog.settings" $root }}
 process.roles=broker{{ if $isVoter }},controller{{ end }}
-listeners=CLIENT://:9092,BROKER://:9094{{ if $isVoter }},CONTROLLER://:9093{{ end }}
-advertised.listeners=CLIENT://{{ $host }}:9092,BROKER://{{ $host }}:9094{{ if $isVoter }},CONTROLLER://{{ $host }}:9093{{ end }}
+{{- include "seedlog.listenerSettings" (list $root $isVoter) }}
 {{- range $key, $value := $root.Values.config }}
 {{ $key }}={{ ternary $value (toJson $value) (kindIs "string" $value) }}
 {{- end }}

@@ -1,3 +1,5 @@
+{{- include "seedlog.checkIdentity" . }}
+{{- include "seedlog.checkOverrides" . -}}
 # All nodes are in a single StatefulSet, because Kubernetes would update multiple StatefulSets concurrently.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -14,12 +16,13 @@ spec:
   template:
     metadata:
       labels: {{- include "seedlog.labels" . | nindent 8 }}
+        {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
         checksum/config: {{ include (print .Template.BasePath "/config.yaml") . | sha256sum }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9404"
+        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
-      automountServiceAccountToken: false
+      serviceAccountName: {{ include "seedlog.serviceAccount" . }}
+      automountServiceAccountToken: {{ .Values.serviceAccount.automountToken }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: 120
       imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
@@ -31,11 +34,21 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {{- include "seedlog.labels" . | nindent 14 }}
+        {{- if .Values.rack.enabled }}
+        - topologyKey: {{ .Values.rack.topologyKey }}
+          maxSkew: 1
+          whenUnsatisfiable: {{ .Values.rack.whenUnsatisfiable }}
+          labelSelector:
+            matchLabels: {{- include "seedlog.labels" . | nindent 14 }}
+        {{- end }}
       securityContext:
         runAsNonRoot: true
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+      {{- with .Values.initContainers }}
+      initContainers: {{ toJson . }}
+      {{- end }}
       containers:
         - name: seedlog
           image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
@@ -49,12 +62,24 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: POD_INDEX
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
+            - name: VOLUME_IDENTITY
+              value: {{ include "seedlog.identity" . }}
+            {{- if .Values.rack.enabled }}
+            - name: POD_RACK
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ .Values.rack.topologyKey }}']"}}
+            {{- end }}
             {{- range .Values.env }}
             - {{ toJson . }}
             {{- end }}
+          {{- with .Values.envFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
           ports:
             - {name: client, containerPort: 9092}
             - {name: metrics, containerPort: 9404}
+            {{- range $name, $listener := .Values.externalListeners }}
+            - {name: {{ quote $name }}, containerPort: {{ $listener.port }}}
+            {{- end }}
           startupProbe:
             httpGet: {path: /healthz, port: metrics}
             periodSeconds: 2
@@ -75,6 +100,12 @@ spec:
             {{- if .Values.tls.secretName }}
             - {name: tls, mountPath: /etc/kafka/secrets, readOnly: true}
             {{- end }}
+            {{- if .Values.sasl.secretName }}
+            - {name: sasl, mountPath: /etc/kafka/sasl, readOnly: true}
+            {{- end }}
+            {{- range .Values.volumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
         - name: config
           configMap: {name: {{ .Release.Name }}}
@@ -82,9 +113,18 @@ spec:
         - name: tls
           secret: {secretName: {{ . }}, defaultMode: 0440}
         {{- end }}
+        {{- with .Values.sasl.secretName }}
+        - name: sasl
+          secret: {secretName: {{ . }}, defaultMode: 0440}
+        {{- end }}
+        {{- range .Values.volumes }}
+        - {{ toJson . }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data
+        annotations:
+          seedlog.dev/identity: {{ include "seedlog.identity" . }}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.storage.className }}

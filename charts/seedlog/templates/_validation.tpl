@@ -1,0 +1,46 @@
+{{/*
+The values that are fixed for the lifetime of the volumes. A rolling change of a static quorum could create two
+majorities, or remove the voters that have the latest metadata.
+
+The identity is stored in the StatefulSet's volume claim template. Kubernetes rejects changes to that template, which
+protects users of `helm template` too, and copies it to the claims, which outlive `helm uninstall`.
+*/}}
+{{- define "seedlog.identity" -}}
+voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
+{{- end }}
+
+{{/* Rejects a change of the identity before Helm modifies any resource. */}}
+{{- define "seedlog.checkIdentity" -}}
+{{- $wanted := include "seedlog.identity" . }}
+{{- $nodes := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+{{- $claims := dig "spec" "volumeClaimTemplates" list $nodes }}
+{{- range $id := until 5 }}
+  {{- $name := printf "data-%s-%d" $.Release.Name $id }}
+  {{- $claims = append $claims (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name) }}
+{{- end }}
+{{- range $claims }}
+  {{- $existing := dig "metadata" "annotations" "seedlog.dev/identity" $wanted . }}
+  {{- if ne $existing $wanted }}
+    {{- $problem := printf "the volumes were created with %s, but the values have %s" $existing $wanted }}
+    {{- fail (print "voters and clusterId cannot be changed: " $problem "; to add nodes, increase brokers") }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Rejects settings in `config` and `env` that would bypass the checks of the identity or the external listeners. */}}
+{{- define "seedlog.checkOverrides" -}}
+{{- $managed := list "controller.quorum.voters" "process.roles" "node.id" "seedlog.cluster.id" }}
+{{- range $name, $_ := .Values.externalListeners }}
+  {{- $managed = concat $managed (list "listeners" "advertised.listeners" "listener.security.protocol.map") }}
+  {{- $managed = append $managed (printf "listener.name.%s.ssl.client.auth" $name) }}
+{{- end }}
+{{- $settings := keys .Values.config }}
+{{- range .Values.env }}
+  {{- if hasPrefix "KAFKA_" .name }}
+    {{- $settings = append $settings (regexReplaceAll "^KAFKA_(CFG_)?" .name "" | lower | replace "_" ".") }}
+  {{- end }}
+{{- end }}
+{{- range $settings }}
+  {{- if has . $managed }}{{ fail (print . " is managed by the chart; remove it from config and env") }}{{ end }}
+{{- end }}
+{{- end }}
