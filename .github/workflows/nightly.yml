@@ -51,6 +51,10 @@ jobs:
   random-seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 80
+    strategy:
+      fail-fast: false
+      matrix:
+        range: [0, 1, 2, 3, 4, 5, 6, 7]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
@@ -58,8 +62,16 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - name: Run seeds from a random start
+      - name: Run seeds that no other job or night runs
+        env:
+          RANGE: ${{ matrix.range }}
         run: |
-          first=$(shuf -i 1-1000000000000 -n 1)
+          first=$(((GITHUB_RUN_NUMBER * 100 + RANGE) * 1000000))
           echo "Seeds from $first on, at commit $GITHUB_SHA" | tee -a "$GITHUB_STEP_SUMMARY"
           ci/sim/seeds.sh --seed "$first" --for 1h --require-coverage
+      - name: Upload the shrunk plans of failing seeds
+        if: failure() || cancelled()
+        uses: actions/upload-artifact@v7
+        with:
+          name: plans-${{ matrix.range }}
+          path: target/plans
