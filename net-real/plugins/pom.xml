@@ -35,7 +35,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- bin/seedlog passes target/lib in the property seedlog.plugin.adapter.path. -->
+            <!-- bin/seedlog passes target/lib in the property seedlog.plugins.path. -->
             <id>class-path</id>
             <phase>package</phase>
             <goals>

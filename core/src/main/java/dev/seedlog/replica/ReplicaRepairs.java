@@ -262,7 +262,8 @@ public final class ReplicaRepairs implements CorruptionListener {
      * could leave a truncated log that appears intact.
      */
     private void truncateUnconfirmed(Replica replica) {
-        truncate(replica, following.refetchOffset(replica.requireLog()), replica.requireLog().corruption()::addMissingEnd);
+        truncate(replica, following.refetchOffset(replica.requireLog()),
+                replica.requireLog().corruption()::addMissingEnd);
         if (isUsable(replica.requireLog())) {
             replicas.roles().update(replica);
         }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
-import dev.seedlog.real.plugin.SystemJaasFile;
 import dev.seedlog.real.disk.Platform;
+import dev.seedlog.real.plugin.SystemJaasFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PluginModule {
 
-    private static final String ADAPTER_PATH_PROPERTY = "seedlog.plugin.adapter.path";
+    private static final String ADAPTER_PATH_PROPERTY = "seedlog.plugins.path";
     private static final int START_TIMEOUT_SECONDS = 60;
 
     /** The nodes of a JVM share the classes. */
