@@ -19,7 +19,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class PluginCaller<P extends Plugin> {
 
-    /** Shorter than the default request timeout of Kafka's clients, so that they receive an error that names the cause. */
+    /**
+     * Shorter than the default request timeout of Kafka's clients, so that they receive an error that names the cause.
+     */
     public static final int TIMEOUT_SECONDS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginCaller.class);

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * Sends the ISR changes proposed by a shard's partition leaders to the controller. One AlterPartition request is in
  * flight at a time, with all pending proposals. The request is retried until the controller responds. A retry after a
  * lost response is harmless: once the controller has changed the ISR or rejected a new member, the partition epoch has
- * increased, so the controller rejects any other copy of the request as stale. (A Kafka controller does not increase the
- * partition epoch when it rejects a member.)
+ * increased, so the controller rejects any other copy of the request as stale. (A Kafka controller does not increase
+ * the partition epoch when it rejects a member.)
  */
 public final class IsrUpdates extends ReplicaReports<IsrProposal, AlterPartitionResponse> implements IsrProposals {
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * deleted, and no directory above it can be renamed. A file is open until its last region and flush have ended. This is
  * the strictest variant of the rule, because Windows allows some of these operations on some file systems.
  *
- * <p>The simulated disk works around the rule with {@link WindowsHandles}, as the real disk does. The rule tracks inodes
- * instead of paths, so it detects a handle that was missed or reopened on the wrong file.
+ * <p>The simulated disk works around the rule with {@link WindowsHandles}, as the real disk does. The rule tracks
+ * inodes instead of paths, so it detects a handle that was missed or reopened on the wrong file.
  */
 final class WindowsRule {
 

@@ -65,7 +65,9 @@ public final class PolicyDecisions {
         return !undecided.isEmpty();
     }
 
-    /** Removes the next undecided change, which counts as allowed unless the caller rejects it; null if none is left. */
+    /**
+     * Removes the next undecided change, which counts as allowed unless the caller rejects it; null if none is left.
+     */
     public @Nullable Entry pollUndecided() {
         return undecided.poll();
     }

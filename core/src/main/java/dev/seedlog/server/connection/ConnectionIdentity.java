@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines who is on the other end of a client connection. On a SASL listener, {@link SaslServerAuthenticator}
  * authenticates the client. On other listeners, the principal is derived from the TLS certificate when the first bytes
- * arrive. A custom {@code principal.builder.class} determines the final principal in both cases, and the connection is not read
- * while that plugin runs.
+ * arrive. A custom {@code principal.builder.class} determines the final principal in both cases, and the connection is
+ * not read while that plugin runs.
  */
 final class ConnectionIdentity {
 

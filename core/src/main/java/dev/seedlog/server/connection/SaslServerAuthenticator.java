@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs SASL authentication for one client connection. With the built-in mechanisms, invalid credentials always get the same response after the same
- * delay, which slows down password guessing and does not reveal why authentication failed. A session can have a limited
- * lifetime, in which case the client must re-authenticate before it expires (KIP-368).
+ * Runs SASL authentication for one client connection. With the built-in mechanisms, invalid credentials always get the
+ * same response after the same delay, which slows down password guessing and does not reveal why authentication failed.
+ * A session can have a limited lifetime, in which case the client must re-authenticate before it expires (KIP-368).
  */
 final class SaslServerAuthenticator implements SaslAuthenticator {
 

@@ -53,7 +53,9 @@ final class PartitionTrace {
 
     private enum Role {
         NONE, LEADER,
-        /** A follower that has not appended anything in its epoch, so only empty fetches may have reached the leader. */
+        /**
+         * A follower that has not appended anything in its epoch, so only empty fetches may have reached the leader.
+         */
         NEW_FOLLOWER, FOLLOWER
     }
 
@@ -179,8 +181,8 @@ final class PartitionTrace {
     }
 
     /**
-     * Records a crash and the following registration. The partition change that a registration causes precedes it in the
-     * metadata log.
+     * Records a crash and the following registration. The partition change that a registration causes precedes it in
+     * the metadata log.
      *
      * @param diskEndOffset where the log on the broker's disk ends
      */

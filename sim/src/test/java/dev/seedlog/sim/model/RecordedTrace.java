@@ -31,8 +31,8 @@ record RecordedTrace(String name, String settings, String initial, Set<Integer> 
             EnumSet.of(Action.APPEND, Action.FETCH, Action.POLL, Action.COMMIT);
 
     /**
-     * Shortens the stretches in which records merely flow. Of each stretch, the first commits, every 25th commit and the
-     * last commit are kept, together with the log end offsets at those moments. All other kinds of step are kept.
+     * Shortens the stretches in which records merely flow. Of each stretch, the first commits, every 25th commit and
+     * the last commit are kept, together with the log end offsets at those moments. All other kinds of step are kept.
      */
     static List<TraceStep> sample(List<TraceStep> all) {
         List<TraceStep> kept = new ArrayList<>();

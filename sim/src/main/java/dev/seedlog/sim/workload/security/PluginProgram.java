@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that attempts what the {@link SimulatedPlugins} forbid: authenticating with an invalid Kerberos ticket, and
- * creating or configuring a topic against a policy. No attempt may succeed, however slow the plugins are. A valid ticket
- * may cause a disconnection, but never an authentication error, which would be fatal for Kafka's clients.
+ * creating or configuring a topic against a policy. No attempt may succeed, however slow the plugins are. A valid
+ * ticket may cause a disconnection, but never an authentication error, which would be fatal for Kafka's clients.
  */
 public final class PluginProgram implements NodeProgram {
 
