@@ -25,6 +25,7 @@ final class SimDns {
     private int lastAddress;
     private @Nullable SimHost blackHole;
 
+    /** Until {@code endNanos}, each lookup takes {@code delayNanos} and may then fail. */
     record Outage(long endNanos, long delayNanos, boolean fails) {
     }
 

@@ -13,7 +13,7 @@ class ReturningFollowerTest {
     void aFetchFromBeforeTheOutageDoesNotCountAsCaughtUp() {
         FollowerProgress follower = new FollowerProgress(2);
         follower.fetched(1, 10, 0, 10, 0);
-        follower.onLeftIsr();
+        follower.onLeftIsr(1);
         follower.fetched(1, 10, 0, 1_000, 15);
         assertFalse(follower.isCaughtUp(1_000, 15, MAX_LAG_NANOS));
         follower.fetched(1, 1_000, 0, 1_010, 16);

@@ -5,7 +5,6 @@ import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.base.HelperThreads;
 import dev.seedlog.real.disk.FileAccess;
 import java.io.File;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
