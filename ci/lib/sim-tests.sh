@@ -11,12 +11,13 @@ build_sim_tests() {
         -Dmdep.outputFile=target/test.classpath >"$1" 2>&1 || fail "the build: $(cat "$1")"
 }
 
-# run_sim_program MINUTES [JVM OPTION]... CLASS [ARGUMENT]...: runs a program in the directory of its module, as a test
+# run_sim_program MINUTES [JVM OPTION]... CLASS [ARGUMENT]...: runs a program in the directory of its module, as a test.
+# If `class_overlay` is set, the classes in that directory take precedence.
 run_sim_program() {
     local limit=(env)
     # macOS has no timeout command.
     if command -v timeout >/dev/null; then limit=(timeout --foreground "$1m"); fi
     (cd "$test_module" && exec "${limit[@]}" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
         --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Dseedlog.log.level=off \
-        -cp "target/test-classes:target/classes:$(<target/test.classpath)" "${@:2}")
+        -cp "${class_overlay:+$class_overlay:}target/test-classes:target/classes:$(<target/test.classpath)" "${@:2}")
 }

@@ -8,6 +8,8 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.base.config.node.EnforcedSettings;
+import dev.seedlog.base.config.security.PluginConfig;
+import dev.seedlog.base.config.security.PluginConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +83,10 @@ public final class DynamicBrokerKeys {
 
     /** Whether a broker accepts and follows a change of this name, which can have the prefix of a listener. */
     public static boolean canChange(String name) {
-        return isDynamic(name) && !needsRestart(name) && OF_LISTENERS.stream().noneMatch(name::startsWith)
+        boolean isReadByPlugin = keyOf(name).filter(key -> PluginConfig.isSupported(key)
+                || key.name().startsWith("sasl.kerberos.") && !key.equals(PluginConfigKeys.KERBEROS_PRINCIPAL_TO_LOCAL_RULES))
+                .isPresent();
+        return !isReadByPlugin && isDynamic(name) && !needsRestart(name) && OF_LISTENERS.stream().noneMatch(name::startsWith)
                 && ListenerKey.parse(name).map(ListenerKey::hasEffect).orElse(true);
     }
 

@@ -1,0 +1,201 @@
+package dev.seedlog.sim.mutant;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+import org.pitest.classinfo.ClassName;
+import org.pitest.classpath.ClassloaderByteArraySource;
+import org.pitest.mutationtest.engine.MutationDetails;
+import org.pitest.mutationtest.engine.gregor.GregorMutater;
+import org.pitest.mutationtest.engine.gregor.config.Mutator;
+
+/**
+ * The steps of {@code ci/sim/mutation-score.sh}. Unlike the planted bugs, which we chose, these mutants are a uniform
+ * sample of what PIT's default operators generate, so they give an unbiased estimate of what seeds detect.
+ */
+public final class SampledMutants {
+
+    private static final Path CORE_CLASSES = Path.of("../core/target/classes");
+    private static final Pattern PACKAGES = Pattern.compile("dev/seedlog/(raft|replica|log|txn|share)/.*\\.class");
+    /** The compiler generates nearly all of these methods. */
+    private static final Set<String> SKIPPED_METHODS = Set.of("equals", "hashCode", "toString", "values", "valueOf");
+    private static final int SAMPLE_SIZE = 40;
+    private static final int CANDIDATE_SEEDS = 200;
+    private static final int SEEDS_PER_MUTANT = 20;
+    /** Many times what the slowest seed needs. */
+    private static final int SEED_TIMEOUT_MINUTES = 2;
+    private static final boolean[] REACHED = new boolean[SAMPLE_SIZE];
+
+    private SampledMutants() {
+    }
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Path directory = Path.of(arguments[1]);
+        switch (arguments[0]) {
+            case "generate" -> generate(directory, Long.parseLong(arguments[2]));
+            case "cover" -> findCoveringSeeds(directory);
+            default -> Files.writeString(directory.resolve("result"), test(directory) + "\n");
+        }
+        // A mutant may still be in an endless loop.
+        System.exit(0);
+    }
+
+    /** Called by the instrumented classes when they reach a mutant's line. */
+    public static void reached(int mutant) {
+        REACHED[mutant] = true;
+    }
+
+    /** Writes each mutant's class, and one set of unmutated classes that report which mutants' lines they reach. */
+    private static void generate(Path directory, long sample) throws IOException {
+        GregorMutater mutater = new GregorMutater(ClassloaderByteArraySource.fromContext(),
+                method -> !SKIPPED_METHODS.contains(method.getName()), Mutator.newDefaults());
+        List<MutationDetails> all = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(CORE_CLASSES)) {
+            files.map(file -> CORE_CLASSES.relativize(file).toString()).filter(PACKAGES.asMatchPredicate()).sorted()
+                    .forEach(name -> all.addAll(mutater.findMutations(ClassName.fromString(name.replace(".class", "")))));
+        }
+        Collections.shuffle(all, new Random(sample));
+        System.out.println("sampling " + SAMPLE_SIZE + " of " + all.size() + " mutants");
+        for (int i = 0; i < SAMPLE_SIZE; i++) {
+            MutationDetails mutant = all.get(i);
+            String file = mutant.getClassName().asInternalName() + ".class";
+            write(directoryOf(directory, i).resolve("classes/" + file), mutater.getMutation(mutant.getId()).getBytes());
+            Files.writeString(directoryOf(directory, i).resolve("description"), "%s:%d in %s: %s"
+                    .formatted(mutant.getFilename(), mutant.getLineNumber(), mutant.getMethod(), mutant.getDescription()));
+            Path probed = directory.resolve("classes/" + file);
+            write(probed, withProbe(Files.readAllBytes(Files.exists(probed) ? probed : CORE_CLASSES.resolve(file)),
+                    mutant, i));
+        }
+    }
+
+    private static byte[] withProbe(byte[] original, MutationDetails mutant, int number) {
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        new ClassReader(original).accept(new ClassVisitor(Opcodes.ASM9, writer) {
+            @Override
+            public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
+                MethodVisitor method = super.visitMethod(access, name, type, signature, thrown);
+                return name.equals(mutant.getMethod()) ? new LineProbe(method, mutant.getLineNumber(), number) : method;
+            }
+        }, 0);
+        return writer.toByteArray();
+    }
+
+    /** Calls {@link #reached} before each instruction of one line that PIT's default operators can mutate. */
+    private static final class LineProbe extends MethodVisitor {
+        private final int line;
+        private final int number;
+        private int currentLine;
+
+        LineProbe(MethodVisitor next, int line, int number) {
+            super(Opcodes.ASM9, next);
+            this.line = line;
+            this.number = number;
+        }
+
+        private void probe() {
+            if (currentLine == line) {
+                super.visitLdcInsn(number);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(SampledMutants.class), "reached", "(I)V",
+                        false);
+            }
+        }
+
+        @Override
+        public void visitLineNumber(int next, Label start) {
+            currentLine = next;
+            super.visitLineNumber(next, start);
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            probe();
+            super.visitInsn(opcode);
+        }
+
+        @Override
+        public void visitIincInsn(int variable, int increment) {
+            probe();
+            super.visitIincInsn(variable, increment);
+        }
+
+        @Override
+        public void visitJumpInsn(int opcode, Label target) {
+            probe();
+            super.visitJumpInsn(opcode, target);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
+            probe();
+            super.visitMethodInsn(opcode, owner, name, type, isInterface);
+        }
+    }
+
+    /** Only seeds that pass without a mutant can detect one. */
+    private static void findCoveringSeeds(Path directory) throws IOException {
+        List<List<String>> seeds = Stream.<List<String>>generate(ArrayList::new).limit(SAMPLE_SIZE).toList();
+        for (long seed = 1; seed <= CANDIDATE_SEEDS; seed++) {
+            Arrays.fill(REACHED, false);
+            String failure = new VerdictOfSeed().apply(VerdictOfSeed.ALL, seed);
+            if (!failure.isEmpty()) {
+                System.out.println("seed " + seed + " fails without a mutant: " + failure);
+                continue;
+            }
+            for (int i = 0; i < SAMPLE_SIZE; i++) {
+                if (REACHED[i] && seeds.get(i).size() < SEEDS_PER_MUTANT) {
+                    seeds.get(i).add(String.valueOf(seed));
+                }
+            }
+        }
+        for (int i = 0; i < SAMPLE_SIZE; i++) {
+            Files.write(directoryOf(directory, i).resolve("seeds"), seeds.get(i));
+        }
+    }
+
+    private static String test(Path mutant) throws IOException, InterruptedException {
+        List<String> seeds = Files.readAllLines(mutant.resolve("seeds"));
+        for (String seed : seeds) {
+            FutureTask<String> run =
+                    new FutureTask<>(() -> new VerdictOfSeed().apply(VerdictOfSeed.ALL, Long.valueOf(seed)));
+            new Thread(run).start();
+            String failure;
+            try {
+                failure = run.get(SEED_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+            } catch (ExecutionException | TimeoutException e) {
+                failure = e.toString();
+            }
+            if (!failure.isEmpty()) {
+                return "detected: seed " + seed + ", " + failure;
+            }
+        }
+        return seeds.isEmpty() ? "not reached" : "survived: " + seeds.size() + " seeds";
+    }
+
+    private static Path directoryOf(Path directory, int mutant) {
+        return directory.resolve("mutant-%02d".formatted(mutant));
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.write(file, content);
+    }
+}
