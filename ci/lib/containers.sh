@@ -32,14 +32,6 @@ serve_docker_api() {
     eventually "podman serves Docker's API" test -S "$1/docker.sock"
 }
 
-# need_conda COMMAND PACKAGE FOLDER: a package of conda-forge, in that folder, if the command is missing
-need_conda() {
-    command -v "$1" >/dev/null && return
-    command -v micromamba >/dev/null || fail "install $1, or micromamba to fetch it"
-    micromamba create --quiet --yes --prefix "$3/$2" --channel conda-forge "$2"
-    PATH=$3/$2/bin:$PATH
-}
-
 # eventually WHAT COMMAND...: repeats the command until it succeeds, for up to two minutes
 eventually() {
     local what=$1 deadline=$((SECONDS + 120))

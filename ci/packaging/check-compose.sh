@@ -48,7 +48,7 @@ trap 'down || true; kill $docker_api; podman rmi "$PROMETHEUS_IMAGE" &>/dev/null
 use_podman "$work"
 need kcat kcat
 need prometheus prometheus
-need_conda docker-compose docker-compose "$work"
+command -v docker-compose >/dev/null || use_conda docker-compose docker-compose
 serve_docker_api "$work"
 
 up seedlog

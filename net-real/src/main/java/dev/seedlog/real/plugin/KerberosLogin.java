@@ -92,7 +92,8 @@ final class KerberosLogin {
             // The module falls back to prompting for a name or password if it finds no other credential.
             if (String.valueOf(e.getMessage()).startsWith("Unable to obtain")) {
                 throw PluginException.failed(usesKeytab() ? missingKey()
-                        : "the Kerberos ticket cache has no ticket, or the ticket has expired; run kinit");
+                        : "the Kerberos ticket cache has no ticket, or the ticket has expired; run kinit, or configure"
+                                + " a keytab in sasl.jaas.config or in the JAAS file (section KafkaClient for commands)");
             }
             throw PluginException.failed("failed to obtain Kerberos credentials for "
                     + options.getOrDefault("principal", "the current user") + ": " + explain(e));
