@@ -84,9 +84,11 @@ public final class DynamicBrokerKeys {
     /** Whether a broker accepts and follows a change of this name, which can have the prefix of a listener. */
     public static boolean canChange(String name) {
         boolean isReadByPlugin = keyOf(name).filter(key -> PluginConfig.isSupported(key)
-                || key.name().startsWith("sasl.kerberos.") && !key.equals(PluginConfigKeys.KERBEROS_PRINCIPAL_TO_LOCAL_RULES))
+                || key.name().startsWith("sasl.kerberos.")
+                        && !key.equals(PluginConfigKeys.KERBEROS_PRINCIPAL_TO_LOCAL_RULES))
                 .isPresent();
-        return !isReadByPlugin && isDynamic(name) && !needsRestart(name) && OF_LISTENERS.stream().noneMatch(name::startsWith)
+        return !isReadByPlugin && isDynamic(name) && !needsRestart(name)
+                && OF_LISTENERS.stream().noneMatch(name::startsWith)
                 && ListenerKey.parse(name).map(ListenerKey::hasEffect).orElse(true);
     }
 

@@ -71,7 +71,8 @@ public final class SampledMutants {
         List<MutationDetails> all = new ArrayList<>();
         try (Stream<Path> files = Files.walk(CORE_CLASSES)) {
             files.map(file -> CORE_CLASSES.relativize(file).toString()).filter(PACKAGES.asMatchPredicate()).sorted()
-                    .forEach(name -> all.addAll(mutater.findMutations(ClassName.fromString(name.replace(".class", "")))));
+                    .forEach(name -> all
+                            .addAll(mutater.findMutations(ClassName.fromString(name.replace(".class", "")))));
         }
         Collections.shuffle(all, new Random(sample));
         System.out.println("sampling " + SAMPLE_SIZE + " of " + all.size() + " mutants");
@@ -80,7 +81,8 @@ public final class SampledMutants {
             String file = mutant.getClassName().asInternalName() + ".class";
             write(directoryOf(directory, i).resolve("classes/" + file), mutater.getMutation(mutant.getId()).getBytes());
             Files.writeString(directoryOf(directory, i).resolve("description"), "%s:%d in %s: %s"
-                    .formatted(mutant.getFilename(), mutant.getLineNumber(), mutant.getMethod(), mutant.getDescription()));
+                    .formatted(mutant.getFilename(), mutant.getLineNumber(), mutant.getMethod(),
+                            mutant.getDescription()));
             Path probed = directory.resolve("classes/" + file);
             write(probed, withProbe(Files.readAllBytes(Files.exists(probed) ? probed : CORE_CLASSES.resolve(file)),
                     mutant, i));
@@ -114,7 +116,8 @@ public final class SampledMutants {
         private void probe() {
             if (currentLine == line) {
                 super.visitLdcInsn(number);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(SampledMutants.class), "reached", "(I)V",
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(SampledMutants.class), "reached",
+                        "(I)V",
                         false);
             }
         }

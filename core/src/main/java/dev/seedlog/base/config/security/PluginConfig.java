@@ -68,7 +68,7 @@ public record PluginConfig(Kind kind, String listener, @Nullable SaslMechanism m
     /**
      * The plugin that runs one side of a SASL mechanism; null if core runs the mechanism itself.
      *
-     * @throws ConfigException if Kerberos is combined with a custom callback handler
+     * @throws dev.seedlog.base.config.ConfigException if Kerberos is combined with a custom callback handler
      */
     static @Nullable PluginConfig sasl(Kind side, Config config, String listener, SaslMechanism mechanism,
             LoginModules modules) {
