@@ -93,7 +93,7 @@ final class KerberosLogin {
             if (String.valueOf(e.getMessage()).startsWith("Unable to obtain")) {
                 throw PluginException.failed(usesKeytab() ? missingKey()
                         : "the Kerberos ticket cache has no ticket, or the ticket has expired; run kinit, or configure"
-                                + " a keytab in sasl.jaas.config or in the JAAS file (section KafkaClient for commands)");
+                                + " a keytab in sasl.jaas.config or the JAAS file (KafkaClient for commands)");
             }
             throw PluginException.failed("failed to obtain Kerberos credentials for "
                     + options.getOrDefault("principal", "the current user") + ": " + explain(e));

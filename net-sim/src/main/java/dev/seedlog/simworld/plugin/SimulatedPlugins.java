@@ -36,7 +36,7 @@ public final class SimulatedPlugins {
     /**
      * Creates the stand-in for a plugin.
      *
-     * @throws ConfigException if the configuration names a real class
+     * @throws dev.seedlog.base.config.ConfigException if the configuration names a real class
      */
     public static Plugin create(PluginConfig config) {
         for (ConfigKey key : config.customClassKeys()) {
