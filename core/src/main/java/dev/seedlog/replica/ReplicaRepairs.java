@@ -218,7 +218,7 @@ public final class ReplicaRepairs implements CorruptionListener {
                         if (mayTruncate()) {
                             truncate(replica, following.refetchOffset(log), () -> {});
                         } else if (isWanted() && followsSameLeaderInNextEpoch(state)) {
-                            truncate(replica, refetchOffset, () -> {});
+                            truncate(replica, Math.max(refetchOffset, log.logStartOffset()), () -> {});
                         }
                     }
 

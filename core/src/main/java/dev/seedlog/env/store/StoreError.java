@@ -13,9 +13,9 @@ public record StoreError(Kind kind, String url, String reason) {
         NOT_FOUND,
         /** The condition of a put does not hold, or another put has raced with it. Nothing was written. */
         CONDITION_FAILED,
-        /** The object store is throttling requests. Nothing was written. */
+        /** The object store is throttling requests. This attempt wrote nothing. */
         THROTTLED,
-        /** The bucket or directory is missing or full, or the credentials are wrong. Nothing was written. */
+        /** The bucket or directory is missing or full, or the credentials are wrong. This attempt wrote nothing. */
         REJECTED,
         /** No response has arrived, or the object store has failed. A write may take effect nevertheless. */
         UNAVAILABLE,
