@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects violations. Every violation is counted, but only a few are kept per kind and key, because a single bug often
- * causes thousands.
+ * causes thousands. Also counts the {@linkplain Situation situations} in which a violation was possible.
  */
 public final class Violations {
 
@@ -48,6 +48,7 @@ public final class Violations {
 
     private final List<HistoryViolation> kept = new ArrayList<>();
     private final Map<Kind, Sum> sums = new TreeMap<>();
+    private final SituationCounts situations = new SituationCounts();
 
     /**
      * Adds a violation without an offset.
@@ -100,5 +101,22 @@ public final class Violations {
     /** The number of all violations. */
     public int total() {
         return sums.values().stream().mapToInt(sum -> sum.count).sum();
+    }
+
+    /** Counts a situation that a check guards. */
+    public void reached(HistorySituation situation) {
+        situations.add(situation, 1);
+    }
+
+    /** Counts a situation if its condition holds. */
+    public void reachedIf(HistorySituation situation, boolean isReached) {
+        if (isReached) {
+            reached(situation);
+        }
+    }
+
+    /** How often each situation was reached. */
+    public SituationCounts situations() {
+        return situations;
     }
 }

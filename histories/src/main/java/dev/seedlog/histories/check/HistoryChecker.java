@@ -2,6 +2,7 @@ package dev.seedlog.histories.check;
 
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
@@ -11,6 +12,7 @@ import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Seen;
 import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.SituationCounts;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.collection.QueueChecker;
 import dev.seedlog.histories.collection.SetChecker;
@@ -44,6 +46,7 @@ public final class HistoryChecker implements OpSink {
     private final QueueChecker queues = new QueueChecker();
     private final ListAppendChecker lists = new ListAppendChecker();
     private final Violations seen = new Violations();
+    private final SituationCounts situations = new SituationCounts();
     private final Set<String> kinds = new TreeSet<>();
     private final Set<String> unchecked = new TreeSet<>();
     private final Map<Integer, String> names = new TreeMap<>();
@@ -165,7 +168,13 @@ public final class HistoryChecker implements OpSink {
         if (kinds.isEmpty() && undecided.isEmpty()) {
             undecided.add("the history has no operations that can be checked");
         }
+        found.forEach(each -> situations.addAll(each.situations()));
         return new CheckResult(operations, List.copyOf(kinds), ordered(found), undecided);
+    }
+
+    /** How often the history reached each {@link HistorySituation}. Empty before {@link #finish}. */
+    public SituationCounts situations() {
+        return situations;
     }
 
     /** Sorts findings: one of each kind first, and the earliest first. */

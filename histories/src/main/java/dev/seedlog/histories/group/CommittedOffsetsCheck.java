@@ -1,5 +1,6 @@
 package dev.seedlog.histories.group;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ final class CommittedOffsetsCheck {
         write.done(index);
         if (write.byMember()) {
             OffsetWrite before = largestBefore(write);
+            violations.reachedIf(HistorySituation.COMMIT_REPLACED, before != null && before.offset() != write.offset());
             if (before != null && before.offset() > write.offset() && !mayBeSetBack(before, write)) {
                 violations.add(GroupAnomaly.NONMONOTONIC_COMMIT, key, "group " + group + " committed offset "
                         + write.offset() + ", and had committed offset " + before.offset() + " before",
@@ -113,6 +115,7 @@ final class CommittedOffsetsCheck {
                 newest = write;
             }
         }
+        violations.reachedIf(HistorySituation.COMMIT_FETCHED, newest != null && writes.size() > 1);
         boolean nothingEver = offset == OffsetWrite.NOTHING && newest == null && !everCommitted;
         boolean replaced = false;
         for (OffsetWrite write : writes) {

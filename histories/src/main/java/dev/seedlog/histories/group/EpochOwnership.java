@@ -2,6 +2,7 @@ package dev.seedlog.histories.group;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Violations;
@@ -90,6 +91,8 @@ final class EpochOwnership {
                 stale.putAll(member.revoked);
                 long epoch = member.epoch;
                 stale.values().removeIf(revoked -> revoked.epoch < value.generation() || revoked.epoch >= epoch);
+                violations.reachedIf(HistorySituation.REVOKED_PARTITION_COMMIT,
+                        value.keys().stream().anyMatch(stale::containsKey));
             }
         }
 
@@ -137,6 +140,8 @@ final class EpochOwnership {
     /** Records a member's assignment. For a classic member, each generation starts new ownership periods. */
     void assigned(OpValue.Membership value, long index) {
         Member member = member(value.member());
+        violations.reachedIf(HistorySituation.MEMBER_EPOCH_CHANGED,
+                !member.isClassic && member.epoch >= 0 && value.generation() != member.epoch);
         if (!member.isClassic && value.generation() < member.epoch) {
             violations.add(GroupAnomaly.NONMONOTONIC_GENERATION, HistoryViolation.NO_KEY,
                     "member " + member.id + " of group "
@@ -194,6 +199,8 @@ final class EpochOwnership {
     private void prove(Tenure tenure, long until, long index) {
         for (Tenure other : requireNonNull(tenures.get(tenure.key))) {
             boolean isNew = tenure.provenUntil < other.since;
+            violations.reachedIf(HistorySituation.OWNER_CHANGED,
+                    other.member != tenure.member && tenure.provenUntil < 0 && other.provenUntil >= 0);
             if (other.member != tenure.member && isNew && other.since < until && tenure.since < other.provenUntil) {
                 violations.add(GroupAnomaly.OVERLAP, (int) tenure.key, "members " + other.member.id + " and "
                         + tenure.member.id + " of group " + group

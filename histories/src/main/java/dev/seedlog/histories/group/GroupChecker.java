@@ -2,6 +2,7 @@ package dev.seedlog.histories.group;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
@@ -157,6 +158,7 @@ public final class GroupChecker implements OpSink {
     }
 
     private void complete(Open began, Op op) {
+        violations.reachedIf(HistorySituation.OLD_GENERATION_COMMIT, began.overtakenAt >= 0);
         if (op.value() instanceof OpValue.Membership value) {
             membership(began, op, value);
         } else if (op.value() instanceof OpValue.Offsets value) {

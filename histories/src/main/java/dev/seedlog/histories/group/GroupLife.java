@@ -2,6 +2,7 @@ package dev.seedlog.histories.group;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Violations;
@@ -63,6 +64,8 @@ final class GroupLife {
     /** A member got its partitions. */
     void assigned(OpValue.Membership value, int process, long index) {
         Member member = members.computeIfAbsent(value.member(), Member::new);
+        violations.reachedIf(HistorySituation.GENERATION_CHANGED,
+                member.generation >= 0 && value.generation() != member.generation);
         if (value.generation() < member.generation) {
             violations.add(GroupAnomaly.NONMONOTONIC_GENERATION, HistoryViolation.NO_KEY, "member " + value.member()
                     + " of group " + group + " was in generation " + member.generation + " and then joined generation "
@@ -78,6 +81,9 @@ final class GroupLife {
             largest.remove(largest.size() - 1);
         }
         largest.add(new Joined(value.generation(), index));
+        violations.reachedIf(HistorySituation.GENERATION_SHARED,
+                !requireNonNull(value.keys()).isEmpty() && owners.values().stream()
+                        .anyMatch(other -> other.member != member && other.generation == value.generation()));
         for (long key : requireNonNull(value.keys())) {
             Owner owner = owners.put(key, new Owner(member, value.generation(), index));
             if (owner != null && owner.member != member && owner.generation == value.generation()

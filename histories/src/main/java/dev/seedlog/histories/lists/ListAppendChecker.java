@@ -2,6 +2,7 @@ package dev.seedlog.histories.lists;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
@@ -110,6 +111,10 @@ public final class ListAppendChecker implements OpSink {
         DependencyGraph graph = new DependencyGraph(possible.size());
         Map<Object, Set<ListTxn>> appenders = new LinkedHashMap<>();
         for (ListTxn transaction : possible) {
+            violations.reachedIf(HistorySituation.SEVERAL_LISTS_APPENDED,
+                    transaction.certain() && transaction.appendedKeys().distinct().count() > 1);
+            violations.reachedIf(HistorySituation.LISTS_READ_AND_APPENDED,
+                    transaction.certain() && transaction.hasReadAndAppendOfDifferentLists());
             for (Mop step : transaction.steps()) {
                 Object key = step instanceof Mop.Append append ? append.key() : ((Mop.ReadList) step).key();
                 appenders.computeIfAbsent(key, unseen -> new LinkedHashSet<>()).add(transaction);

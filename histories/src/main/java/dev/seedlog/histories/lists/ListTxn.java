@@ -3,6 +3,7 @@ package dev.seedlog.histories.lists;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.OpType;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A completed transaction.
@@ -22,5 +23,14 @@ record ListTxn(int number, OpType outcome, long invokedAt, long returnedAt, List
     /** The values that a step read. A missing list is empty. */
     static List<Long> values(Mop.ReadList read) {
         return read.values() == null ? List.of() : read.values();
+    }
+
+    Stream<Object> appendedKeys() {
+        return steps.stream().filter(Mop.Append.class::isInstance).map(step -> ((Mop.Append) step).key());
+    }
+
+    boolean hasReadAndAppendOfDifferentLists() {
+        return steps.stream().anyMatch(
+                step -> step instanceof Mop.ReadList read && appendedKeys().anyMatch(key -> !key.equals(read.key())));
     }
 }

@@ -2,8 +2,10 @@ package dev.seedlog.histories.lists;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
+import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,8 +57,10 @@ final class ListVersions {
 
     /** Each read must be a prefix of every longer one. */
     void checkOrder(Violations violations) {
+        violations.reachedIf(HistorySituation.LIST_READ_AFTER_ABORT, isReadAfterAbort());
         List<Long> before = List.of();
         for (List<Long> values : sorted()) {
+            violations.reachedIf(HistorySituation.LIST_VERSIONS_READ, !before.isEmpty());
             if (!values.subList(0, Math.min(before.size(), values.size())).equals(before)) {
                 ListTxn one = requireNonNull(reads.get(before));
                 ListTxn other = requireNonNull(reads.get(values));
@@ -109,5 +113,10 @@ final class ListVersions {
         for (ListTxn reader : readers.getOrDefault(before, Set.of())) {
             graph.add(reader.number(), by.number(), DependencyGraph.RW);
         }
+    }
+
+    private boolean isReadAfterAbort() {
+        long lastReadAt = reads.values().stream().mapToLong(ListTxn::invokedAt).max().orElse(-1);
+        return writers.values().stream().anyMatch(txn -> txn.outcome() == OpType.FAIL && txn.returnedAt() < lastReadAt);
     }
 }

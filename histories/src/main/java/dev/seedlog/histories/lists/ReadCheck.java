@@ -1,5 +1,6 @@
 package dev.seedlog.histories.lists;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.OpType;
@@ -84,6 +85,11 @@ final class ReadCheck {
             }
         }
         ListTxn writer = values.isEmpty() ? null : list.writer(values.get(values.size() - 1));
+        violations.reachedIf(HistorySituation.LIST_MULTIPLE_APPENDS_READ,
+                writer != null
+                        && writer != reader
+                        && values.size() > 1
+                        && list.writer(values.get(values.size() - 2)) == writer);
         if (writer != null && writer != reader && !isLast(writer, key, values.get(values.size() - 1))) {
             report(ListAnomaly.G1B, reader, "list " + key + " was read up to value " + values.get(values.size() - 1)
                     + ", but the transaction that appended that value appended more afterwards", writer);

@@ -2,6 +2,7 @@ package dev.seedlog.histories.partitionlog;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
 import java.util.List;
@@ -88,6 +89,10 @@ final class Durability {
     }
 
     private void compareWithFinalReads(Fact fact) {
+        log.reachedIf(HistorySituation.DURABLE_RECORD_DUE,
+                fact.sent.outcome == Outcome.ACKNOWLEDGED
+                        && fact.keptUntil > lastIndex
+                        && fact.learntAt < firstInvokedAt);
         if (!fact.atLast && fact.keptUntil > lastIndex && fact.learntAt < firstInvokedAt) {
             String why = fact.offset < from ? "the log begins at " + from
                     : fact.offset >= to ? "the log ends at " + to : "the final read did not return it";

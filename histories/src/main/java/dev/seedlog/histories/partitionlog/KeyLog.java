@@ -1,5 +1,6 @@
 package dev.seedlog.histories.partitionlog;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
@@ -22,6 +23,10 @@ final class KeyLog {
     /** The highest log start offset that ListOffsets has returned, and the invocation of the last such request. */
     long highestListedStart = -1;
     long startListedFrom = -1;
+    /** The index of the latest send whose record was polled, or -1. */
+    long lastPolledSendAt = -1;
+    /** The index at which the first transaction with a record for this partition was aborted. */
+    long firstAbortAt = Long.MAX_VALUE;
     final Map<Long, Sent> values = new LinkedHashMap<>();
     /** The known records, by offset. */
     final TreeMap<Long, Fact> facts = new TreeMap<>();
@@ -91,6 +96,7 @@ final class KeyLog {
             return;
         }
         Fact known = facts.computeIfAbsent(offset, unseen -> new Fact(offset, sent, index));
+        reachedIf(HistorySituation.OFFSET_OBSERVED_AGAIN, polled && known.learntAt != index);
         if (known.sent != sent) {
             report(Anomaly.INCONSISTENT_OFFSETS, known, "offset " + offset + " has two values, " + known.sent.value
                     + " and " + sent.value, known.learntAt, index);
@@ -98,9 +104,18 @@ final class KeyLog {
         }
         known.polled |= polled;
         known.atLast |= atLast;
+        reachedIf(HistorySituation.SENT_AFTER_OTHER_PRODUCER,
+                known.learntAt == index
+                        && !mayLoseRecords
+                        && sent.behind != null
+                        && sent.behind.sent.session != sent.session);
         if (known.learntAt == index && sent.behind != null && offset <= sent.behind.offset && !mayLoseRecords) {
             report(Anomaly.G0_REALTIME, known + " was sent after offset " + sent.behind.offset
                     + " was known to be written", sent.behind.learntAt, sent.invokedAt, index);
         }
+    }
+
+    void reachedIf(HistorySituation situation, boolean isReached) {
+        violations.reachedIf(situation, isReached);
     }
 }

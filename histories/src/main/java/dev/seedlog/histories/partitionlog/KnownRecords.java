@@ -71,4 +71,9 @@ public final class KnownRecords {
     public boolean mayBeMissingRecords() {
         return log.mayRemove();
     }
+
+    /** Whether a record was sent after a transaction on this partition had been aborted. */
+    public boolean isSentAfterAbort(Origin origin) {
+        return log.firstAbortAt < origin.invokedAt();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.histories.partitionlog;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +36,9 @@ record LogVerdict(KeyLog log) {
                     sent.invokedAt);
         }
         boolean hidden = sent.outcome == Outcome.ABORTED && log.profile.readCommitted();
+        log.reachedIf(HistorySituation.ABORTED_RECORD_PASSED, hidden && sent.endedAt < log.lastPolledSendAt);
+        log.reachedIf(HistorySituation.REJECTED_RECORD_PASSED,
+                sent.outcome == Outcome.REJECTED && sent.endedAt < log.lastPolledSendAt);
         if (sent.lastReadAt >= 0 && (hidden || sent.outcome == Outcome.REJECTED)) {
             log.report(Anomaly.G1A, "value " + sent.value + " was read, but was rejected", sent.invokedAt, sent.endedAt,
                     sent.lastReadAt);
@@ -53,6 +57,8 @@ record LogVerdict(KeyLog log) {
             // Without an epoch, an abandoned produce request cannot be fenced, so it may be appended later.
             boolean straggler = sent.outcome == Outcome.UNKNOWN && !sent.producer.idempotent();
             Fact first = places.putIfAbsent(sent, fact);
+            log.reachedIf(HistorySituation.RETRY_STORED,
+                    !sent.once && sent.isUnique() && !mayBeRetried(fact.offset, fact));
             if (first != null && sent.isUnique() && !mayBeRetried(first.offset, fact)) {
                 log.report(Anomaly.DUPLICATE, "value " + sent.value + " is at offset " + first.offset
                         + " and at offset " + fact.offset, sent.invokedAt, sent.endedAt, first.learntAt, fact.learntAt);
@@ -64,6 +70,7 @@ record LogVerdict(KeyLog log) {
     }
 
     private void checkSession(Fact fact, Fact sentLast) {
+        log.reachedIf(HistorySituation.ORDERED_RETRY_STORED, !fact.sent.once && !mayBeRetried(0, fact));
         if (sentLast != fact && !mayBeRetried(0, fact)) {
             boolean sameOperation = fact.sent.invokedAt == sentLast.sent.invokedAt;
             log.report(sameOperation ? Anomaly.INT_NONMONOTONIC_SEND : Anomaly.NONMONOTONIC_SEND,
@@ -83,6 +90,8 @@ record LogVerdict(KeyLog log) {
     }
 
     private void checkGap(KeyLog.Gap gap) {
+        log.reachedIf(HistorySituation.GAP_WITHIN_POLL, gap.anomaly().equals(Anomaly.INT_POLL_SKIP));
+        log.reachedIf(HistorySituation.GAP_AFTER_POLL, gap.anomaly().equals(Anomaly.POLL_SKIP));
         Fact fact = log.facts.subMap(gap.from(), gap.to()).values().stream()
                 .filter(hidden -> hidden.keptUntil > gap.by()).findFirst().orElse(null);
         if (fact != null) {

@@ -2,6 +2,7 @@ package dev.seedlog.histories.partitionlog;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
@@ -171,6 +172,9 @@ public final class PartitionLogChecker implements OpSink {
             case FAIL -> op.extras().flag(Extras.ABORTED) ? Outcome.ABORTED : Outcome.REJECTED;
             default -> Outcome.UNKNOWN;
         };
+        if (sent.outcome == Outcome.ABORTED) {
+            log.firstAbortAt = Math.min(log.firstAbortAt, op.index());
+        }
         int acks = sent.producer.acks();
         boolean isDurable = op.type() == OpType.OK
                 && (acks == ProducerProfile.ACKS_ALL || acks == 1 && log.profile.replicas() == 1);
@@ -192,6 +196,8 @@ public final class PartitionLogChecker implements OpSink {
         if (op.type() == OpType.OK && op.value() instanceof OpValue.Bounds bounds && bounds.end() >= 0) {
             KeyLog log = log(bounds.key());
             Map.Entry<Long, Long> reached = log.readableEnds.lowerEntry(invokedAt);
+            log.reachedIf(HistorySituation.END_LISTED,
+                    log.profile.replicas() <= 1 && !beyondBudget && reached.getValue() > 0);
             // With several replicas, a former leader that is partitioned from the cluster may return an earlier offset.
             if (log.profile.replicas() <= 1 && bounds.end() < reached.getValue() && !beyondBudget) {
                 log.report(Anomaly.NONMONOTONIC_LATEST, "the returned end offset is " + bounds.end()

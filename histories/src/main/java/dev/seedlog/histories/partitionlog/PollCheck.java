@@ -2,6 +2,7 @@ package dev.seedlog.histories.partitionlog;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.Keyword;
 import dev.seedlog.histories.OffsetRange;
 import dev.seedlog.histories.Op;
@@ -68,6 +69,7 @@ final class PollCheck {
             Sent sent = log.value(polled.values()[i]);
             sent.firstReadAt = sent.firstReadAt < 0 ? op.index() : sent.firstReadAt;
             sent.lastReadAt = sent.invokedAt < 0 ? -1 : op.index();
+            log.lastPolledSendAt = Math.max(log.lastPolledSendAt, sent.invokedAt);
             if (sent.invokedAt == invokedAt && log.profile.readCommitted()) {
                 log.report(Anomaly.PRECOMMITTED_READ, "value " + sent.value
                         + " was read by the operation that sends it", op.index());
@@ -89,6 +91,7 @@ final class PollCheck {
         long from = range.from() >= 0 || offsets.length == 0 ? range.from() : offsets[0];
         Position last = positions.get(key);
         if (from >= 0 && last != null && !subscribed && !log.mayLoseRecords) {
+            log.reachedIf(HistorySituation.POLL_CONTINUED, offsets.length > 1);
             checkForward(log, Anomaly.NONMONOTONIC_POLL, last, from, op);
             skipped(log, new Gap(Anomaly.POLL_SKIP, Math.max(start, last.next), from, last.by, op.index()));
         }
@@ -129,6 +132,8 @@ final class PollCheck {
         op.extras().ranges(Extras.POSITIONS).forEach((key, range) -> {
             KeyLog log = logs.apply(key);
             Position at = positions.remove(key);
+            log.reachedIf(HistorySituation.POSITION_OUT_OF_RANGE,
+                    at != null && at.next == range.from() && !log.mayLoseRecords);
             if (at != null && at.next == range.from() && at.next >= log.highestStart(op.index())
                     && !log.mayLoseRecords) {
                 log.report(Anomaly.OFFSET_OUT_OF_RANGE, "a consumer was at offset " + at.next

@@ -3,6 +3,7 @@ package dev.seedlog.histories.register;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
@@ -113,6 +114,7 @@ public final class RegisterChecker implements OpSink {
         open.clear();
         List<String> undecided = new ArrayList<>();
         registers.forEach((key, accesses) -> {
+            violations.reachedIf(HistorySituation.OVERWRITTEN_REGISTER_READ, isReadAfterOverwrite(accesses));
             Counterexample found = null;
             if (UniqueValues.appliesTo(accesses)) {
                 found = UniqueValues.counterexample(accesses);
@@ -135,5 +137,11 @@ public final class RegisterChecker implements OpSink {
     /** Ends the history and returns the violations. */
     public Violations summary() {
         return violations;
+    }
+
+    private static boolean isReadAfterOverwrite(List<Access> accesses) {
+        long overwrittenAt = accesses.stream().filter(Access::writes).mapToLong(Access::returnedAt).sorted().skip(1)
+                .findFirst().orElse(Access.NEVER);
+        return accesses.stream().anyMatch(access -> !access.writes() && access.invokedAt() > overwrittenAt);
     }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.histories.share;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.partitionlog.KnownRecords;
 import dev.seedlog.histories.share.SharePartitionHistory.Delivered;
 
@@ -16,6 +17,9 @@ record ContentCheck(Evidence evidence) {
         Long logged = evidence.log().valueAt(offset);
         long expected = logged == null ? first.value() : logged;
         KnownRecords.Origin origin = evidence.log().origin(delivery.value());
+        evidence.reachedIf(HistorySituation.KNOWN_RECORD_DELIVERED, logged != null);
+        evidence.reachedIf(HistorySituation.SHARE_ABORT_PASSED,
+                evidence.profile().readCommitted() && origin != null && evidence.log().isSentAfterAbort(origin));
         if (delivery.value() != expected) {
             report(ShareAnomaly.WRONG_RECORD, offset, delivery, "where the log has value " + expected,
                     logged == null ? first.call().to() : evidence.log().learntAt(offset));

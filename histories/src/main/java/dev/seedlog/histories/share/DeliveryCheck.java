@@ -1,5 +1,6 @@
 package dev.seedlog.histories.share;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.ShareValue.AckType;
 import dev.seedlog.histories.share.SharePartitionHistory.Acked;
 import dev.seedlog.histories.share.SharePartitionHistory.Delivered;
@@ -51,6 +52,9 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
         Call fetch = delivery.call();
         int count = delivery.count();
         int limit = evidence.profile().deliveryLimit();
+        evidence.reachedIf(HistorySituation.DELIVERY_LIMIT_REACHED, count == limit);
+        evidence.reachedIf(HistorySituation.RELEASED_AT_DELIVERY_LIMIT,
+                count == limit && hasAck(fetch, AckType.RELEASE, release -> release.isOk() && fetch.precedes(release)));
         if (count < 1 || count > limit) {
             report(ShareAnomaly.DELIVERY_COUNT, "has the delivery count " + count + ", but the limit is " + limit,
                     fetch,
@@ -70,6 +74,8 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
     /** Compares two deliveries, in the order of their completions. */
     private void compare(Delivered first, Delivered second) {
         boolean isSameState = evidence.isSameState(first.call(), second.call());
+        evidence.reachedIf(HistorySituation.REDELIVERED_AFTER_RELOAD,
+                !isSameState && isCountPersisted(first, second.call()));
         boolean isCountWrong = isSameState
                 ? second.count() == first.count()
                         || second.count() < first.count() && first.call().precedes(second.call())
@@ -98,6 +104,7 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
                 || hasAck(held, AckType.RELEASE, release -> release.overlaps(held.from(), next.to()))) {
             return;
         }
+        evidence.violations().reached(HistorySituation.UNRELEASED_RECORD_REDELIVERED);
         long lockedNanos = life.acks().stream()
                 .filter(ack -> ack.type() == AckType.RENEW && ack.call().member().equals(held.member())
                         && held.precedes(ack.call()) && ack.call().precedes(next))

@@ -1,5 +1,6 @@
 package dev.seedlog.histories.share;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.partitionlog.KnownRecords;
@@ -76,5 +77,9 @@ record Evidence(SharePartitionHistory partition, KnownRecords log, Reloads reloa
         int missing = Math.max(0, profile().deliveryLimit() - seen);
         return partition.lostFetches.stream().filter(fetch -> fetch.from() < until && fetch.endNanos() >= oldestNanos)
                 .limit(missing).count() == missing;
+    }
+
+    void reachedIf(HistorySituation situation, boolean isReached) {
+        violations.reachedIf(situation, isReached);
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.histories.share;
 
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.share.SharePartitionHistory.Reset;
 import dev.seedlog.histories.share.SharePartitionHistory.Start;
 import java.util.List;
@@ -70,6 +71,7 @@ final class ProgressCheck {
     }
 
     private void checkDelivery(long offset, Call fetch) {
+        evidence.reachedIf(HistorySituation.DELIVERED_AFTER_RELOAD, isReloadedSinceProgress(fetch));
         Start start = startAbove(offset, fetch);
         if (start != null) {
             evidence.report(ShareAnomaly.REDELIVERED, offset,
@@ -79,6 +81,7 @@ final class ProgressCheck {
     }
 
     private void checkOrder(Start start) {
+        evidence.reachedIf(HistorySituation.START_LISTED_AFTER_RELOAD, isReloadedSinceProgress(start.call()));
         Start before = startAbove(start.offset(), start.call());
         if (before != null) {
             evidence.report(ShareAnomaly.NONMONOTONIC_START, before.offset(),
@@ -102,6 +105,8 @@ final class ProgressCheck {
         boolean hasUnfinished = false;
         for (long offset : offsets.tailSet(checkedBelow, true)) {
             boolean isPassed = offset < start.offset();
+            evidence.reachedIf(HistorySituation.START_PASSED_REDELIVERY,
+                    isPassed && partition.at(offset).deliveries().size() > 1);
             if (!isPassed && !start.isFinal()) {
                 break;
             } else if (!evidence.mayBeFinished(offset, since, call.to())) {
@@ -110,6 +115,8 @@ final class ProgressCheck {
             }
         }
         checkedBelow = Math.max(checkedBelow, start.offset());
+        evidence.reachedIf(HistorySituation.SHARE_PARTITION_DRAINED,
+                start.isFinal() && !offsets.isEmpty() && !evidence.log().mayBeMissingRecords());
         // If the log's start has advanced the start offset, the broker persists that only with the next
         // acknowledgement.
         if (start.isFinal() && start.lag() > 0 && !hasUnfinished && !evidence.log().mayBeMissingRecords()) {
@@ -155,5 +162,11 @@ final class ProgressCheck {
         long from = reset == null ? -1 : reset.call().to();
         return call.isOk() && call.from() > from
                 && partition.resets.stream().noneMatch(other -> other.call().overlaps(from, call.to()));
+    }
+
+    /** Whether a call must see a start offset above 0 that was observed before a reload. */
+    private boolean isReloadedSinceProgress(Call call) {
+        Start before = startAbove(0, call);
+        return before != null && !evidence.isSameState(before.call(), call);
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.histories.share;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
@@ -67,6 +68,8 @@ public final class ShareChecker implements OpSink {
         if (op.isNemesis()) {
             nemesis(op);
         } else if (op.type() == OpType.INVOKE) {
+            violations.reachedIf(HistorySituation.ACK_AFTER_TAKEOVER,
+                    op.value() instanceof ShareValue.Acks sent && isAcquiredByAnotherMember(sent));
             open.put(op.process(), op);
         } else {
             Op invoked = open.remove(op.process());
@@ -139,6 +142,8 @@ public final class ShareChecker implements OpSink {
     }
 
     private void fetched(ShareValue.Deliveries fetched, Call call, long maxRecords) {
+        violations.reachedIf(HistorySituation.RECORD_LIMIT_REACHED,
+                maxRecords > 0 && fetched.records().size() >= maxRecords);
         if (maxRecords >= 0 && fetched.records().size() > maxRecords) {
             violations.add(ShareAnomaly.TOO_MANY_RECORDS, HistoryViolation.NO_KEY,
                     "group " + fetched.group() + ": a fetch of "
@@ -215,5 +220,12 @@ public final class ShareChecker implements OpSink {
         new ContentCheck(evidence).check();
         evidence.partition().records.forEach((offset, life) -> new DeliveryCheck(evidence, offset, life).check());
         return new ProgressCheck(evidence).check();
+    }
+
+    private boolean isAcquiredByAnotherMember(ShareValue.Acks sent) {
+        Group group = groups.get(sent.group());
+        SharePartitionHistory partition = group == null ? null : group.partitions.get(sent.key());
+        return partition != null && sent.acks().stream().map(ack -> partition.at(ack.offset()).deliveries())
+                .anyMatch(all -> !all.isEmpty() && !all.get(all.size() - 1).call().member().equals(sent.member()));
     }
 }

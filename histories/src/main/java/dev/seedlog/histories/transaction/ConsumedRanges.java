@@ -1,5 +1,6 @@
 package dev.seedlog.histories.transaction;
 
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,6 +59,7 @@ final class ConsumedRanges {
 
     private static void add(TreeMap<Long, Range> others, Range range, Violations violations) {
         Map.Entry<Long, Range> last = others.lowerEntry(range.to);
+        violations.reachedIf(HistorySituation.CONSUMPTION_CONTINUED, last != null);
         if (last != null && last.getValue().to > range.from) {
             Range other = last.getValue();
             violations.add(TransactionAnomaly.CONSUMED_TWICE, range.key, Math.max(range.from, other.from),

@@ -2,6 +2,7 @@ package dev.seedlog.histories.transaction;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
@@ -144,6 +145,8 @@ public final class TransactionChecker implements OpSink {
     private void read(Polled polled, @Nullable Txn reader, long index) {
         TransactionalReads partition = partition(polled.key());
         Map<Long, Txn.Sent> written = records.getOrDefault(polled.key(), Map.of());
+        violations.reachedIf(HistorySituation.POLL_DURING_TRANSACTION,
+                partition.isTransactional() && partition.isReadCommitted() && hasOpenTransaction(polled.key()));
         for (int i = 0; i < polled.size(); i++) {
             partition.read(polled.offsets()[i], index);
             Txn.Sent record = written.get(polled.values()[i]);
@@ -176,6 +179,7 @@ public final class TransactionChecker implements OpSink {
             indeterminate.add(txn);
         }
         if (!txn.readFrom().isEmpty()) {
+            violations.reached(HistorySituation.TRANSACTION_READ_FROM_OTHER);
             readers.add(txn);
         }
         if (op.extras().get(Extras.GROUP) instanceof String group) {
@@ -197,6 +201,8 @@ public final class TransactionChecker implements OpSink {
 
     /** Checks a transaction of which a record was read. It has committed, even if its producer does not know it. */
     private void checkComplete(Txn txn) {
+        violations.reachedIf(HistorySituation.INDETERMINATE_TRANSACTION_READ,
+                txn.sent().stream().anyMatch(record -> record.key() != txn.sent().get(0).key()));
         for (Txn.Sent record : txn.sent()) {
             long shownBy = record.isRead() ? -1
                     : partition(record.key()).showsMissing(record.offset(), txn.committedBy());
@@ -206,5 +212,10 @@ public final class TransactionChecker implements OpSink {
                         txn.committedBy(), shownBy);
             }
         }
+    }
+
+    private boolean hasOpenTransaction(int key) {
+        return open.values().stream()
+                .anyMatch(txn -> txn.isAtomic() && txn.sent().stream().anyMatch(record -> record.key() == key));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.UncheckableHistoryException;
@@ -326,5 +327,23 @@ class ShareCheckerTest {
         assertThrows(UncheckedIOException.class, () -> check(ack("a", 0, "forget")));
         assertThrows(UncheckedIOException.class, () -> check(fetchOf("a", "[0 10]")));
         assertThrows(UncheckableHistoryException.class, () -> check(history()[1]));
+    }
+
+    @Test
+    void aSituationIsCountedOnlyIfItsPreconditionHolds() {
+        String twice = fetch("a", 0, 1) + "\n" + fetch("b", 0, 2);
+        assertEquals(0, count(HistorySituation.DELIVERY_LIMIT_REACHED, twice));
+        assertEquals(1, count(HistorySituation.DELIVERY_LIMIT_REACHED, twice, fetch("a", 0, 3)));
+        assertEquals(0, count(HistorySituation.ACK_AFTER_TAKEOVER, twice, ack("b", 0, "accept")));
+        assertEquals(1, count(HistorySituation.ACK_AFTER_TAKEOVER, twice, ends("fail", 20, ack("a", 0, "accept"))));
+        assertEquals(0, count(HistorySituation.START_LISTED_AFTER_RELOAD, finish(0), start(1, 1), start(1, 1)));
+        assertEquals(1, count(HistorySituation.START_LISTED_AFTER_RELOAD, finish(0), start(1, 1), RELOAD, start(1, 1)));
+    }
+
+    private long count(HistorySituation situation, String... lines) {
+        HistoryChecker checker = new HistoryChecker();
+        Lines.feed(checker, history(lines));
+        checker.finish();
+        return checker.situations().get(situation);
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import java.util.regex.Pattern;
 
@@ -36,6 +37,7 @@ final class ReserveWatch {
 
     void onAppend(String path, BufferSlice batches) {
         long reserveBytes = reserveBytesOf(server);
+        recorder.reachedIf(RunSituation.DISK_RESERVE_REACHED, server.node().disk().freeBytes() < reserveBytes);
         if (server.node().disk().freeBytes() >= reserveBytes / 2) {
             takenBytes = 0;
         } else if (USER_SEGMENT.matcher(path).matches()) {

@@ -278,6 +278,6 @@ public final class ClusterOracle {
                     "a follower appended after a gap in a log that was never compacted");
         }
         recorder.finish();
-        return Violation.findIn(recorder.ops());
+        return Violation.findIn(recorder.ops(), recorder.situations());
     }
 }

@@ -9,6 +9,7 @@ import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimWorld;
@@ -133,6 +134,8 @@ final class ConvergenceCheck {
 
     private void settle(long nanos) {
         int before = metadata.elections();
+        recorder.reachedIf(RunSituation.QUORUM_SETTLED,
+                before > 1 && cluster.nodes().stream().filter(ServerNode::isController).count() > 1);
         world.runFor(nanos);
         int elections = metadata.elections() - before;
         if (elections > MAX_QUIET_ELECTIONS) {

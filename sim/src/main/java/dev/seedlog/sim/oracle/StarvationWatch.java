@@ -3,6 +3,7 @@ package dev.seedlog.sim.oracle;
 import dev.seedlog.env.FetchProbes;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,6 +89,11 @@ final class StarvationWatch implements FetchProbes {
         } else if (session.hasRecords) {
             session.hasRecords = false;
             session.nextResponse++;
+            recorder.reached(switch (kind) {
+                case CONSUMER -> RunSituation.CONSUMER_RESPONSE_FULL;
+                case FOLLOWER -> RunSituation.FOLLOWER_RESPONSE_FULL;
+                case SHARE_CONSUMER -> RunSituation.SHARE_RESPONSE_FULL;
+            });
             checkLongestWait(key, session);
         }
     }

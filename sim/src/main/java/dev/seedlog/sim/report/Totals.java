@@ -1,17 +1,26 @@
 package dev.seedlog.sim.report;
 
+import dev.seedlog.histories.HistorySituation;
+import dev.seedlog.histories.Situation;
+import dev.seedlog.histories.SituationCounts;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Window;
+import dev.seedlog.sim.workload.history.RunSituation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Coverage counters, summed across seeds. A counter that stays at zero over a large seed range indicates behavior that
  * those seeds did not test.
  */
 public final class Totals {
+
+    /** The situations that the oracles, the workloads and the history checkers guard. */
+    public static final List<Situation> SITUATIONS =
+            Stream.<Situation>concat(Stream.of(RunSituation.values()), Stream.of(HistorySituation.values())).toList();
 
     /** The counted events. */
     public enum Count {
@@ -214,6 +223,7 @@ public final class Totals {
     private final long[] windows = new long[Window.values().length];
     private final Map<String, Long> probes = new TreeMap<>();
     private final Map<String, Long> paths = new TreeMap<>();
+    private final SituationCounts situations = new SituationCounts();
 
     /** Adds to a count. */
     public Totals add(Count count, long more) {
@@ -270,6 +280,7 @@ public final class Totals {
         for (int i = 0; i < windows.length; i++) {
             windows[i] += other.windows[i];
         }
+        situations.addAll(other.situations);
         return addProbes(other.probes).addPaths(other.paths);
     }
 
@@ -311,5 +322,15 @@ public final class Totals {
             }
         }
         return zeros;
+    }
+
+    /** How often each situation was reached. */
+    public SituationCounts situations() {
+        return situations;
+    }
+
+    /** The situations that no run has reached. */
+    public List<Situation> unreachedSituations() {
+        return SITUATIONS.stream().filter(situation -> situations.get(situation) == 0).toList();
     }
 }

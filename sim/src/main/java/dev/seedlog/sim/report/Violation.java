@@ -7,6 +7,7 @@ import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Seen;
 import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.SituationCounts;
 import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryWriter;
@@ -54,20 +55,27 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
 
     /** The violations that the {@code check} command finds in a history: one of each kind first, the earliest first. */
     public static List<Violation> findIn(List<Op> history) {
-        return findIn(history, op -> true);
+        return findIn(history, new SituationCounts());
+    }
+
+    /** Checks a history, and adds the situations that it reached to the given counts. */
+    public static List<Violation> findIn(List<Op> history, SituationCounts situations) {
+        return findIn(history, op -> true, situations);
     }
 
     /** The violations that are entries of a history themselves. */
     public static List<Violation> recordedIn(List<Op> history) {
-        return findIn(history, op -> op.value() instanceof Seen);
+        return findIn(history, op -> op.value() instanceof Seen, new SituationCounts());
     }
 
-    private static List<Violation> findIn(List<Op> history, Predicate<Op> isChecked) {
+    private static List<Violation> findIn(List<Op> history, Predicate<Op> isChecked, SituationCounts situations) {
         HistoryChecker checker = new HistoryChecker();
         history.stream().filter(isChecked).forEach(checker::accept);
         HistoryNames names = new HistoryNames();
         history.forEach(names::accept);
-        return checker.finish().findings().stream().map(finding -> of(finding, finding.earliest().operations().stream()
+        List<Finding> findings = checker.finish().findings();
+        situations.addAll(checker.situations());
+        return findings.stream().map(finding -> of(finding, finding.earliest().operations().stream()
                 .limit(MAX_OPERATIONS).map(index -> history.get(index.intValue())).toList(), names)).toList();
     }
 

@@ -3,6 +3,7 @@ package dev.seedlog.sim.run;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.SituationCounts;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Totals.Count;
@@ -10,6 +11,7 @@ import dev.seedlog.sim.workload.acl.GuestOperation;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.client.ClusterWork;
 import dev.seedlog.sim.workload.history.MemberActivity;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.WorkCounts;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.simworld.SimWorld;
@@ -113,5 +115,26 @@ final class RunTotals {
         totals.add(Count.SKIPPED_UPLOADS, world.probes().count("tier.follower.restarted"));
         totals.add(Count.SWEPT_OBJECTS, world.probes().count("tier.object.deleted"));
         totals.addProbes(world.probes().totals()).addPaths(world.faults().taken());
+    }
+
+    /** Adds the situations that the checks counted, and those that a count or a probe expresses. Call this last. */
+    void addSituations(SituationCounts counted, SimWorld world) {
+        SituationCounts situations = totals.situations();
+        situations.addAll(counted);
+        situations.add(RunSituation.TRANSACTION_TIMED_OUT, world.probes().count("txn.timed-out"));
+        situations.add(RunSituation.PRODUCER_FENCED, totals.get(Count.FENCED));
+        situations.add(RunSituation.MEMBER_FENCED, totals.get(Count.MEMBERS_FENCED));
+        situations.add(RunSituation.BATCH_RETRIED, totals.get(Count.RETRIES));
+        situations.add(RunSituation.NODE_RESTARTED, totals.get(Count.RESTARTS));
+        situations.add(RunSituation.TORN_BATCH_RECOVERED, totals.get(Count.TORN_ENDS));
+        situations.add(RunSituation.QUORUM_LEADER_CHANGED, Math.max(0, totals.get(Count.ELECTIONS) - 1));
+        situations.add(RunSituation.ELIGIBLE_REPLICA_NEEDED, totals.get(Count.ELIGIBLE_ELECTED));
+        situations.add(RunSituation.BROKER_UNREGISTERED, totals.get(Count.BROKERS_DECOMMISSIONED));
+        situations.add(RunSituation.AUTHORIZED_WRITE, totals.get(Count.PRODUCES_ALLOWED));
+        situations.add(RunSituation.UNAUTHORIZED_WRITE, totals.get(Count.PRODUCES_DENIED));
+        situations.add(RunSituation.CURRENT_PASSWORD_TRIED, totals.get(Count.AUTHENTICATIONS));
+        situations.add(RunSituation.MEMORY_EXHAUSTED, world.probes().count("memory.exhausted"));
+        situations.add(RunSituation.BOMB_REJECTED, world.probes().count("hostile.bomb-rejected"));
+        situations.add(RunSituation.PRODUCER_LIMIT_REACHED, world.probes().count("replica.marker.without-producer"));
     }
 }

@@ -9,6 +9,7 @@ import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.RoleSettings;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 
 /**
@@ -28,6 +29,7 @@ record TopicDefaults(Plan plan, Recorder recorder) {
     private void check(TopicImage topic, RoleSettings roles) {
         int replicas = requireNonNull(topic.partition(0)).replicas().size();
         if (topic.name().startsWith(TopicUserProgram.PREFIX)) {
+            recorder.reached(RunSituation.DEFAULTS_APPLIED);
             check(topic, "partitions", topic.partitionCount(), roles.partitions());
             check(topic, "replicas", replicas, roles.replicas());
         } else if (topic.name().equals("__consumer_offsets")) {

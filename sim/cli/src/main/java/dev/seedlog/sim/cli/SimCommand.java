@@ -8,6 +8,7 @@ import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.Launcher;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.histories.Situation;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Plan;
@@ -105,7 +106,8 @@ final class SimCommand implements Callable<Integer> {
     private Path saveFolder = Path.of("");
 
     @Option(names = "--counters", description = "Also prints the simulation speed and the counts of operations,"
-            + " faults and rare code paths. With --seed, lists each fault that was skipped or had no effect.")
+            + " faults, checked situations and rare code paths. With --seed, lists each fault that was skipped or had"
+            + " no effect.")
     private boolean counters;
 
     @Option(names = {"-j", "--jobs"}, paramLabel = "J", defaultValue = "1",
@@ -146,8 +148,8 @@ final class SimCommand implements Callable<Integer> {
     @Option(names = "--verify-determinism", description = "Runs one seed in 50 twice and compares the hashes.")
     private boolean verifyDeterminism;
 
-    @Option(names = "--require-coverage", description = "Exits with status 1 if a kind of fault or an expected"
-            + " rare code path never occurred. Full coverage takes several hundred seeds.")
+    @Option(names = "--require-coverage", description = "Exits with status 1 if a kind of fault, a checked situation"
+            + " or an expected rare code path never occurred. Full coverage takes several hundred seeds.")
     private boolean requireCoverage;
 
     @Option(names = "--skip-open", paramLabel = "FOLDER", description = "Skips known failures: seeds whose only"
@@ -354,11 +356,12 @@ final class SimCommand implements Callable<Integer> {
         plans.apply(run, simulator, "seed-" + result.seed());
     }
 
-    /** The kinds of faults and the expected rare paths that never occurred. With --without, no path is expected. */
+    /** The required coverage that is missing. With --without, no rare path or situation is required. */
     private List<String> untried(Totals totals) {
         List<String> untried = new ArrayList<>(totals.zeros());
         untried.removeAll(withoutIds);
         if (withoutIds.isEmpty()) {
+            totals.unreachedSituations().forEach(situation -> untried.add(situation.describe()));
             untried.addAll(RarePaths.ofThisBuild().neverThoughExpected(totals.paths(), totals.probes()));
         }
         return untried;
@@ -435,6 +438,9 @@ final class SimCommand implements Callable<Integer> {
         }
         for (Window window : Window.values()) {
             out.println("  faults while a node " + window.action() + ": " + all.totals().hits(window));
+        }
+        for (Situation situation : Totals.SITUATIONS) {
+            out.println("  situation " + situation.describe() + ": " + all.totals().situations().get(situation));
         }
         all.totals().paths().forEach((id, times) -> out.println("  forced " + id + ": " + times));
         all.totals().probes().forEach((id, times) -> out.println("  probe " + id + ": " + times));

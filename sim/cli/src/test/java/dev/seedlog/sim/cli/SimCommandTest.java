@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.CapturedText;
 import dev.seedlog.cli.SeedlogCommand;
+import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.plan.RarePaths;
@@ -52,6 +53,8 @@ class SimCommandTest {
             totals.hit(kind, kind == FaultKind.POWER_CUT && seed >= 1000 && seed < 2000 ? 0 : 1);
         }
         List.of(Window.values()).forEach(totals::hit);
+        Totals.SITUATIONS.forEach(situation -> totals.situations().add(situation,
+                seed >= 500 && seed < 600 && situation == HistorySituation.RECORD_LIMIT_REACHED ? 0 : 1));
         RarePaths.ofThisBuild().never(totals.paths(), totals.probes())
                 .forEach(id -> totals.addProbes(Map.of(id, seed >= 2000
                         && id.equals("log.producer.duplicate") ? 0L : 1L)).addPaths(Map.of(id, 1L)));
@@ -156,6 +159,16 @@ class SimCommandTest {
         assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099"));
         assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099", "--require-coverage"));
         assertTrue(err.toString().contains("not covered by any of these seeds: power-cut"), err.toString());
+    }
+
+    @Test
+    void coverageIncludesTheSituationsThatChecksGuard() {
+        String situation = "\"a share fetch reached its record limit\" (share-too-many-records)";
+        assertEquals(0,
+                execute(seed -> result(seed, Verdict.OK), "--seeds", "498..501", "--counters", "--require-coverage"));
+        assertTrue(out.toString().contains("situation " + situation + ": 2\n"), out.toString());
+        assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "500..501", "--require-coverage"));
+        assertEquals("not covered by any of these seeds: " + situation + "\n", err.toString());
     }
 
     @Test

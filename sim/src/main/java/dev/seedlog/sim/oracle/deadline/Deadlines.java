@@ -6,6 +6,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.response.Exchange;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimWorld;
 import java.util.EnumSet;
@@ -45,6 +46,7 @@ final class Deadlines {
     /** A timer may wait for other work of its shard, and repeats a failed append after 100 ms. */
     private static final long GRACE_MS = 500;
 
+    private static final double DUE_FRACTION = 0.9;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final SimWorld world;
@@ -108,6 +110,10 @@ final class Deadlines {
     /** A response shows that its sender had not met these obligations when it processed the request. */
     void onUnmet(Exchange response, Predicate<Obligation> isUnmet) {
         for (Countdown each : open.values()) {
+            if (each.isAwaitingHeartbeat && isUnmet.test(each.obligation)) {
+                each.countOnce(each.obligation.duty() == Duty.JOIN ? RunSituation.JOIN_DUE : RunSituation.SYNC_DUE,
+                        true);
+            }
             if (response.requestNanos() >= each.overdueNanos && isUnmet.test(each.obligation) && each.isRunning()
                     && each.server().node().name().equals(response.sender())) {
                 each.report();
@@ -145,6 +151,10 @@ final class Deadlines {
         private long overdueNanos = NEVER;
         private long overdueEndOffset;
 
+        /** Set when half of a rebalance timeout has passed. A heartbeat then shows that the member is still alive. */
+        private boolean isAwaitingHeartbeat;
+        private boolean isCounted;
+
         Countdown(Obligation obligation, Supplier<@Nullable Leadership> responsible,
                 ToLongFunction<Leadership> timeoutMs) {
             this.obligation = obligation;
@@ -166,6 +176,7 @@ final class Deadlines {
         }
 
         void renew() {
+            isAwaitingHeartbeat = false;
             overdueNanos = NEVER;
             if (leadership != null) {
                 startNanos = server().node().clock().nanoTime();
@@ -183,8 +194,35 @@ final class Deadlines {
                 renew();
             } else if (elapsedMs() - GRACE_MS > maxTimeoutMs) {
                 onOverdue(requireNonNull(leadership));
+            } else {
+                countIfDue((double) elapsedMs() / maxTimeoutMs);
             }
             return true;
+        }
+
+        /** A correct node acts before the countdown ends, so the situation is that most of the limit has passed. */
+        private void countIfDue(double fractionOfLimit) {
+            boolean isDue = fractionOfLimit >= DUE_FRACTION;
+            // The limit for a periodic check is one and a half times the configured timeout.
+            boolean isPeriodicCheckDue = fractionOfLimit * 3 / 2 >= DUE_FRACTION;
+            switch (obligation.duty()) {
+                case FENCING -> countOnce(RunSituation.BROKER_SESSION_DUE, isDue);
+                case RESIGNATION -> countOnce(RunSituation.RESIGNATION_DUE, isPeriodicCheckDue);
+                case ISR_SHRINK -> countOnce(RunSituation.ISR_SHRINK_DUE, isPeriodicCheckDue);
+                case SESSION -> countOnce(RunSituation.MEMBER_SESSION_DUE, isDue);
+                case REVOCATION -> countOnce(RunSituation.REVOCATION_DUE, isDue);
+                case CLASSIC_SESSION -> countOnce(RunSituation.CLASSIC_SESSION_DUE, isDue);
+                case LOCK_EXPIRY -> countOnce(RunSituation.LOCK_EXPIRY_DUE, isDue);
+                case JOIN, SYNC -> isAwaitingHeartbeat = 2 * fractionOfLimit >= 1;
+                case ABORT -> {
+                    // A probe counts the transactions that time out.
+                }
+            }
+        }
+
+        private void countOnce(RunSituation situation, boolean isReached) {
+            recorder.reachedIf(situation, isReached && !isCounted);
+            isCounted |= isReached;
         }
 
         private void onOverdue(Leadership leader) {

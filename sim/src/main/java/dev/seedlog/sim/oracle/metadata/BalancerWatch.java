@@ -14,6 +14,7 @@ import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
@@ -56,6 +57,10 @@ public final class BalancerWatch implements MetadataReplay.Observer {
         }
         Map<TopicPartitionId, ReplicaChange> known = before.moves();
         after.moves().forEach((id, move) -> {
+            recorder.reachedIf(RunSituation.REASSIGNED_DURING_DECOMMISSION,
+                    !move.equals(known.get(id)) && !move.added().isEmpty() && !after.decommissioning().isEmpty());
+            recorder.reachedIf(RunSituation.REASSIGNED_ACROSS_RACKS,
+                    !move.equals(known.get(id)) && racks(move.from(), image) > 1);
             String problem = move.equals(known.get(id)) ? null : problemOf(move, image);
             if (problem != null) {
                 TopicPartition name =
@@ -102,6 +107,10 @@ public final class BalancerWatch implements MetadataReplay.Observer {
             return;
         }
         forEachPartition(image, (name, partition) -> {
+            recorder.reachedIf(RunSituation.PREFERRED_LEADER_IN_MAINTENANCE,
+                    inMaintenance.contains(partition.replicas().get(0))
+                            && partition.isr().contains(partition.replicas().get(0))
+                            && !inMaintenance.containsAll(partition.isr()));
             // In the last step of a reassignment, a replica that is being removed must not lead.
             boolean isCompleting = partition.assignment().isReadyToComplete(partition.isr(), 1);
             if (inMaintenance.contains(partition.leader()) && partition.isr().stream()

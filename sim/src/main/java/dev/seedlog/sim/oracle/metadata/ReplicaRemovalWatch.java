@@ -7,6 +7,7 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class ReplicaRemovalWatch implements MetadataReplay.Observer {
         });
     }
 
-    private static @Nullable String findProblem(ChangedPartition change, MetadataImage image) {
+    private @Nullable String findProblem(ChangedPartition change, MetadataImage image) {
         PartitionImage before = change.was();
         PartitionImage after = change.is();
         List<Integer> original = new ArrayList<>(before.replicas());
@@ -48,6 +49,7 @@ public final class ReplicaRemovalWatch implements MetadataReplay.Observer {
                 .noneMatch(id -> original.contains(id) || before.mayBeElected(id))) {
             return null;
         }
+        recorder.reached(RunSituation.REPLICA_REMOVED);
         if (!after.replicas().stream().allMatch(id -> original.contains(id) || after.isr().containsInt(id))) {
             return "an added replica is not in sync";
         }

@@ -14,6 +14,7 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.metadata.MetadataReplay.State;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.LinkedHashMap;
@@ -66,6 +67,7 @@ public record SnapshotWatch(MetadataReplay replay, Recorder recorder) implements
             // The first leader may not have copied the voters from its bootstrap snapshot into the log yet.
             return Optional.empty();
         }
+        recorder.reachedIf(RunSituation.SNAPSHOT_WITH_TOPICS, !replayed.image().topics().byId().isEmpty());
         Map<List<Object>, Object> expected = contents(replayed);
         Map<List<Object>, Object> found;
         try {

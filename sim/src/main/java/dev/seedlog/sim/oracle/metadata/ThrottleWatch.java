@@ -6,6 +6,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class ThrottleWatch implements MetadataReplay.Observer {
             for (String suffix : SUFFIXES) {
                 Fate leaders = fate(new BalancerImage.Setting(resource, "leader" + suffix), before, after);
                 Fate followers = fate(new BalancerImage.Setting(resource, "follower" + suffix), before, after);
+                recorder.reachedIf(RunSituation.THROTTLES_COEXISTED,
+                        leaders != Fate.ABSENT
+                                && !BalancerImage.of(before).throttles().equals(BalancerImage.of(after).throttles()));
                 if (EnumSet.of(leaders, followers).equals(EnumSet.of(Fate.KEPT, Fate.LOST))) {
                     recorder.broken("wrong-throttle", Scope.of(Subject.METADATA_LOG),
                             "the balancer has changed the operator's "

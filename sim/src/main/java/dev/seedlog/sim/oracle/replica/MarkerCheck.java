@@ -7,6 +7,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionRecord;
@@ -93,6 +94,8 @@ final class MarkerCheck {
             List<Marker> found = written.getOrDefault(writer, List.of());
             List<Marker> expected = decided.getOrDefault(writer, List.of());
             if (recorder.isTransactional(writer.partition.topic())) {
+                recorder.reachedIf(RunSituation.BOTH_MARKERS_DECIDED,
+                        expected.stream().map(Marker::isCommit).distinct().count() > 1);
                 compare(writer, found, expected, (marker, what) -> recorder.broken("wrong-marker",
                         Scope.of(Subject.of(writer.partition),
                                 Subject.producer(writer.producerId, marker.producerEpoch)),

@@ -10,6 +10,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.store.SimObjectStore;
@@ -81,6 +82,8 @@ public final class ObjectStoreAudit implements StoreObserver {
                 && (store.pendingWrites() > 0 || !findings(partitions, true).isEmpty())) {
             world.runFor(LOOK_NANOS);
         }
+        recorder.reachedIf(RunSituation.CLEANUP_DUE,
+                sweepsSoon && recorder.situations().get(RunSituation.LIVE_TOPIC_OBJECT_DELETED) > 0);
         findings(partitions, sweepsSoon).stream().limit(1)
                 .forEach(finding -> recorder.broken(finding.isLeftover ? "leftover-object" : "missing-from-tiers",
                         finding.scope, finding.what));

@@ -7,6 +7,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.HashSet;
@@ -55,6 +56,8 @@ public record QuietReplicas(ServerCluster cluster, ReplicaWatch watch, Map<Topic
         ReplicaLog leader = replicas.remove(leaderId);
         if (leader != null) {
             replicas.forEach((broker, follower) -> {
+                recorder.reachedIf(RunSituation.SEVERAL_EPOCHS_REPLICATED,
+                        follower.records().values().stream().map(ReplicaLog.Entry::epoch).distinct().count() > 1);
                 // The newest offset commits may still be on their way to the follower.
                 long replicated = Math.max(follower.endOffset(), ends.getOrDefault(partition, 0L));
                 checkContains(follower, leader, replicated, rule, wrong(broker, partition));

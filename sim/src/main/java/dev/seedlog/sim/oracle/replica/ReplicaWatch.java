@@ -19,6 +19,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.SimNode;
@@ -222,6 +223,7 @@ public final class ReplicaWatch implements LogObserver {
         if (current == null || !server.node().disk().isDirectory(event.path())) {
             return;
         }
+        recorder.reached(RunSituation.LOG_RECLAIMED);
         Map<Integer, Long> latestOffsets = new HashMap<>();
         current.records().forEach((offset, record) -> latestOffsets.put(record.key(), offset));
         boolean isCompacted = ruleOf(event.topicId(), event.partition()).isCompacted();
@@ -245,6 +247,7 @@ public final class ReplicaWatch implements LogObserver {
         Function<String, Differences> wrong = which -> (offset, what) -> recorder.broken("wrong-copy",
                 Scope.of(partition).at(offset), server.node() + " has replaced its log of " + partition + " in "
                         + moved.source() + " by a copy in " + moved.target() + ", but the " + which + " " + what);
+        recorder.reachedIf(RunSituation.LOG_MOVED, !source.records().isEmpty());
         long startOffset = moved.log().startOffset();
         CommittedLog.of(source, startOffset, Long.MAX_VALUE).checkComplete(copy, rule, wrong.apply("copy"));
         CommittedLog.of(copy, startOffset, Long.MAX_VALUE).checkComplete(source, rule, wrong.apply("former log"));
@@ -282,7 +285,12 @@ public final class ReplicaWatch implements LogObserver {
 
         CommittedLog log = log(topicId, partition);
         boolean isUploaded = tiers.allowsLocalStart(topicId, partition, logStartOffset);
+        recorder.reachedIf(RunSituation.UPLOADED_SEGMENT_DELETED, isUploaded && logStartOffset > log.startOffset);
+        recorder.reachedIf(RunSituation.SHARE_STATE_PRUNED,
+                logStartOffset > log.startOffset && partition.topic().equals(InternalTopics.SHARE_GROUP_STATE));
         if (!isUploaded && logStartOffset > Math.max(log.startOffset, deletableBelow(topicId, partition))) {
+            recorder.reachedIf(RunSituation.RETENTION_APPLIED,
+                    !partition.topic().equals(InternalTopics.SHARE_GROUP_STATE));
             List<String> violations = retentions.of(partition.topic(), cluster.on(node).orElseThrow())
                     .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
                     .toList();
@@ -318,6 +326,7 @@ public final class ReplicaWatch implements LogObserver {
 
     @Override
     public void refetched(SimNode node, Uuid topicId, String directory, String fileName) {
+        recorder.reached(RunSituation.QUARANTINE_REFETCHED);
         String violation = QuarantineCheck.violation(node.disk(), directory, fileName,
                 log(topicId, requireNonNull(partition(directory))).maxHighWatermark);
         if (violation != null) {
@@ -393,6 +402,8 @@ public final class ReplicaWatch implements LogObserver {
         if (mustHaveAll && recorder.isBeyondBudget()) {
             log.endOffset = 0;
         } else if (mustHaveAll) {
+            recorder.reachedIf(RunSituation.LEADER_ELECTED, isElected && log.endOffset > log.startOffset);
+            recorder.reachedIf(RunSituation.ISR_JOINED, change.joinedIsr && log.endOffset > log.startOffset);
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
 
@@ -421,6 +432,10 @@ public final class ReplicaWatch implements LogObserver {
     /** A truncation may have removed a part of the compacted range since. */
     private void checkCompaction(Replica replica, ReplicaLog content, LogEvent.Compacted compacted) {
         TopicPartition partition = compacted.partition();
+        recorder.reachedIf(RunSituation.RECORDS_COMPACTED,
+                content.records().tailMap(compacted.firstOffset()).keySet().stream()
+                        .takeWhile(offset -> offset <= compacted.lastOffset())
+                        .count() <= compacted.lastOffset() - compacted.firstOffset());
         log(replica.topicId, partition).checkRange(content, Math.max(compacted.firstOffset(), content.firstOffset()),
                 Math.min(compacted.lastOffset() + 1, content.endOffset()), ruleOf(replica.topicId, partition),
                 (offset, what) -> recorder.broken("wrong-compaction", Scope.of(partition).at(offset),
@@ -436,6 +451,7 @@ public final class ReplicaWatch implements LogObserver {
             });
             CommittedLog log = log(replica.topicId, partition);
             long expected = log.lastStableOffset(change.highWatermark);
+            recorder.reachedIf(RunSituation.STABLE_OFFSET_HELD, expected < change.highWatermark);
             // A transaction stays undecided while its marker may be among corrupt batches.
             boolean mayBeLower = CorruptFiles.isMarked(replica.node.disk(), replica.directory);
             // The replicas of a tiered topic follow the start of its manifest at different times.

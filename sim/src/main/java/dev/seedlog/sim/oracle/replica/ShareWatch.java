@@ -20,6 +20,7 @@ import dev.seedlog.share.ShareRecord;
 import dev.seedlog.share.ShareRecordCodec;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.ShareHistory;
 import dev.seedlog.wire.UnsupportedVersionException;
@@ -143,6 +144,10 @@ public final class ShareWatch implements ReplicaWatch.Observer {
                 resetGroups.add(deletion.group());
             }
         }
+        recorder.reachedIf(RunSituation.DEAD_LETTER_DUE,
+                decisions.entrySet().stream()
+                        .anyMatch(each -> each.getValue() == ShareValue.AckType.REJECT
+                                && !resetGroups.contains(each.getKey().groupId)));
         decisions.entrySet().stream().filter(each -> each.getValue() == ShareValue.AckType.REJECT)
                 .map(Map.Entry::getKey)
                 .filter(letter -> !letters.contains(letter) && !resetGroups.contains(letter.groupId)).findFirst()

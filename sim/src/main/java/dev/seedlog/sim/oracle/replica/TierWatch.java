@@ -14,6 +14,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.store.StoreObserver;
@@ -129,6 +130,8 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         uploaded.objects.remove(object.file());
         TopicImage topic = cluster.metadata().newest().topics().topic(object.topicId());
         SegmentName name = SegmentName.ofKey(url);
+        recorder.reachedIf(RunSituation.LIVE_TOPIC_OBJECT_DELETED, topic != null);
+        recorder.reachedIf(RunSituation.DELETED_TOPIC_OBJECT_DELETED, topic == null);
         if (topic != null && (name == null || uploaded.lists(name))) {
             broken("deleted-listed-object", Scope.of(new TopicPartition(topic.name(), object.partition())),
                     node + " deletes " + url + ", which the partition needs");
@@ -174,6 +177,7 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
                     (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset),
                             subject + ", " + what));
         }
+        recorder.reachedIf(RunSituation.TIERING_DISABLED, next.isDisabled());
         if (next.isDisabled() && next.leaderEpoch() > turnOffEpoch) {
             broken("wrong-manifest", Scope.of(partition), subject + " that turns tiering off, but the topic has it on");
         }
@@ -196,6 +200,8 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
     private void checkSuccessor(PartitionManifest last, PartitionManifest next, boolean isAfterTurnOff,
             Differences wrong) {
         long endOffset = next.segments().endOffset();
+        recorder.reachedIf(RunSituation.MANIFEST_TAKEN_OVER,
+                next.leaderEpoch() != last.leaderEpoch() && !last.segments().all().isEmpty());
         if (next.leaderEpoch() < last.leaderEpoch()) {
             wrong.add(endOffset, "after a manifest from epoch " + last.leaderEpoch());
         } else if (endOffset < last.segments().endOffset() && !isAfterTurnOff
@@ -217,8 +223,10 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         } else if (batches.length != segment.sizeBytes() || index.length != segment.indexBytes()) {
             wrong.add(segment.baseOffset(), "has an object of the wrong size");
         } else {
+            SegmentIndex decoded = SegmentIndex.decode(index);
+            recorder.reachedIf(RunSituation.ABORT_UPLOADED, !recorder.isBeyondBudget() && !decoded.aborted().isEmpty());
             new UploadCheck(replicas.log(topicId, partition), replicas.ruleOf(topicId, partition),
-                    recorder.isBeyondBudget(), wrong).check(segment, startOffset, batches, SegmentIndex.decode(index));
+                    recorder.isBeyondBudget(), wrong).check(segment, startOffset, batches, decoded);
         }
     }
 
@@ -232,6 +240,7 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
                 || mayBeCorrupt(topic.name()) && next.quarantinedBelow() >= startOffset) {
             return;
         }
+        recorder.reached(RunSituation.MANIFEST_DROPPED_RECORDS);
         long bytesBehind = uploaded.batches.tailMap(startOffset).values().stream()
                 .mapToLong(UploadedPartition.Batch::sizeBytes).sum();
         long nowMs = replicas.maxClockMs();

@@ -4,10 +4,12 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.metadata.MetadataReplay;
 import dev.seedlog.sim.oracle.replica.ReplicaWatch;
 import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -61,6 +63,8 @@ public final class PromiseWatch {
                 written.markers().forEach(marker -> checkWritten(sent, marker));
             }
             if (ControllerPromises.APIS.contains(sent.api()) && replay.isComplete()) {
+                recorder.reachedIf(RunSituation.CONTROLLER_CONFIRMED,
+                        cluster.nodes().stream().filter(ServerNode::isController).count() > 1);
                 new ControllerPromises(replay.since(sent.requestNanos()),
                         fact -> report(sent, Scope.of(Subject.METADATA_LOG), fact))
                         .check(sent.request(), response);
@@ -86,6 +90,8 @@ public final class PromiseWatch {
 
     /** Beyond the budget, offsets are used again, and their later records may escape the oracle. */
     private void check(Exchange sent, Promise promise) {
+        recorder.reachedIf(RunSituation.COORDINATOR_CONFIRMED,
+                !recorder.isBeyondBudget() && cluster.metadata().newest().cluster().brokers().size() > 1);
         if (!kept.contains(promise) && !recorder.isBeyondBudget()) {
             report(sent, Scope.of(timelineOf(sent, promise.subject())), promise.toString());
         }

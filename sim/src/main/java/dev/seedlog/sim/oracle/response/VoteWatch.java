@@ -5,6 +5,7 @@ import dev.seedlog.raft.QuorumState;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.wire.message.VoteRequest;
@@ -43,6 +44,7 @@ final class VoteWatch {
     }
 
     private void voted(ServerNode server, Vote vote) {
+        recorder.reachedIf(RunSituation.VOTE_GRANTED, vote.candidateId != server.id());
         check(server, vote, server.node().disk().flushedContent(pathOf(server)), "a power failure would leave");
         votes.merge(server, vote, (known, next) -> known.epoch < next.epoch ? next : known);
     }
@@ -51,6 +53,7 @@ final class VoteWatch {
     void onReplaced(ServerNode server, String path) {
         Vote vote = votes.get(server);
         if (vote != null && path.endsWith(FILE)) {
+            recorder.reached(RunSituation.QUORUM_STATE_REPLACED);
             SimDisk disk = server.node().disk();
             check(server, vote, disk.isFile(path) ? disk.soundContent(path) : new byte[0], "has then stored");
         }

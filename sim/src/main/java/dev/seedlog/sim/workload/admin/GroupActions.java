@@ -14,6 +14,7 @@ import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RegisterOp;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
@@ -54,6 +55,9 @@ final class GroupActions {
 
     /** Checks that no partition of a stable group has two owners. */
     private void look(GroupCalls.Group group) {
+        workload.recorder().reachedIf(RunSituation.STABLE_GROUP_DESCRIBED,
+                group.state().equals("Stable") && group.members().stream()
+                        .filter(member -> !member.assignment().isEmpty()).count() > 1);
         Set<TopicPartition> taken = new TreeSet<>();
         for (GroupCalls.Member member : group.members()) {
             for (TopicPartition partition : member.assignment()) {

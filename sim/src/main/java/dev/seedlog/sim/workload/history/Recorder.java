@@ -19,6 +19,7 @@ import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ProducerProfile;
 import dev.seedlog.histories.Seen;
+import dev.seedlog.histories.SituationCounts;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -47,6 +48,8 @@ public final class Recorder {
     /** The number of a process grows by this much after an operation with an unknown outcome. */
     public static final int MAX_LANES = 10_000;
 
+    private static final int PRODUCER_ID_BLOCK_SIZE = 1_000;
+
     /** Identifies a partition by topic id as well as by name, because a re-created topic keeps its name. */
     private record Partition(Uuid topicId, TopicPartition name) {
     }
@@ -62,6 +65,7 @@ public final class Recorder {
     private final Set<String> transactional = new TreeSet<>();
     private final Map<Long, Integer> producerIds = new TreeMap<>();
     private final WorkCounts counts = new WorkCounts();
+    private final SituationCounts situations = new SituationCounts();
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
     private final Map<TopicPartition, Long> corruptUntilNanos = new TreeMap<>();
     private final Map<Integer, String> clientsByProcess = new HashMap<>();
@@ -300,6 +304,8 @@ public final class Recorder {
     /** Checks that no other producer has had the same producer id. */
     public void session(int producer, ProducerSession session) {
         Integer other = producerIds.putIfAbsent(session.producerId(), producer);
+        reachedIf(RunSituation.PRODUCER_ID_BLOCK_CHANGED,
+                other == null && producerIds.size() > 1 && session.producerId() % PRODUCER_ID_BLOCK_SIZE == 0);
         if (other != null && other != producer) {
             broken("producer-id-reused", Scope.of(Subject.METADATA_LOG),
                     "producer id " + session.producerId() + " was given to producers " + other
@@ -349,5 +355,22 @@ public final class Recorder {
     /** Records a violation that operations do not show. */
     public void broken(String kind, Scope scope, String what) {
         history.nemesis(F.VIOLATION, new Seen(kind, what, scope.names(), scope.offset()));
+    }
+
+    /** Counts a situation that a check guards. */
+    public void reached(RunSituation situation) {
+        situations.add(situation, 1);
+    }
+
+    /** Counts a situation if its condition holds. */
+    public void reachedIf(RunSituation situation, boolean isReached) {
+        if (isReached) {
+            reached(situation);
+        }
+    }
+
+    /** How often each situation was reached. */
+    public SituationCounts situations() {
+        return situations;
     }
 }

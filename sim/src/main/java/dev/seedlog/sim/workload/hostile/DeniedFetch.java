@@ -1,7 +1,10 @@
 package dev.seedlog.sim.workload.hostile;
 
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
 
 /**
  * Tries to fetch a topic that the hostile user is not authorized to read. Uses any Fetch version, and poses as a
@@ -25,6 +28,11 @@ final class DeniedFetch implements HostileAction {
             request.replicaState(FetchRequest.ReplicaState.builder().replicaId(replicaId).build());
         }
         HostileConnection connection = client.connect();
-        connection.send(Api.FETCH, version, request.build(), response -> connection.close());
+        connection.send(Api.FETCH, version, request.build(), response -> {
+            client.reachedIf(RunSituation.FETCH_DENIED, ((FetchResponse) response).responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .anyMatch(partition -> partition.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+            connection.close();
+        });
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -22,6 +23,7 @@ final class ForeignSession implements HostileAction {
                     int sessionId = ((FetchResponse) opened).sessionId();
                     intruder.send(Api.FETCH, version,
                             Fetches.of(client.topics()).sessionId(sessionId).sessionEpoch(1).build(), response -> {
+                                client.reachedIf(RunSituation.FOREIGN_SESSION_TRIED, sessionId != 0);
                                 check(client, (FetchResponse) response);
                                 intruder.close();
                                 owner.close();

@@ -6,6 +6,7 @@ import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -50,6 +51,8 @@ final class ForgedRecords implements HostileAction {
     }
 
     private static void expectRejection(HostileClient client, String what, short error) {
+        client.reachedIf(RunSituation.INTERNAL_TOPIC_PROTECTED,
+                error == ErrorCode.INVALID_TOPIC_EXCEPTION.code() || error == ErrorCode.INVALID_REQUEST.code());
         if (error == ErrorCode.NONE.code()) {
             client.broken("state-limit-exceeded", Scope.CLUSTER,
                     "a client " + what + ", which bypasses the budget of its coordinators");

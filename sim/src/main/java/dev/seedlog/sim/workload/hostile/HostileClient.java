@@ -8,6 +8,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.sasl.SaslCredentials;
@@ -108,5 +109,9 @@ final class HostileClient {
     /** Fails the run with a violation that specs/FAULT_INJECTION.md lists. */
     void broken(String kind, Scope scope, String what) {
         workload.recorder().broken(kind, scope, what);
+    }
+
+    void reachedIf(RunSituation situation, boolean isReached) {
+        workload.recorder().reachedIf(situation, isReached);
     }
 }

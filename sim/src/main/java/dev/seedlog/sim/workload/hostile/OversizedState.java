@@ -7,9 +7,11 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.hostile.RequestGenerator.Field;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.CreateTopicsRequest;
@@ -99,8 +101,10 @@ final class OversizedState implements HostileAction {
         ConfigKey key = client.oneOf(NUMERIC_KEYS);
         String value = LongConfigValues.of(key, ConfigKey.MAX_SCALAR_LENGTH + client.random().nextInt(2));
         configure(client, connection, ConfigResource.TOPIC, Map.of(key.name(), value), response -> {
-            if (value.length() > ConfigKey.MAX_SCALAR_LENGTH
-                    && ((IncrementalAlterConfigsResponse) response).responses().get(0).errorCode() == 0) {
+            short error = ((IncrementalAlterConfigsResponse) response).responses().get(0).errorCode();
+            client.reachedIf(RunSituation.CONFIG_LENGTH_LIMIT_REACHED,
+                    value.length() > ConfigKey.MAX_SCALAR_LENGTH && error == ErrorCode.INVALID_CONFIG.code());
+            if (value.length() > ConfigKey.MAX_SCALAR_LENGTH && error == 0) {
                 client.broken("state-limit-exceeded", Scope.CLUSTER,
                         key + " was set to a value of " + value.length() + " characters");
             }

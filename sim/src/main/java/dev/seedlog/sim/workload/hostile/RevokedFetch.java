@@ -7,6 +7,7 @@ import dev.seedlog.metadata.security.AclBinding;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.sim.workload.acl.WorkloadAcls;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
@@ -80,7 +81,12 @@ final class RevokedFetch implements HostileAction {
 
         private void revoke() {
             admin.send(Api.DELETE_ACLS, ACLS_VERSION, AclCalls.delete(List.of(READ)).request(ACLS_VERSION),
-                    revoked -> client.after(STEP_MS, () -> ifRevoked(() -> append(value, appended -> {}))));
+                    revoked -> client.after(STEP_MS, () -> ifRevoked(this::appendAfterRevocation)));
+        }
+
+        private void appendAfterRevocation() {
+            client.reachedIf(RunSituation.APPENDED_AFTER_REVOCATION, !reader.isClosed());
+            append(value, appended -> {});
         }
 
         private void check(FetchResponse response) {

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -70,6 +71,8 @@ public final class StateFlood implements HostileAction {
                     long sizeBytes = ((DescribeDelegationTokenResponse) response).tokens().stream()
                             .flatMap(token -> token.renewers().stream())
                             .mapToLong(renewer -> (long) Character.BYTES * renewer.principalName().length()).sum();
+                    client.reachedIf(RunSituation.TOKEN_LIMIT_REACHED,
+                            sizeBytes + Character.BYTES * MAX_RENEWER_LENGTH > OWNER_TOKEN_BYTES);
                     if (sizeBytes > OWNER_TOKEN_BYTES) {
                         client.broken("state-limit-exceeded", Scope.CLUSTER,
                                 "the tokens of the hostile user have " + sizeBytes + " bytes");
@@ -81,6 +84,7 @@ public final class StateFlood implements HostileAction {
     private static void joinTooLarge(HostileClient client) {
         HostileConnection connection = client.connect();
         join(connection, HostileUser.NAME + "-large", GROUP_BYTES, error -> {
+            client.reachedIf(RunSituation.GROUP_LIMIT_REACHED, error == ErrorCode.POLICY_VIOLATION);
             if (error == ErrorCode.NONE) {
                 client.broken("state-limit-exceeded", Scope.CLUSTER,
                         "a member has joined that is larger than its budget");
@@ -105,6 +109,9 @@ public final class StateFlood implements HostileAction {
                 .timeoutMs(TIMEOUT_MS).topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("too-large")
                         .numPartitions(partitions).replicationFactor((short) 1).build()))
                 .build(), response -> {
+                    client.reachedIf(RunSituation.REPLICA_LIMIT_REACHED,
+                            ((CreateTopicsResponse) response).topics().get(0).errorCode() == ErrorCode.POLICY_VIOLATION
+                                    .code());
                     if (((CreateTopicsResponse) response).topics().get(0).errorCode() == 0) {
                         client.broken("state-limit-exceeded", Scope.CLUSTER,
                                 "a topic with " + partitions + " partitions was created");

@@ -10,6 +10,7 @@ import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.wire.ErrorCode;
@@ -107,6 +108,7 @@ final class FeatureActions {
                                 "the downgrade to metadata version " + level
                                         + " was accepted, although that version cannot"
                                         + " represent all possible records"),
-                        (error, certain) -> {}));
+                        (error, certain) -> workload.recorder().reachedIf(RunSituation.DOWNGRADE_REJECTED,
+                                error == ErrorCode.INVALID_UPDATE_VERSION && level >= MetadataVersion.LOWEST.level())));
     }
 }

@@ -10,6 +10,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.ClusterWork;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
@@ -86,6 +87,7 @@ final class PlacementActions {
      * reassignment no longer wants it.
      */
     private void look(TopicPartition partition, PlacementCalls.Moving moving) {
+        workload.recorder().reached(RunSituation.REASSIGNMENT_LISTED);
         Set<Integer> replicas = new TreeSet<>(moving.replicas());
         if (replicas.size() != moving.replicas().size() || !replicas.containsAll(moving.adding())
                 || !replicas.containsAll(moving.removing())

@@ -20,6 +20,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.BoundsOp;
 import dev.seedlog.sim.workload.history.PollBuffer;
 import dev.seedlog.sim.workload.history.PollRecorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
@@ -226,6 +227,8 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
             Polled shown = records.take(recorder().key(partition, requireFetcher().topicId(partition)));
             consumed.add(partition, position, shown);
             requirePolls().polled(shown, position, nextPosition, false);
+            recorder().reachedIf(RunSituation.HIGH_WATERMARK_REACHED,
+                    shown.size() > 0 && nextPosition >= highWatermark);
             // The position of a new leader may be above the high watermark; records may not. Kafka responds
             // with the high watermark from before its read (Partition.readRecords), which may have risen since.
             if (nextPosition > highWatermark && shown.size() > 0 && !workload().hasKafkaBrokers()) {
@@ -246,6 +249,7 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
 
         @Override
         public void onTruncated(TopicPartition partition, ClientChannel channel, long position, long next) {
+            recorder().reached(RunSituation.POSITION_TRUNCATED);
             consumed.truncate(partition, next);
             requirePolls().begins(recorder().key(partition, requireFetcher().topicId(partition)));
         }

@@ -8,6 +8,7 @@ import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
@@ -122,6 +123,7 @@ final class OffsetLookups {
      */
     private void check(TopicPartition partition, String what, long found, long expected, boolean possible) {
         boolean kept = workload.topic(partition.topic()).kind() == TopicPlan.Kind.KEPT;
+        workload.recorder().reachedIf(RunSituation.INNER_OFFSET_LOOKED_UP, kept && expected > 0);
         if (found != expected && (kept || !possible)) {
             workload.recorder().broken("wrong-offset", Scope.of(partition),
                     partition + ": " + what + " was returned as offset " + found

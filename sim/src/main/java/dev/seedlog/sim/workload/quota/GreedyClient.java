@@ -9,6 +9,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
@@ -210,6 +211,7 @@ final class GreedyClient implements ChannelListener {
     private void checkRate() {
         long elapsedNanos = env.clock().nanoTime() - throttledNanos;
         long toleratedBytes = reconnects ? TOLERATED_REQUESTS * requestBytes(bytesPerSecond) : 0;
+        recorder.reachedIf(RunSituation.QUOTA_PRESSED, usedSinceBytes > toleratedBytes);
         if (usedSinceBytes - toleratedBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
             recorder.broken("quota-exceeded", Scope.of(Subject.QUOTAS),
                     clientId + " was throttled, and has used " + usedSinceBytes

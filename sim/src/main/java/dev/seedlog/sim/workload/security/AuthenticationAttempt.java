@@ -11,6 +11,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
@@ -108,6 +109,7 @@ final class AuthenticationAttempt {
         }
         recorder.counts().authenticated(accepted);
         boolean isRight = password != PasswordCalls.NONE && password == requireNonNull(before);
+        recorder.reachedIf(RunSituation.OTHER_PASSWORD_TRIED, !isRight && password != PasswordCalls.NONE);
         if (accepted != isRight) {
             recorder.broken(accepted ? "wrong-password" : "authentication-rejected", Scope.of(Subject.CREDENTIALS),
                     "a broker with password " + before

@@ -19,6 +19,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.client.ActingShard;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.plugin.SimulatedPlugins;
 import dev.seedlog.wire.ErrorCode;
@@ -121,6 +122,8 @@ public final class PluginProgram implements NodeProgram {
         }
 
         private void check(String principal, boolean isValid, ErrorCode error) {
+            recorder().reachedIf(RunSituation.VALID_TICKET_TRIED, isValid);
+            recorder().reachedIf(RunSituation.INVALID_TICKET_TRIED, !isValid);
             if (isValid != (error == ErrorCode.NONE)) {
                 recorder().broken(isValid ? "authentication-rejected" : "plugin-bypassed",
                         Scope.of(Subject.CREDENTIALS),
@@ -141,6 +144,7 @@ public final class PluginProgram implements NodeProgram {
 
                 @Override
                 public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
+                    recorder().reachedIf(RunSituation.POLICY_APPLIED, error == ErrorCode.POLICY_VIOLATION);
                     if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                         onDone(null);
                     }

@@ -2,6 +2,7 @@ package dev.seedlog.sim.workload.streams;
 
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ final class TaskOwnership {
 
     void acquired(StreamThread thread, Task task, int epoch) {
         Holding added = new Holding(thread, task, epoch);
+        recorder.reachedIf(RunSituation.TASKS_SHARED,
+                !recorder.isBeyondBudget() && holdings.stream().anyMatch(other -> other.thread != thread));
         // A holding of a later epoch shows that this response is outdated.
         holdings.stream().filter(other -> other.thread != thread && other.epoch <= epoch
                 && task.excludes(other.task, thread.processId().equals(other.thread.processId())))

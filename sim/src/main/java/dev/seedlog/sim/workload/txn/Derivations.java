@@ -4,6 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
@@ -31,6 +32,8 @@ public final class Derivations {
             content(auditor, pipeline.input()).forEach((value, count) -> outputs.put(value, 0));
             content(auditor, pipeline.output()).forEach((value, count) -> outputs
                     .merge(sources.getOrDefault(value, RecordBytes.CORRUPT), count, Integer::sum));
+            workload.recorder().reachedIf(RunSituation.INPUT_TRANSFORMED_AGAIN,
+                    sources.values().stream().distinct().count() < sources.size());
             outputs.forEach((source, count) -> {
                 if (count != 1) {
                     workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice",
