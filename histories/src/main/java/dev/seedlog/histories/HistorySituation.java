@@ -21,7 +21,6 @@ public enum HistorySituation implements Situation {
     END_LISTED("the end offset of a non-empty, unreplicated partition was listed", "nonmonotonic-latest"),
     POLL_DURING_TRANSACTION("a read_committed consumer polled a partition with a transaction in progress",
             "uncommitted-read"),
-    TRANSACTION_READ_FROM_OTHER("a transaction read another transaction's records", "G1c", "G1c-realtime"),
     INDETERMINATE_TRANSACTION_READ("a multi-partition transaction with an unknown outcome was read", "torn"),
     CONSUMPTION_CONTINUED("a transaction consumed a partition after another transaction of its group",
             "consumed-twice"),

@@ -179,7 +179,6 @@ public final class TransactionChecker implements OpSink {
             indeterminate.add(txn);
         }
         if (!txn.readFrom().isEmpty()) {
-            violations.reached(HistorySituation.TRANSACTION_READ_FROM_OTHER);
             readers.add(txn);
         }
         if (op.extras().get(Extras.GROUP) instanceof String group) {
