@@ -172,8 +172,17 @@ enum CheckBug {
     PRODUCERS_UNLIMITED("state-limit-exceeded", VerdictOfSeed.NONE,
             Bug.in("replica.leader.ProducerBudget", "rejectionOfNewProducer/1", PlantedBugs.Nothing.class)),
     /** A fetch session accepts any epoch. */
-    ANY_SESSION_EPOCH("wrong-session-epoch", VerdictOfSeed.NONE,
+    ANY_SESSION_EPOCH("not-fenced", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSessions", "check/3", PlantedRequestBugs.AnySessionEpoch.class)),
+    /** The transaction coordinator accepts any producer epoch. */
+    ANY_PRODUCER_EPOCH("not-fenced", VerdictOfSeed.NONE,
+            Bug.in("machine.ProducerIdAndEpoch", "require/1", PlantedBugs.Nothing.class)),
+    /** A partition accepts any sequence number. */
+    ANY_SEQUENCE_NUMBER("not-fenced", VerdictOfSeed.NONE,
+            Bug.in("log.producer.ProducerStateManager", "isInSequence/2", PlantedBugs.Always.class)),
+    /** Any member of a share group can acknowledge any record. */
+    ANY_MEMBER_ACKNOWLEDGES("not-fenced", VerdictOfSeed.NONE,
+            Bug.in("share.InFlightRecords", "requireHeld/4", PlantedBugs.Nothing.class)),
     /** No connection is closed when memory is short, so each has a limit and the node has none. */
     NEVER_EVICTED("memory-exceeded", VerdictOfSeed.NONE,
             Bug.in("request.memory.MemoryBudget", "evict/1", PlantedBugs.Nothing.class)),
@@ -315,6 +324,8 @@ enum CheckBug {
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);
+            case ANY_PRODUCER_EPOCH, ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES ->
+                    OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
             case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,

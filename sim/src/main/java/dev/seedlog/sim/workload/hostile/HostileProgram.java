@@ -50,6 +50,7 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new WrongSessionEpoch());
         actions.add(new ProducerFlood());
         actions.add(new OversizedState());
+        actions.add(new ZombieRequests());
         return actions;
     }
 

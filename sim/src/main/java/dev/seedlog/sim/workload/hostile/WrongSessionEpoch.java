@@ -20,7 +20,7 @@ final class WrongSessionEpoch implements HostileAction {
                 client.version(Api.FETCH, Fetches.FIRST_VERSION_WITH_SESSIONS));
         int wrongEpoch = client.oneOf(List.of(1, 3));
         fetching.fetch(0, 0, id -> fetching.fetch(id, 1, second -> fetching.fetch(id, wrongEpoch,
-                third -> client.broken("wrong-session-epoch", Scope.CLUSTER,
+                third -> client.broken("not-fenced", Scope.CLUSTER,
                         "fetch session " + id + " accepted epoch " + wrongEpoch + " after epoch 1"))));
     }
 
