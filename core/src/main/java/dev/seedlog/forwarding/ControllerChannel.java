@@ -30,8 +30,10 @@ import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.PeerVersions;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.EnvelopeResponse;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,13 @@ public final class ControllerChannel implements ControllerGateway {
     private static final long LONGEST_TIMEOUT_MS = 1_000_000_000L;
     private static final long FIRST_RETRY_NANOS = 10 * NANOS_PER_MS;
     private static final long LAST_RETRY_NANOS = 500 * NANOS_PER_MS;
+    private static final Set<Api> POLICY_APIS =
+            EnumSet.of(Api.CREATE_TOPICS, Api.ALTER_CONFIGS, Api.INCREMENTAL_ALTER_CONFIGS);
+    /**
+     * A retry would repeat all of the controller's policy plugin calls, so a client's request gets as much time as with
+     * Kafka's default {@code request.timeout.ms}.
+     */
+    private static final long POLICY_ATTEMPT_NANOS = 30_000 * NANOS_PER_MS;
 
     private final ShardEnv env;
     private final PeerConnector connector;
@@ -376,7 +385,7 @@ public final class ControllerChannel implements ControllerGateway {
         boolean send(PeerChannel channel) {
             try {
                 sentNanos = env.clock().nanoTime();
-                return channel.send(toPeerRequest(channel), attemptNanos, this);
+                return channel.send(toPeerRequest(channel), responseTimeoutNanos(), this);
             } catch (WireEncodingException e) {
                 if (requireCall().client() == null) {
                     LOG.error("Failed to encode the {} request (version {}) for the controller", requireCall().api(),
@@ -388,6 +397,11 @@ public final class ControllerChannel implements ControllerGateway {
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 return true;
             }
+        }
+
+        private long responseTimeoutNanos() {
+            boolean mayWaitForPolicy = requireCall().client() != null && POLICY_APIS.contains(requireCall().api());
+            return mayWaitForPolicy ? POLICY_ATTEMPT_NANOS : attemptNanos;
         }
 
         /** A client's request keeps its version, because the client reads the response. */

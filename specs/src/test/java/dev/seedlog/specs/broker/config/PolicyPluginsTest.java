@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.plugin.SimulatedPlugins;
@@ -89,6 +90,20 @@ class PolicyPluginsTest extends SingleNodeTest {
         gone.close();
         cluster.runFor(Duration.ofSeconds(5));
         assertNull(cluster.metadata().topics().topic("abandoned"));
+    }
+
+    @Test
+    void aForwardingBrokerWaitsForASlowPolicy() {
+        SimulatedCluster.Builder builder = ClusterDriver.simulated(1).controllers(1).brokers(1);
+        configure(builder);
+        try (SimulatedCluster separate = builder.start()) {
+            // Each of the three policy calls takes 4 s.
+            separate.world().network().disruptDns(separate.node(1).machine(), Nanos.ofSeconds(2), false,
+                    Nanos.ofSeconds(60));
+            WireClient admin = separate.node(2).connect();
+            sendCreate(admin, false, "first", "second", "third");
+            created(admin).forEach(topic -> assertEquals(0, topic.errorCode()));
+        }
     }
 
     private void withSlowPolicy(int lookupSeconds, Runnable send) {
