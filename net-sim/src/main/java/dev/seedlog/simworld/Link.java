@@ -29,6 +29,8 @@ final class Link {
     private final RandomSource random;
     private final boolean loopback;
     private final List<Held> held = new ArrayList<>();
+    /** The senders whose data is held even while the link is not blocked. */
+    private final Set<Endpoint> stalled = new LinkedHashSet<>();
     private long minLatencyNanos;
     private long maxLatencyNanos;
     private boolean slow;
@@ -90,9 +92,20 @@ final class Link {
         }
     }
 
+    /** Holds the data of some connections until {@link #resume}. */
+    void stall(List<Endpoint> senders) {
+        stalled.addAll(senders);
+    }
+
+    void resume() {
+        stalled.clear();
+        carryHeld();
+    }
+
     /** Ends all faults. */
     void heal() {
         heals++;
+        stalled.clear();
         timedBlocks = 0;
         degrade(1, 1);
         unblock();
@@ -141,7 +154,7 @@ final class Link {
 
     /** Schedules an arrival, after everything that the same end of the connection has sent before. */
     void carry(Endpoint sender, long bytes, Runnable arrival) {
-        if (hitsBlock()) {
+        if (hitsBlock() || stalled.contains(sender)) {
             held.add(new Held(sender, bytes, arrival, context.nowNanos()));
             return;
         }

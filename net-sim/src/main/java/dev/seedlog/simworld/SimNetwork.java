@@ -176,6 +176,22 @@ public final class SimNetwork {
         tcp.between(one.machine(), other.machine()).forEach(Endpoint::silence);
     }
 
+    /**
+     * Holds what one node sends to another on their current connections, until {@link #resume}. New connections work,
+     * as when one of several routes fails, so a retry can overtake the original request.
+     */
+    public void stall(SimNode from, SimNode to) {
+        note(from, to, 10);
+        report(List.of(from), Effect.STALLED_TO, List.of(to), 0);
+        link(from, to).stall(tcp.between(from.machine(), to.machine()));
+    }
+
+    /** Delivers the data that {@link #stall} has held. */
+    public void resume(SimNode from, SimNode to) {
+        note(from, to, 11);
+        link(from, to).resume();
+    }
+
     /** Makes a host reject new connections, as a firewall does. */
     public void refuseConnects(SimNode node, boolean refuse) {
         note(node, node, refuse ? 4 : 5);

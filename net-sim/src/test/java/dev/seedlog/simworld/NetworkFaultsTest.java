@@ -51,6 +51,23 @@ class NetworkFaultsTest {
     }
 
     @Test
+    void aStalledConnectionHoldsMessagesUntilItIsResumedOrHealed() {
+        world.network().stall(client, server);
+        stage.send(client, connection, 1);
+        world.network().clog(client, server, Stages.SECOND);
+        world.runFor(20 * Stages.SECOND);
+        assertEquals(0, serverEnd.receivedBytes(), "the end of another fault does not end the stall");
+        world.network().resume(client, server);
+        world.network().stall(client, server);
+        stage.send(client, connection, 2);
+        world.runFor(Stages.SECOND);
+        assertEquals(1, serverEnd.receivedBytes());
+        world.network().heal();
+        world.runFor(Stages.SECOND);
+        assertEquals("[1, 2]", java.util.Arrays.toString(serverEnd.received()));
+    }
+
+    @Test
     void aPartitionIsTwoWayAndHeals() {
         world.network().partition(List.of(client), List.of(server));
         stage.send(client, connection, 1);

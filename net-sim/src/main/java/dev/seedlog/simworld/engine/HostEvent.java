@@ -58,7 +58,7 @@ public sealed interface HostEvent extends Event {
 
         /** How the fault affects the link. */
         public enum Effect {
-            BLOCKED_TO, CUT_WITH, SLOW_TO, RESET_WITH, SILENTLY_DEAD_WITH
+            BLOCKED_TO, CUT_WITH, SLOW_TO, RESET_WITH, SILENTLY_DEAD_WITH, STALLED_TO
         }
 
         @Override

@@ -55,6 +55,7 @@ public final class Nemesis {
     private final WrongStores wrongStores;
     private final ObjectCorruption objectCorruption;
     private final LeaderFaults leaders;
+    private final IsrExpansionFaults expansions;
     private final QuorumFaults quorum;
     private final WindowFaults windows;
     private final WindowDetector detector;
@@ -90,6 +91,7 @@ public final class Nemesis {
         this.objectCorruption = new ObjectCorruption(site, cluster, recorder);
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
         this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
+        this.expansions = new IsrExpansionFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);
         this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
         this.detector = new WindowDetector(targets, windows);
@@ -133,9 +135,10 @@ public final class Nemesis {
         }
     }
 
-    /** Passes an event of a node to the faults that wait for a window. */
+    /** Passes an event of a node to the faults that wait for a window or an ISR proposal. */
     public void onEvent(String node, Event event) {
         detector.onEvent(node, event);
+        expansions.onEvent(event);
     }
 
     private static RandomSource detailsOf(Scheduled fault) {
@@ -195,6 +198,7 @@ public final class Nemesis {
             case CORRUPT_OBJECT -> objectCorruption.corrupt(server(machine), nanos, random);
             case FAILOVER_CHAIN -> leaders.chain((Target.Leader) fault.target(), random);
             case ISOLATED_LEADER -> leaders.isolate((Target.Leader) fault.target(), random);
+            case LATE_ISR_EXPANSION -> expansions.inject((Target.Leader) fault.target(), random);
             case CONTROLLER_CHAIN -> quorum.chain(random);
             case BLACKOUT -> quorum.blackout(random);
             default -> throw new IllegalStateException("no injection is known for " + fault);
@@ -241,6 +245,7 @@ public final class Nemesis {
     public void heal() {
         isHealed = true;
         events.end();
+        expansions.end();
         careless.end();
         nodes.forEach(node -> node.processes().end());
         site.world().faults().setActive(false);

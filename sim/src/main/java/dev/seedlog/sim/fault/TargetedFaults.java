@@ -84,8 +84,15 @@ final class TargetedFaults {
 
     /** Partitions a node until the fault is ended. Only one node at a time can be partitioned like this. */
     Episodes.Episode cutOff(int id, ProcessRole role) {
-        SimNode node = server(id).node();
-        List<SimNode> others = others(id, role);
+        return cutOff(server(id).node(), others(id, role));
+    }
+
+    /** Partitions two nodes from each other until the fault is ended. */
+    Episodes.Episode cutBetween(int id, int otherId) {
+        return cutOff(server(id).node(), List.of(server(otherId).node()));
+    }
+
+    private Episodes.Episode cutOff(SimNode node, List<SimNode> others) {
         network().partition(List.of(node), others);
         return site.episodes().begin(FaultKind.PARTITION, () -> others.forEach(other -> {
             network().unblock(node, other);
@@ -109,6 +116,26 @@ final class TargetedFaults {
     void delay(int id, ProcessRole others, long nanos) {
         others(id, others).forEach(other -> network().clog(server(id).node(), other, nanos));
         site.episodes().begin(FaultKind.CLOG, nanos, () -> {});
+    }
+
+    /** Holds what a node sends to another node on their current connections, until the fault is ended. */
+    Episodes.Episode stall(int id, int otherId) {
+        SimNode node = server(id).node();
+        SimNode other = server(otherId).node();
+        network().stall(node, other);
+        return site.episodes().begin(FaultKind.CLOG, () -> network().resume(node, other));
+    }
+
+    /** Whether the fault budget allows a broker to lose acknowledged records now. */
+    boolean mayLoseRecords(int id) {
+        return machines.budget().allowsLostDisk(server(id));
+    }
+
+    /** Cuts the power of a host whose node is down, unless the budget forbids that. */
+    void cutPowerIfDown(int id) {
+        if (!server(id).node().running()) {
+            machines.cutPower(server(id), FaultKind.POWER_CUT);
+        }
     }
 
     /** Slows down the links between nodes with a role for a time. */

@@ -93,7 +93,9 @@ public enum FaultKind {
     /** A node's DNS lookups are slow, hang or fail for a while, and some of its connections are reset. */
     DNS_OUTAGE("dns-outage", Hits.Kind.DNS_OUTAGE, Scope.NODE, 20_000),
     /** A host gets a new address, which silences its connections. DNS returns the old address for a while. */
-    ADDRESS_CHANGE("address-change", Hits.Kind.HALF_OPEN, Scope.NODE, 20_000);
+    ADDRESS_CHANGE("address-change", Hits.Kind.HALF_OPEN, Scope.NODE, 20_000),
+    /** A request to add a follower to the ISR arrives after the follower has lost data or has been fenced. */
+    LATE_ISR_EXPANSION("late-isr-expansion", null, Scope.PARTITION_LEADER, 0);
 
     /** The set of targets from which the generator chooses for a fault kind. */
     enum Scope {
@@ -186,7 +188,8 @@ public enum FaultKind {
 
     /** Whether it is a compound fault of clusters. */
     public boolean isOfClusters() {
-        return this == FAILOVER_CHAIN || this == ISOLATED_LEADER || this == CONTROLLER_CHAIN || this == BLACKOUT;
+        return this == FAILOVER_CHAIN || this == ISOLATED_LEADER || this == CONTROLLER_CHAIN || this == BLACKOUT
+                || this == LATE_ISR_EXPANSION;
     }
 
     /** Whether it needs tiered storage. */

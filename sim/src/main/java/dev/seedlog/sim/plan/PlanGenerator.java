@@ -90,9 +90,19 @@ public final class PlanGenerator {
             plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
         plan = ShareWorkloadGenerator.applyTo(plan, root.fork("queues"));
+        mix = addLateIsrExpansions(root.fork("late ISR expansions"), plan.topology(), mix);
         List<Fault> faults =
                 new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
         return WindowGenerator.addTo(plan.withFaults(PossibleFaults.of(plan, faults)), root.fork("windows"));
+    }
+
+    /**
+     * The fault needs three replicas, so that records are committed while a follower is out of sync. Mixed clusters are
+     * excluded, because Kafka accepts a delayed copy of an ISR expansion that it has rejected.
+     */
+    private static FaultMix addLateIsrExpansions(RandomSource random, SimTopology topology, FaultMix mix) {
+        return topology.replicas() > 2 && !topology.isMixed() && random.nextInt(4) > 0
+                ? mix.with(FaultKind.LATE_ISR_EXPANSION, SECOND * (6 + random.nextInt(10))) : mix;
     }
 
     /** Adds the configurations that the fault budget does not depend on. */
@@ -283,7 +293,8 @@ public final class PlanGenerator {
         if (cuts) {
             means.put(FaultKind.POWER_CUT, mean);
         }
-        for (FaultKind each : Stream.of(FaultKind.values()).filter(any -> !any.isOfStore()).toList()) {
+        for (FaultKind each : Stream.of(FaultKind.values())
+                .filter(any -> !any.isOfStore() && any != FaultKind.LATE_ISR_EXPANSION).toList()) {
             // Always consume random numbers for each kind, so that adding a kind affects only the later kinds.
             long other = SECOND * between(6, 40);
             boolean wanted = chance(each.isOfClusters() ? 50 : 35);

@@ -24,6 +24,13 @@ public final class GeneratedFaults {
         return enough && plan.has(kind);
     }
 
+    /** Whether a follower may lose acknowledged records, within the fault budget, while it joins the ISR. */
+    public static boolean mayLoseRecordsDuringIsrExpansion(long seed) {
+        Plan plan = PlanGenerator.generate(seed);
+        return plan.has(FaultKind.LATE_ISR_EXPANSION) && !plan.settings().flushedAcks()
+                && !plan.settings().beyondBudget();
+    }
+
     /** Whether a fault of a seed waits for a window. */
     public static boolean aimsAt(Window window, long seed) {
         return PlanGenerator.generate(seed).faults().stream()

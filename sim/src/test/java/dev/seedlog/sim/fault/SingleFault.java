@@ -7,6 +7,7 @@ import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.FaultMix;
 import dev.seedlog.sim.plan.FaultTargets;
 import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.PlanDefaults;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.plan.RunSettings;
 import dev.seedlog.sim.plan.SimTopology;
@@ -86,6 +87,9 @@ public final class SingleFault {
      * partition.
      */
     private static SimTopology cluster(FaultKind kind) {
+        if (kind == FaultKind.LATE_ISR_EXPANSION) {
+            return PlanDefaults.topology(Topology.separate(1, 3), 3);
+        }
         int controllers = kind == FaultKind.CONTROLLER_CHAIN || kind == FaultKind.BLACKOUT ? 3 : 1;
         int brokers = controllers > 1 ? 2 : 3;
         String min = kind == FaultKind.ISOLATED_LEADER || losesRecords(kind) ? "2" : "1";

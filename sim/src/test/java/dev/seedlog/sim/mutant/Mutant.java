@@ -108,6 +108,9 @@ enum Mutant {
     /** The controller accepts an ISR change of an earlier leader epoch. */
     STALE_ISR_OBEYED(ClusterBug.STALE_ISR_OBEYED.bug(),
             Trait.losing(FaultKind.ISOLATED_LEADER, 1_000, "node-failed")),
+    /** A restarted broker joins the ISR based on fetches from before the restart (KAFKA-14139). */
+    FORMER_PROCESS_COUNTED(ClusterBug.FORMER_PROCESS_COUNTED.bug(),
+            new Trait(GeneratedFaults::mayLoseRecordsDuringIsrExpansion, 2_000, "replicas-differ", "lost-write")),
     /** The unflushed records of a voter count towards the high watermark of the metadata log. */
     UNFLUSHED_METADATA_COUNTED(ClusterBug.UNFLUSHED_METADATA_COUNTED.bug(),
             Trait.ofQuorum(FaultKind.BLACKOUT, 300)),

@@ -69,6 +69,8 @@ enum SingleFaultBug {
     TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */
     MIN_ISR_IGNORED(ClusterBug.MIN_ISR_IGNORED.bug()),
+    /** A restarted broker joins the ISR based on fetches from before the restart (KAFKA-14139). */
+    FORMER_PROCESS_COUNTED(ClusterBug.FORMER_PROCESS_COUNTED.bug()),
     /** A vote is sent before it is durable. */
     UNFLUSHED_VOTE_GIVEN(ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
     /** The unflushed records of a voter count towards the high watermark of the metadata log. */
