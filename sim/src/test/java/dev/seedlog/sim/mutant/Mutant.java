@@ -5,6 +5,7 @@ import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.plan.Window;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -84,6 +85,11 @@ enum Mutant {
     TASK_RELEASE_NOT_AWAITED(Bug.in("group.streams.StreamsGroup", "isUnreleased/3", PlantedClusterBugs.Never.class),
             new Trait(seed -> OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.STREAMS), 100,
                     "group-overlap")),
+    /** A share group delivers a record one more time than the delivery limit allows. */
+    ONE_DELIVERY_MORE(CheckBug.ONE_DELIVERY_MORE.bug(), Trait.ofDeliveryLimit()),
+    /** A record that is released at the delivery limit stays available until the next fetch archives it. */
+    AVAILABLE_AT_DELIVERY_LIMIT(Bug.in("share.InFlightRecords", "release/2", PlantedShareBugs.LimitRaised.class),
+            Trait.ofDeliveryLimit()),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug(),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
@@ -147,6 +153,12 @@ enum Mutant {
         private static Trait ofCompactedTransactions(String... symptoms) {
             return new Trait(seed -> PlanGenerator.generate(seed).workload().topics().stream()
                     .anyMatch(topic -> topic.compacted() && topic.transactional()), 300, symptoms);
+        }
+
+        /** The seeds with a share consumer that releases poison records. */
+        private static Trait ofDeliveryLimit() {
+            return new Trait(seed -> PlanGenerator.generate(seed).workload().clients(WorkerPlan.class).stream()
+                    .anyMatch(worker -> worker.failPercent() > 0), 100, "share-delivery-count");
         }
 
         /** Replicas differ, which their checks or consumers detect, or they never converge. */

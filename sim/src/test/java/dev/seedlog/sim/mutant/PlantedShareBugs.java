@@ -3,6 +3,7 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.share.DeliveryRules;
 import dev.seedlog.share.RecordState;
 import dev.seedlog.share.ShareState;
 import dev.seedlog.wire.ErrorCode;
@@ -86,6 +87,18 @@ final class PlantedShareBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.Return(readOnly = false) int number) {
             number++;
+        }
+    }
+
+    /** One method sees a delivery limit that is one too high. */
+    static final class LimitRaised {
+        private LimitRaised() {
+        }
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 1, readOnly = false) DeliveryRules rules) {
+            rules = new DeliveryRules(rules.deliveryLimit() + 1, rules.maxLocks(), rules.lockDurationMs(),
+                    rules.mayRenew(), rules.hasDeadLetters());
         }
     }
 

@@ -4,20 +4,24 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.share.ShareAnomaly;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicsImage;
 import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordReader;
+import dev.seedlog.share.RecordState;
 import dev.seedlog.share.SharePartitionKey;
 import dev.seedlog.share.ShareRecord;
 import dev.seedlog.share.ShareRecordCodec;
+import dev.seedlog.share.ShareState;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.RunSituation;
@@ -93,14 +97,30 @@ public final class ShareWatch implements ReplicaWatch.Observer {
     private void apply(Map<SharePartitionKey, Long> offsets, RecordReader record) {
         try {
             ShareRecord read = codec.read(requireNonNull(record.key()), record.value());
-            if (read instanceof ShareRecord.Snapshot) {
+            if (read instanceof ShareRecord.Snapshot snapshot) {
                 offsets.put(read.key(), record.offset());
+                checkDeliveryLimit(read.key(), snapshot.state());
+            } else if (read instanceof ShareRecord.Update update) {
+                checkDeliveryLimit(read.key(), update.change());
             } else if (read instanceof ShareRecord.Tombstone) {
                 offsets.remove(read.key());
             }
         } catch (WireFormatException | UnsupportedVersionException e) {
             // A test may write anything to an internal topic.
         }
+    }
+
+    /**
+     * A record that is released at the delivery limit must not be stored as available. Clients cannot observe that
+     * mistake, because a fetch checks the limit again.
+     */
+    private void checkDeliveryLimit(SharePartitionKey key, ShareState state) {
+        int limit = recorder.shares().configuredDeliveryLimit(key.groupId()).orElse(Integer.MAX_VALUE);
+        state.batches().stream()
+                .filter(batch -> batch.state() == RecordState.AVAILABLE && batch.deliveryCount() >= limit).findFirst()
+                .ifPresent(batch -> recorder.broken(ShareAnomaly.DELIVERY_COUNT, Scope.of(Subject.group(key.groupId())),
+                        "offset " + batch.firstOffset() + " of " + key + " is stored as available after "
+                                + batch.deliveryCount() + " deliveries, but the limit is " + limit));
     }
 
     /** The offset below which a partition of the share coordinators has no record that a state needs. */

@@ -10,6 +10,7 @@ import dev.seedlog.histories.ShareValue;
 import dev.seedlog.sim.workload.plan.QueuePlan;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -72,6 +73,12 @@ public final class ShareHistory {
                 Integer.parseInt(own.getOrDefault(QueuePlan.LOCK_DURATION_MS, String.valueOf(usual.lockMs()))),
                 Integer.parseInt(own.getOrDefault(QueuePlan.DELIVERY_LIMIT, String.valueOf(usual.deliveryLimit()))),
                 "read_committed".equals(own.get(QueuePlan.ISOLATION_LEVEL)), mayBeStale != null);
+    }
+
+    /** The delivery limit in a group's configuration; empty if the workload does not set it. */
+    public Optional<Integer> configuredDeliveryLimit(String groupId) {
+        return Optional.ofNullable(configs.getOrDefault(groupId, Map.of()).get(QueuePlan.DELIVERY_LIMIT))
+                .map(Integer::valueOf);
     }
 
     /** Whether a group has a dead-letter topic. */
