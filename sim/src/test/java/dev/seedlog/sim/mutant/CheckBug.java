@@ -232,8 +232,7 @@ enum CheckBug {
     LOCK_HALVED("share-overlap", VerdictOfSeed.NONE,
             Bug.in("share.DeliveryRules", "lockDeadlineNanos/1", PlantedShareBugs.HalfLock.class)),
     /** A record is delivered once more than its limit. */
-    ONE_DELIVERY_MORE("share-delivery-count", VerdictOfSeed.NONE,
-            Bug.in("share.DeliveryRules", "deliveryLimit/0", PlantedShareBugs.OneMore.class)),
+    ONE_DELIVERY_MORE("share-delivery-count", VerdictOfSeed.NONE, Mutant.ONE_DELIVERY_MORE.bug()),
     /** A record is archived one delivery before its limit. */
     ONE_DELIVERY_LESS("share-lost", VerdictOfSeed.NONE,
             Bug.in("share.DeliveryRules", "deliveryLimit/0", PlantedShareBugs.OneLess.class)),

@@ -86,7 +86,8 @@ enum Mutant {
             new Trait(seed -> OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.STREAMS), 100,
                     "group-overlap")),
     /** A share group delivers a record one more time than the delivery limit allows. */
-    ONE_DELIVERY_MORE(CheckBug.ONE_DELIVERY_MORE.bug(), Trait.ofDeliveryLimit()),
+    ONE_DELIVERY_MORE(Bug.in("share.DeliveryRules", "deliveryLimit/0", PlantedShareBugs.OneMore.class),
+            Trait.ofDeliveryLimit()),
     /** A record that is released at the delivery limit stays available until the next fetch archives it. */
     AVAILABLE_AT_DELIVERY_LIMIT(Bug.in("share.InFlightRecords", "release/2", PlantedShareBugs.LimitRaised.class),
             Trait.ofDeliveryLimit()),
