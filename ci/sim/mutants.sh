@@ -4,7 +4,7 @@
 #
 #   ci/sim/mutants.sh                    all trials
 #   ci/sim/mutants.sh READ_TWICE ...     those of these bugs
-#   ci/sim/mutants.sh scenarios ...      those of these parts: seeds, checks, faults, scenarios, shrinking
+#   ci/sim/mutants.sh scenarios ...      those of these parts: seeds, checks, faults, scenarios, shrinking, model
 #   ci/sim/mutants.sh --share 2/5 ...    only the second fifth of these trials
 #   ci/sim/mutants.sh --from 100000 ...  searches from this seed on, instead of seed 1
 #   ci/sim/mutants.sh --list ...         only lists these trials

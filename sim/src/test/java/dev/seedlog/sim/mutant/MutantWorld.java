@@ -57,7 +57,12 @@ final class MutantWorld extends ClassLoader {
 
     /** Loads a class, and all that it uses, with a bug. */
     static Class<?> load(Bug bug, Class<?> type) throws ClassNotFoundException {
-        return new MutantWorld(List.of(bug)).loadClass(type.getName());
+        return load(List.of(bug), type);
+    }
+
+    /** The same for a bug with parts in several classes. */
+    static Class<?> load(List<Bug> parts, Class<?> type) throws ClassNotFoundException {
+        return new MutantWorld(parts).loadClass(type.getName());
     }
 
     @SuppressWarnings("unchecked")

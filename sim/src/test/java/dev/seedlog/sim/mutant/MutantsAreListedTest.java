@@ -38,6 +38,8 @@ class MutantsAreListedTest {
     private static final Pattern REPORTED =
             Pattern.compile(
                     "(?:broken|aborted|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");
+    private static final Pattern COUNTEREXAMPLE =
+            Pattern.compile("^\\| `([A-Z_]+)` \\| .*\\(tla/plans/(\\w+)\\.edn\\) \\|$");
     private static final Pattern STORY = Pattern.compile("^\\| `([A-Z_]+)` \\| .* \\| `([a-z]+[A-Z][a-zA-Z]+)` \\|$");
 
     private static List<String> found(Pattern row) throws IOException {
@@ -77,6 +79,11 @@ class MutantsAreListedTest {
             planted.add(bug + " " + SweepBug.STORY);
         }
         assertEquals(planted, found(STORY));
+    }
+
+    @Test
+    void eachModelBugIsListedWithItsPlan() throws IOException {
+        assertEquals(Stream.of(ModelBug.values()).map(bug -> bug + " " + bug.rule()).toList(), found(COUNTEREXAMPLE));
     }
 
     @Test

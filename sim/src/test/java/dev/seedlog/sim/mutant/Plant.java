@@ -34,7 +34,8 @@ public final class Plant {
         return Stream.of(named(Mutant.values(), Mutant::bug), named(CheckBug.values(), CheckBug::bug),
                 named(SharedCheckBug.values(), SharedCheckBug::bug),
                 named(SingleFaultBug.values(), SingleFaultBug::bug), named(ClusterBug.values(), ClusterBug::bug),
-                named(ScenarioBug.values(), ScenarioBug::bug), named(TransactionBug.values(), TransactionBug::bug))
+                named(ScenarioBug.values(), ScenarioBug::bug), named(TransactionBug.values(), TransactionBug::bug),
+                named(ModelBug.values(), ModelBug::bug))
                 .flatMap(Function.identity());
     }
 

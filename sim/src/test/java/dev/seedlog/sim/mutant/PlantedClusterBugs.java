@@ -1,17 +1,21 @@
 package dev.seedlog.sim.mutant;
 
+import dev.seedlog.controller.partition.PartitionChangeBuilder;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.CommitQueue;
+import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.replica.fetch.FetchReader;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterPartitionRequest;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import net.bytebuddy.asm.Advice;
 
@@ -211,6 +215,51 @@ final class PlantedClusterBugs {
                 any.add(member.toBuilder().brokerEpoch(-1).build());
             }
             members = any;
+        }
+    }
+
+    /** A builder ignores one of its settings. */
+    static final class SettingIgnored {
+        private SettingIgnored() {
+        }
+
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter() {
+            return true;
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.This PartitionChangeBuilder builder,
+                @Advice.Return(readOnly = false) PartitionChangeBuilder result) {
+            result = builder;
+        }
+    }
+
+    /** A replica's state does not depend on a data loss that is not in the metadata yet. */
+    static final class UnrecordedLossIgnored {
+        private UnrecordedLossIgnored() {
+        }
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) Set<Enum<?>> facts) {
+            Set<Enum<?>> others = new LinkedHashSet<>();
+            for (Enum<?> fact : facts) {
+                if (!fact.name().equals("LOSS_UNRECORDED")) {
+                    others.add(fact);
+                }
+            }
+            facts = others;
+        }
+    }
+
+    /** A metadata record changes nothing. */
+    static final class NoOpRecord {
+        private NoOpRecord() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) MetadataRecord record) {
+            record = MetadataRecord.noOp();
         }
     }
 

@@ -12,7 +12,7 @@ public final class Trials {
 
     static List<Trial> all() {
         return Stream.of(SeedTrials.withAllFaults(), SeedTrials.ofChecks(), SeedTrials.ofFaults(),
-                ScenarioTrials.all(), ShrinkTrials.all()).flatMap(Function.identity()).toList();
+                ScenarioTrials.all(), ShrinkTrials.all(), ModelTrials.all()).flatMap(Function.identity()).toList();
     }
 
     /** Prints the names of all trials, or runs the one that the arguments name and prints its result last. */
