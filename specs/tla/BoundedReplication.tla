@@ -76,7 +76,8 @@ LeaderStep(b) ==
        /\ \/ \E version \in DOMAIN metadata : Learn(b, version)
           \/ \E offset \in DOMAIN broker[b].log : AdvanceHighWatermark(b, offset)
           \/ \E isr \in Proposals(b) : Propose(b, isr)
-          \/ Withdraw(b)
+          \* Withdrawing a rejected proposal is like learning the identical version.
+          \/ (Own(b).proposal = View(b).isr \/ ~Enforced("RejectionBumpsVersion")) /\ Withdraw(b)
        /\ UNCHANGED used
 
 \* A fetch at offset 0 only matters for joining the current ISR.

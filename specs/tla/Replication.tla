@@ -258,11 +258,14 @@ Propose(b, isr) ==
         /\ requests' = IF Own(b).version = Len(metadata) THEN requests \cup {request} ELSE requests
         /\ UNCHANGED <<settings, metadata, broker, acknowledged>>
 
-\* The controller responds without a new version, and the leader forgets its proposal. A delayed copy of the request may
-\* still arrive, so the controller only does this for an unchanged ISR. It rejects a new member with a new version.
+\* The controller rejects a new ISR member by writing an identical version, which invalidates delayed copies of the
+\* request. The error response does not contain that version.
+IsRejected(b) == Own(b).version < Len(metadata) /\ metadata[Own(b).version + 1] = View(b)
+
+\* The leader forgets a proposal that changed nothing or was rejected, without learning a new version.
 Withdraw(b) ==
     /\ broker[b].isLeading /\ Own(b).proposal # {}
-    /\ Enforced("RejectionBumpsVersion") => Own(b).proposal = View(b).isr
+    /\ Enforced("RejectionBumpsVersion") => Own(b).proposal = View(b).isr \/ IsRejected(b)
     /\ UpdateOwn(b, [Own(b) EXCEPT !.proposal = {}])
     /\ UNCHANGED <<settings, metadata, requests, broker, acknowledged>>
 
