@@ -199,7 +199,8 @@ public final class CorruptRanges {
 
     void add(Segment segment, CorruptRange range) {
         context.probes().report(LOGGER,
-                new RepairEvent.FoundCorruption(partition, range.toString(), segment.file().path()));
+                new RepairEvent.FoundCorruption(partition, range.startOffset(), range.endOffset(), range.details(),
+                        segment.file().path()));
         context.probes().hit("log.corruption.found");
         segment.corruption().add(range);
         lastSuspected = null;

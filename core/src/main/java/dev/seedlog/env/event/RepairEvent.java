@@ -7,13 +7,13 @@ import org.slf4j.Logger;
 /** An event reporting that a replica has detected log corruption or is repairing it. */
 public sealed interface RepairEvent extends PartitionEvent {
 
-    /** A segment contains corrupt batches. */
-    record FoundCorruption(TopicPartition partition, String range, String path) implements RepairEvent {
+    /** A segment contains corrupt batches. The end offset is exclusive. */
+    record FoundCorruption(TopicPartition partition, long startOffset, long endOffset, String problem, String path)
+            implements RepairEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: failed to read {} in {}; the records will be fetched again if another replica has"
-                    + " them",
-                    partition, range, path);
+            to.error("Partition {}: failed to read offsets from {} to before {} ({}) in {}; the records will be"
+                    + " fetched again if another replica has them", partition, startOffset, endOffset, problem, path);
         }
     }
 

@@ -27,9 +27,13 @@ public record CorruptRange(long startOffset, long endOffset, int startPosition, 
         return Math.max(from, startOffset) < Math.min(to, endOffset);
     }
 
+    /** The problem, with the size and position of any corrupt bytes. */
+    public String details() {
+        return isHole() ? problem : sizeBytes() + " bytes at position " + startPosition + ": " + problem;
+    }
+
     @Override
     public String toString() {
-        String bytes = isHole() ? "" : sizeBytes() + " bytes at position " + startPosition + ": ";
-        return "offsets from " + startOffset + " to before " + endOffset + " (" + bytes + problem + ")";
+        return "offsets from " + startOffset + " to before " + endOffset + " (" + details() + ")";
     }
 }

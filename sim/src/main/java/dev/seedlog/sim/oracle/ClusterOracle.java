@@ -122,6 +122,8 @@ public final class ClusterOracle {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
+        } else if (event instanceof RepairEvent.FoundCorruption corruption) {
+            cluster.named(node).ifPresent(server -> replicas.onCorruption(server, corruption));
         } else if (event instanceof NodeEvent.ReclaimsLog reclaimed) {
             cluster.named(node).ifPresent(server -> replicas.onReclaiming(server, reclaimed));
         } else if (event instanceof ReplicaEvent.Moved moved) {

@@ -7,6 +7,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.NodeEvent;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.InternalTopics;
@@ -60,6 +61,7 @@ public final class ReplicaWatch implements LogObserver {
     private final TierWatch tiers;
     private final ShareWatch shares;
     private final Set<Leader> leaders = new HashSet<>();
+    private final Map<CorruptionStart, Long> corruptionEndOffsets = new HashMap<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
     private HighWatermarkObserver highWatermarks = (server, partition, offset) -> {};
@@ -80,6 +82,9 @@ public final class ReplicaWatch implements LogObserver {
     }
 
     private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
+    }
+
+    private record CorruptionStart(SimNode node, int incarnation, TopicPartition partition, long offset) {
     }
 
     private record Replica(SimNode node, int incarnation, Uuid topicId, String directory) {
@@ -235,6 +240,28 @@ public final class ReplicaWatch implements LogObserver {
                         server.node() + " deletes " + event.path() + ", but the leader is missing offset " + offset);
             }
         });
+    }
+
+    /** Records a corrupt range that a broker has detected. */
+    public void onCorruption(ServerNode server, RepairEvent.FoundCorruption event) {
+        corruptionEndOffsets.put(
+                new CorruptionStart(server.node(), server.node().incarnation(), event.partition(), event.startOffset()),
+                event.endOffset());
+    }
+
+    /**
+     * A broker treats a last segment that was cut within a batch like other corruption: it keeps its log end offset and
+     * repairs the range later. {@link ReplicaLog} cannot restore those bytes, so only the final check requires them.
+     */
+    private Differences exceptCorruptTail(Replica replica, TopicPartition partition, long readableEndOffset,
+            Differences wrong) {
+        long endOffset = corruptionEndOffsets.getOrDefault(
+                new CorruptionStart(replica.node, replica.incarnation, partition, readableEndOffset), 0L);
+        return (offset, what) -> {
+            if (offset < readableEndOffset || offset >= endOffset) {
+                wrong.add(offset, what);
+            }
+        };
     }
 
     /** Compares a copy with the log that it has just replaced. */
@@ -407,8 +434,8 @@ public final class ReplicaWatch implements LogObserver {
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
 
-            log.checkComplete(content, ruleOf(replica.topicId, partition),
-                    differences(partition, subject + role + ","));
+            log.checkComplete(content, ruleOf(replica.topicId, partition), exceptCorruptTail(replica, partition,
+                    content.endOffset(), differences(partition, subject + role + ",")));
         }
         log.commit(content, change.highWatermark, recorder.isBeyondBudget(),
                 differences(partition, subject + "shows records of " + partition + " as committed,"));
