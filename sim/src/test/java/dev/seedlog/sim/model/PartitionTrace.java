@@ -269,6 +269,10 @@ final class PartitionTrace {
             add(step(Action.CONFIRM, member, 0));
         } else if (event instanceof LogEvent.Removal removal && !(event instanceof LogEvent.Compacted)) {
             logStartOffset = Math.max(logStartOffset, removal.lastOffset() + 1);
+        } else if (member.endOffset > 0 && (event instanceof LogEvent.SkippedAhead
+                || event instanceof LogEvent.Truncated truncated && truncated.toOffset() == truncated.fromOffset())) {
+            // The follower has discarded its whole log, so the trace cannot show whether that log had diverged.
+            end("a follower that restarts its log at the leader's local start offset");
         } else if (event instanceof RepairEvent.FoundCorruption || event instanceof RecoveryEvent.FoundStartMissing) {
             end("a corrupt log");
         } else if (event instanceof LogEvent.QuarantinedLog && current.replicas().containsInt(broker)) {
