@@ -16,11 +16,14 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -45,7 +48,7 @@ public final class FormatCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
-    @Option(names = {"-t", "--cluster-id"}, paramLabel = "ID", required = true,
+    @Option(names = {"-t", "--cluster-id"}, paramLabel = "ID", required = true, preprocessor = UuidWithDash.class,
             description = "The cluster id, the same for all nodes.")
     @LateInit
     private String clusterId;
@@ -123,5 +126,19 @@ public final class FormatCommand implements Callable<Integer> {
     private List<MetadataRecord> credentials() {
         SystemRandom random = new SystemRandom();
         return credentials.stream().map(text -> ScramCredentialText.parse(text, random)).toList();
+    }
+
+    /** Older Kafka versions generated cluster ids that start with a dash (KAFKA-13741), and can look like an option. */
+    static final class UuidWithDash implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> arguments, CommandSpec command, ArgSpec option,
+                Map<String, Object> info) {
+            if (arguments.isEmpty() || !arguments.peek().matches("-[\\w-]{21}")
+                    || command.optionsMap().containsKey(arguments.peek())) {
+                return false;
+            }
+            option.setValue(arguments.pop());
+            return true;
+        }
     }
 }

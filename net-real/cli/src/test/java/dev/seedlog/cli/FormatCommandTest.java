@@ -62,6 +62,16 @@ class FormatCommandTest {
         assertEquals("formatted " + data + " for node 2 of cluster mine\n", out.toString());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--cluster-id=", "--cluster-id ", "-t "})
+    void aClusterIdMayLookLikeAnOption(String option) throws IOException {
+        String id = "-gEHkBFHSCOKRN4OUjRlcA";
+        Path data = folder.resolve("data");
+        assertEquals(ExitStatus.OK, format(Stream.concat(Stream.of((option + id).split(" ")),
+                Stream.of("--dir", data.toString())).toArray(String[]::new)), err.toString());
+        assertTrue(Files.readString(data.resolve("meta.properties")).contains("cluster.id=" + id));
+    }
+
     @Test
     void aFailedOfflineCommandIsAuditedWithItsReason() throws IOException {
         for (String cluster : List.of("first", "second")) {
