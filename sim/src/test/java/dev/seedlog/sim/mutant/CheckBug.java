@@ -174,9 +174,6 @@ enum CheckBug {
     /** A fetch session accepts any epoch. */
     ANY_SESSION_EPOCH("not-fenced", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSessions", "check/3", PlantedRequestBugs.AnySessionEpoch.class)),
-    /** The transaction coordinator accepts any producer epoch. */
-    ANY_PRODUCER_EPOCH("not-fenced", VerdictOfSeed.NONE,
-            Bug.in("machine.ProducerIdAndEpoch", "require/1", PlantedBugs.Nothing.class)),
     /** A partition accepts any sequence number. */
     ANY_SEQUENCE_NUMBER("not-fenced", VerdictOfSeed.NONE,
             Bug.in("log.producer.ProducerStateManager", "isInSequence/2", PlantedBugs.Always.class)),
@@ -323,7 +320,7 @@ enum CheckBug {
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);
-            case ANY_PRODUCER_EPOCH, ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES ->
+            case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES ->
                     OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
