@@ -199,6 +199,7 @@ final class PartitionTrace {
         boolean isCandidate = current.isInSyncOrEligible(broker);
         boolean causedChange = openChange != null && (isCandidate
                 ? beforeOpenChange.leader() == broker && current.leader() != broker && current.isr().containsInt(broker)
+                        && member.epoch < current.leaderEpoch()
                 : beforeOpenChange.isInSyncOrEligible(broker)
                         && beforeOpenChange.replicas().equals(current.replicas())
                         && (!beforeOpenChange.hasLeader() || beforeOpenChange.leader() == broker
