@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Measures how many automatically generated mutants the simulator's seeds detect; see specs/MUTANTS.md. A run takes
-# about half an hour. If it is interrupted, running it again at the same commit continues with the remaining mutants.
+# Measures how many automatically generated mutants the simulator's seeds detect; see specs/MUTANTS.md.
+# If a run is interrupted, running it again at the same commit continues with the remaining mutants.
 #
 #   ci/sim/mutation-score.sh [SAMPLE]     SAMPLE is the number that selects the random sample; the default is 1
 set -euo pipefail
