@@ -1,5 +1,7 @@
 package dev.seedlog.sim.mutant;
 
+import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.run.SeedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,14 +160,15 @@ public final class SampledMutants {
         List<List<String>> seeds = Stream.<List<String>>generate(ArrayList::new).limit(SAMPLE_SIZE).toList();
         for (long seed = 1; seed <= CANDIDATE_SEEDS; seed++) {
             Arrays.fill(REACHED, false);
-            String failure = new VerdictOfSeed().apply(VerdictOfSeed.ALL, seed);
+            SeedResult result = SeedRun.run(seed);
+            String failure = VerdictOfSeed.failureOf(result);
             if (!failure.isEmpty()) {
                 System.out.println("seed " + seed + " fails without a mutant: " + failure);
                 continue;
             }
             for (int i = 0; i < SAMPLE_SIZE; i++) {
                 if (REACHED[i] && seeds.get(i).size() < SEEDS_PER_MUTANT) {
-                    seeds.get(i).add(String.valueOf(seed));
+                    seeds.get(i).add(seed + " " + result.trace());
                 }
             }
         }
@@ -174,15 +177,19 @@ public final class SampledMutants {
         }
     }
 
+    /** A survivor that changes no trace needs another workload or fault. Any other survivor may need another check. */
     private static String test(Path mutant) throws IOException, InterruptedException {
         List<String> seeds = Files.readAllLines(mutant.resolve("seeds"));
-        for (String seed : seeds) {
-            FutureTask<String> run =
-                    new FutureTask<>(() -> new VerdictOfSeed().apply(VerdictOfSeed.ALL, Long.valueOf(seed)));
+        int changedTraces = 0;
+        for (String line : seeds) {
+            long seed = Long.parseLong(line.split(" ")[0]);
+            FutureTask<SeedResult> run = new FutureTask<>(() -> SeedRun.run(seed));
             new Thread(run).start();
             String failure;
             try {
-                failure = run.get(SEED_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+                SeedResult result = run.get(SEED_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+                failure = VerdictOfSeed.failureOf(result);
+                changedTraces += line.endsWith(" " + result.trace()) ? 0 : 1;
             } catch (ExecutionException | TimeoutException e) {
                 failure = e.toString();
             }
@@ -190,7 +197,8 @@ public final class SampledMutants {
                 return "detected: seed " + seed + ", " + failure;
             }
         }
-        return seeds.isEmpty() ? "not reached" : "survived: " + seeds.size() + " seeds";
+        return seeds.isEmpty() ? "not reached"
+                : "survived: changed " + changedTraces + " of " + seeds.size() + " traces";
     }
 
     private static Path directoryOf(Path directory, int mutant) {

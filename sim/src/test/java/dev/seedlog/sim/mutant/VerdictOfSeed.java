@@ -22,7 +22,11 @@ public final class VerdictOfSeed implements BiFunction<String, Long, String> {
 
     @Override
     public String apply(String faults, Long seed) {
-        SeedResult result = run(faults, seed);
+        return failureOf(run(faults, seed));
+    }
+
+    /** The verdict and the kinds of violations; empty if the seed passed. */
+    static String failureOf(SeedResult result) {
         return result.verdict() == Verdict.OK ? "" : result.verdict() + ": " + result.violations().stream()
                 .map(Violation::kind).distinct().sorted().collect(Collectors.joining(", "));
     }
