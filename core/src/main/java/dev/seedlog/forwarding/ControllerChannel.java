@@ -4,21 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
-import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.security.AclsImage;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireEncodingException;
-import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
@@ -29,11 +25,7 @@ import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.PeerVersions;
 import dev.seedlog.wire.frame.ResponseHandler;
-import dev.seedlog.wire.message.EnvelopeResponse;
-import java.util.EnumSet;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +55,6 @@ public final class ControllerChannel implements ControllerGateway {
     private static final long LONGEST_TIMEOUT_MS = 1_000_000_000L;
     private static final long FIRST_RETRY_NANOS = 10 * NANOS_PER_MS;
     private static final long LAST_RETRY_NANOS = 500 * NANOS_PER_MS;
-    private static final Set<Api> POLICY_APIS =
-            EnumSet.of(Api.CREATE_TOPICS, Api.ALTER_CONFIGS, Api.INCREMENTAL_ALTER_CONFIGS);
     /**
      * A retry would repeat all of the controller's policy plugin calls, so a client's request gets as much time as with
      * Kafka's default {@code request.timeout.ms}.
@@ -79,7 +69,7 @@ public final class ControllerChannel implements ControllerGateway {
     private final ChannelMetrics metrics;
     private final Timer timer;
     private final TreeMap<Long, Pending<?, ?>> waiting = new TreeMap<>();
-    private final TreeMap<Long, Pending<?, ?>> asked = new TreeMap<>();
+    private final TreeMap<Long, Pending<?, ?>> inFlight = new TreeMap<>();
     private long lastNumber;
     private long retryNanos = FIRST_RETRY_NANOS;
     private long retryAtNanos = Long.MIN_VALUE;
@@ -133,7 +123,8 @@ public final class ControllerChannel implements ControllerGateway {
             long deadline = env.clock().nanoTime()
                     + Math.min(Math.max(0, timeoutMs), LONGEST_TIMEOUT_MS) * NANOS_PER_MS;
             long number = ++lastNumber;
-            waiting.put(number, new Pending<>(number, call, version, request, deadline, reply));
+            ControllerRequest<Q, A> content = new ControllerRequest<>(call, version, request, location.image());
+            waiting.put(number, new Pending<>(number, content, deadline, reply));
             if (call.client() != null) {
                 call.client().whenAbandoned(() -> drop(number));
             }
@@ -144,7 +135,7 @@ public final class ControllerChannel implements ControllerGateway {
 
     /** Fails the request of a client that has disconnected, because no account is charged for it any more. */
     private void drop(long number) {
-        Pending<?, ?> request = waiting.containsKey(number) ? waiting.remove(number) : asked.get(number);
+        Pending<?, ?> request = waiting.containsKey(number) ? waiting.remove(number) : inFlight.get(number);
         if (request != null) {
             request.reject(Rejection.of(ErrorCode.REQUEST_TIMED_OUT));
             // The caller may be in the middle of a response.
@@ -154,7 +145,7 @@ public final class ControllerChannel implements ControllerGateway {
 
     /** The number of pending requests. */
     int outstanding() {
-        return waiting.size() + asked.size();
+        return waiting.size() + inFlight.size();
     }
 
     /** Retries pending requests immediately, because the active controller has changed. */
@@ -187,7 +178,7 @@ public final class ControllerChannel implements ControllerGateway {
             if (connection != null && hasMoved()) {
                 disconnect();
             }
-            while (!closed && !waiting.isEmpty() && env.clock().nanoTime() >= retryAtNanos && askNext()) {
+            while (!closed && !waiting.isEmpty() && env.clock().nanoTime() >= retryAtNanos && sendNext()) {
                 LOG.trace("{} requests are waiting for the controller", waiting.size());
             }
         } finally {
@@ -207,7 +198,7 @@ public final class ControllerChannel implements ControllerGateway {
      *
      * @return false if it has to wait
      */
-    private boolean askNext() {
+    private boolean sendNext() {
         Optional<ControllerGateway> local = location.localController();
         if (local.isPresent()) {
             onVersions.accept(PeerVersions.CURRENT);
@@ -219,13 +210,13 @@ public final class ControllerChannel implements ControllerGateway {
             backOff();
             return false;
         }
-        if (asked.size() >= MAX_IN_FLIGHT) {
+        if (inFlight.size() >= MAX_IN_FLIGHT) {
             return false;
         }
         if (connection == null) {
             connectedTo = to;
             wasEstablished = false;
-            PeerChannel made = connector.connect("The active controller", to, new Ends());
+            PeerChannel made = connector.connect("The active controller", to, new ConnectionListener());
             if (made.closed()) {
                 backOff();
                 return false;
@@ -235,9 +226,9 @@ public final class ControllerChannel implements ControllerGateway {
         Pending<?, ?> next = waiting.firstEntry().getValue();
         // Mark the request as in flight first, so that it is requeued if the connection fails immediately.
         waiting.remove(next.number);
-        asked.put(next.number, next);
+        inFlight.put(next.number, next);
         if (!next.send(connection)) {
-            next.askAgain();
+            next.requeue();
             return false;
         }
         return true;
@@ -248,7 +239,7 @@ public final class ControllerChannel implements ControllerGateway {
         if (now >= earliestDeadlineNanos) {
             earliestDeadlineNanos = Long.MAX_VALUE;
             expire(waiting, now);
-            expire(asked, now);
+            expire(inFlight, now);
         }
     }
 
@@ -278,12 +269,12 @@ public final class ControllerChannel implements ControllerGateway {
     }
 
     private void arm() {
-        if (closed || waiting.isEmpty() && asked.isEmpty()) {
+        if (closed || waiting.isEmpty() && inFlight.isEmpty()) {
             timer.stop();
             return;
         }
         long next = earliestDeadlineNanos;
-        if (!waiting.isEmpty() && asked.size() < MAX_IN_FLIGHT) {
+        if (!waiting.isEmpty() && inFlight.size() < MAX_IN_FLIGHT) {
             next = Math.min(next, retryAtNanos);
         }
         timer.startIn(Math.max(0, next - env.clock().nanoTime()));
@@ -298,7 +289,7 @@ public final class ControllerChannel implements ControllerGateway {
     }
 
     /** Handles connect and close events for the current connection. */
-    private final class Ends implements ChannelListener {
+    private final class ConnectionListener implements ChannelListener {
         private boolean connected;
 
         @Override
@@ -333,26 +324,18 @@ public final class ControllerChannel implements ControllerGateway {
     /** Tracks a request until its response arrives or its deadline passes. */
     private final class Pending<Q extends WireMessage, A extends WireMessage> implements ResponseHandler, Reply<A> {
         private final long number;
-        private final short version;
         private final long deadlineNanos;
         private final long submittedNanos = env.clock().nanoTime();
-        /** The ACLs and the names of topics by which this node has authorized the client. */
-        private final AclsImage acls = location.image().security().acls();
-        private final Map<String, Uuid> topicIds = location.image().topics().idByName();
         private long sentNanos;
         private int lostConnections;
         /** The encoded request of a client, while it waits for the versions of the controller. */
         private @Nullable WireMessage envelope;
-        /** These three are null when the request is done. */
-        private @Nullable ControllerCall<Q, A> call;
-        private @Nullable Q request;
+        /** The request and the reply are null when the request is done. */
+        private @Nullable ControllerRequest<Q, A> request;
         private @Nullable Reply<A> reply;
 
-        private Pending(long number, ControllerCall<Q, A> call, short version, Q request, long deadlineNanos,
-                Reply<A> reply) {
+        private Pending(long number, ControllerRequest<Q, A> request, long deadlineNanos, Reply<A> reply) {
             this.number = number;
-            this.call = call;
-            this.version = version;
             this.request = request;
             this.deadlineNanos = deadlineNanos;
             this.reply = reply;
@@ -363,18 +346,15 @@ public final class ControllerChannel implements ControllerGateway {
          * has become the controller while the request waited, it may have authorized it by outdated metadata.
          */
         void decide(ControllerGateway controller) {
-            MetadataImage image = location.image();
-            if (requireCall().client() != null
-                    && (acls != image.security().acls() || !topicIds.equals(image.topics().idByName()))) {
+            if (requireRequest().isAuthorizationOutdated(location.image())) {
                 reject(new Rejection(ErrorCode.NOT_CONTROLLER, "ACLs or topics have changed while the request waited"
                         + " for a controller. Send it again."));
                 return;
             }
-            asked.put(number, this);
+            inFlight.put(number, this);
             sentNanos = env.clock().nanoTime();
             long leftNanos = Math.max(0, deadlineNanos - env.clock().nanoTime());
-            Q received = Dialect.of(env).filter(requireRequest(), version, requireCall().requests()::read);
-            controller.submit(requireCall(), version, received, leftNanos / NANOS_PER_MS, this);
+            requireRequest().submitTo(controller, Dialect.of(env), leftNanos / NANOS_PER_MS, this);
         }
 
         /**
@@ -385,38 +365,29 @@ public final class ControllerChannel implements ControllerGateway {
         boolean send(PeerChannel channel) {
             try {
                 sentNanos = env.clock().nanoTime();
-                return channel.send(toPeerRequest(channel), responseTimeoutNanos(), this);
+                long timeoutNanos = requireRequest().mayWaitForPolicy() ? POLICY_ATTEMPT_NANOS : attemptNanos;
+                return channel.send(toPeerRequest(channel), timeoutNanos, this);
             } catch (WireEncodingException e) {
-                if (requireCall().client() == null) {
-                    LOG.error("Failed to encode the {} request (version {}) for the controller", requireCall().api(),
-                            version,
-                            e);
-                } else {
-                    requireCall().client().fail(e);
-                }
+                requireRequest().reportEncodingFailure(e);
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 return true;
             }
         }
 
-        private long responseTimeoutNanos() {
-            boolean mayWaitForPolicy = requireCall().client() != null && POLICY_APIS.contains(requireCall().api());
-            return mayWaitForPolicy ? POLICY_ATTEMPT_NANOS : attemptNanos;
-        }
-
         /** A client's request keeps its version, because the client reads the response. */
         private PeerRequest toPeerRequest(PeerChannel channel) {
-            Api api = requireCall().api();
-            RequestContext client = requireCall().client();
+            Api api = requireRequest().call().api();
+            short version = requireRequest().version();
+            RequestContext client = requireRequest().call().client();
             if (client == null) {
                 // Throws now if the request has no encoding, and not when the versions are known.
-                requireRequest().sizeBytes(version);
+                requireRequest().message().sizeBytes(version);
                 return new PeerRequest(api, version, common -> {
                     onVersions.accept(channel.versions());
-                    return isDone() ? null : requireCall().inVersion(requireRequest(), common);
+                    return isDone() ? null : requireRequest().call().inVersion(requireRequest().message(), common);
                 });
             }
-            envelope = Envelope.of(client, api, version, requireRequest());
+            envelope = Envelope.of(client, api, version, requireRequest().message());
             return PeerRequest.of(Api.ENVELOPE,
                     common -> channel.versions().serves(api, version) ? takeEnvelope() : null);
         }
@@ -427,21 +398,18 @@ public final class ControllerChannel implements ControllerGateway {
             return taken;
         }
 
-        /** A client has chosen its version under another controller. It chooses again when it reconnects (KIP-590). */
         @Override
         public void onUnsupported(String problem) {
-            RequestContext client = isDone() ? null : requireCall().client();
-            if (client != null) {
-                client.connection().reject(
-                        "the active controller does not support version " + version + " of " + client.api());
+            if (!isDone()) {
+                requireRequest().reportUnsupportedVersion();
             }
             reject(new Rejection(ErrorCode.UNSUPPORTED_VERSION, problem));
             sendQueued();
         }
 
         /** Returns the request to its position in the queue, unless it has failed. */
-        void askAgain() {
-            if (asked.remove(number) != null) {
+        void requeue() {
+            if (inFlight.remove(number) != null) {
                 backOff();
                 waiting.put(number, this);
                 arm();
@@ -450,8 +418,8 @@ public final class ControllerChannel implements ControllerGateway {
 
         @Override
         public void reject(Rejection rejection) {
-            if (!closed && rejection.error() == ErrorCode.NOT_CONTROLLER && asked.containsKey(number)) {
-                askAgain();
+            if (!closed && rejection.error() == ErrorCode.NOT_CONTROLLER && inFlight.containsKey(number)) {
+                requeue();
             } else if (!isDone()) {
                 end().reject(rejection);
             }
@@ -473,8 +441,7 @@ public final class ControllerChannel implements ControllerGateway {
         /** Lets go of the request, because a connection keeps this object until the controller responds. */
         private Reply<A> end() {
             Reply<A> waitingReply = reply;
-            asked.remove(number);
-            call = null;
+            inFlight.remove(number);
             request = null;
             envelope = null;
             reply = null;
@@ -482,50 +449,11 @@ public final class ControllerChannel implements ControllerGateway {
         }
 
         @Override
-        public void onResponse(WireReader body, short responded) {
-            if (isDone()) {
-                sendQueued();
-                return;
+        public void onResponse(WireReader body, short responseVersion) {
+            if (!isDone()) {
+                requireRequest().decodeResponse(body, responseVersion, this);
             }
-            A response;
-            if (requireCall().client() == null) {
-                response = read(body, responded);
-            } else {
-                EnvelopeResponse outer = EnvelopeResponse.read(body, responded);
-                if (outer.responseData() == null) {
-                    reject(Rejection.of(ErrorCode.forCode(outer.errorCode())));
-                    sendQueued();
-                    return;
-                }
-                response = read(Envelope.bodyOf(outer.responseData(), requireCall().api(), version), version);
-            }
-            if (response == null) {
-                reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
-                sendQueued();
-                return;
-            }
-            if (requireCall().error(response) == ErrorCode.NOT_CONTROLLER.code()) {
-                askAgain();
-                return;
-            }
-            respond(response);
             sendQueued();
-        }
-
-        /**
-         * Reads the response; null if it is malformed. Later responses can still be read, because their frames are
-         * complete.
-         */
-        private @Nullable A read(WireReader body, short sent) {
-            try {
-                A response = requireCall().responses().read(body, sent);
-                body.requireEnd(requireCall().api().toString());
-                return response;
-            } catch (WireFormatException e) {
-                LOG.warn("Failed to decode the controller's {} response (version {}): {}", requireCall().api(), sent,
-                        e.getMessage());
-                return null;
-            }
         }
 
         @Override
@@ -535,21 +463,16 @@ public final class ControllerChannel implements ControllerGateway {
                 return;
             }
             lostConnections += wasEstablished && why != CloseReason.DONE ? 1 : 0;
-            if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && requireCall().client() != null) {
+            if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && requireRequest().isForwarded()) {
                 reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The connection to the controller was lost "
                         + lostConnections + " times. The request or its response may be too large for it."));
             } else {
-                askAgain();
+                requeue();
             }
         }
 
-        /** The call, until this request has ended. */
-        private ControllerCall<Q, A> requireCall() {
-            return requireNonNull(call);
-        }
-
         /** The request, until it has ended. */
-        private Q requireRequest() {
+        private ControllerRequest<Q, A> requireRequest() {
             return requireNonNull(request);
         }
     }
