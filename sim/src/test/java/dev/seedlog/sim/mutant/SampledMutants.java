@@ -168,7 +168,7 @@ public final class SampledMutants {
             }
             for (int i = 0; i < SAMPLE_SIZE; i++) {
                 if (REACHED[i] && seeds.get(i).size() < SEEDS_PER_MUTANT) {
-                    seeds.get(i).add(seed + " " + result.trace());
+                    seeds.get(i).add(seed + " " + result.trace().hex());
                 }
             }
         }
@@ -189,7 +189,7 @@ public final class SampledMutants {
             try {
                 SeedResult result = run.get(SEED_TIMEOUT_MINUTES, TimeUnit.MINUTES);
                 failure = VerdictOfSeed.failureOf(result);
-                changedTraces += line.endsWith(" " + result.trace()) ? 0 : 1;
+                changedTraces += line.endsWith(" " + result.trace().hex()) ? 0 : 1;
             } catch (ExecutionException | TimeoutException e) {
                 failure = e.toString();
             }
