@@ -61,7 +61,7 @@ public final class BalancerWatch implements MetadataReplay.Observer {
                     !move.equals(known.get(id)) && !move.added().isEmpty() && !after.decommissioning().isEmpty());
             recorder.reachedIf(RunSituation.REASSIGNED_ACROSS_RACKS,
                     !move.equals(known.get(id)) && racks(move.from(), image) > 1);
-            String problem = move.equals(known.get(id)) ? null : problemOf(move, image);
+            String problem = move.equals(known.get(id)) ? null : problemOf(move, known.get(id), image);
             if (problem != null) {
                 TopicPartition name =
                         new TopicPartition(requireNonNull(image.topics().topic(id.topicId())).name(), id.partitionId());
@@ -72,10 +72,15 @@ public final class BalancerWatch implements MetadataReplay.Observer {
         });
     }
 
-    /** A partition may lose a rack at an operator's request, or with a broker that is down. */
-    private static @Nullable String problemOf(ReplicaChange move, MetadataImage image) {
+    /**
+     * A partition may lose a rack at an operator's request, or with a broker that is down. A retargeted reassignment
+     * may keep a replica that it added before the broker's decommission began.
+     */
+    private static @Nullable String problemOf(ReplicaChange move, @Nullable ReplicaChange retargeted,
+            MetadataImage image) {
         BalancerImage state = BalancerImage.of(image);
-        if (move.added().stream().anyMatch(state::isDecommissioning)) {
+        if (move.added().stream().filter(id -> retargeted == null || !retargeted.added().contains(id))
+                .anyMatch(state::isDecommissioning)) {
             return "although it decommissions " + state.decommissioning();
         }
         boolean mayLoseRack = move.reason() == ReassignmentReason.REQUESTED || move.to().size() < move.from().size()
