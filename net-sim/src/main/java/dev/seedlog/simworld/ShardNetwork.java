@@ -1,17 +1,22 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.node.ObjectStoreConfig;
+import dev.seedlog.base.config.security.DocumentAddress;
 import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.DocumentHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.ListenerShare;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.plugin.Plugins;
 import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.simworld.plugin.SimulatedIdentityProvider;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardNetwork implements Network {
 
     private static final List<String> ANY_OR_LOOPBACK = List.of("", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1");
+    private static final long DOCUMENT_DELAY_NANOS = Nanos.ofMillis(50);
 
     private final TcpNetwork network;
     private final NetworkIo io;
@@ -125,6 +131,25 @@ final class ShardNetwork implements Network {
             plugins = new ShardPlugins(network, io);
         }
         return plugins;
+    }
+
+    /** The identity provider is slow or unreachable during a DNS outage on the host. */
+    @Override
+    public void read(DocumentAddress address, DocumentHandler handler) {
+        SimDns.Outage outage = network.dns().encounterOutage(io);
+        String content = outage != null && outage.fails() ? null : SimulatedIdentityProvider.document(address.url());
+        Runnable completion = content == null ? () -> handler.onFailure(address + " is unreachable")
+                : () -> handler.onDocument(content.getBytes(StandardCharsets.UTF_8));
+        network.context().in(DOCUMENT_DELAY_NANOS + (outage == null ? 0 : outage.delayNanos()), () -> {
+            if (process.alive()) {
+                io.addInput(completion);
+            }
+        });
+    }
+
+    @Override
+    public void post(DocumentAddress address, String authorization, String form, DocumentHandler handler) {
+        read(address, handler);
     }
 
     private boolean isOwn(String host) {

@@ -25,10 +25,12 @@ import dev.seedlog.sim.plan.RunSettings;
 import dev.seedlog.sim.plan.SimTopology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.acl.GuestUser;
+import dev.seedlog.sim.workload.fuzz.FuzzProgram;
 import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.sim.workload.hostile.IdleConnections;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.disk.DiskLosses;
+import dev.seedlog.simworld.plugin.SimulatedIdentityProvider;
 import dev.seedlog.wire.frame.Dialect;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,6 +182,10 @@ public final class ServerNode {
                 settings.merge("listener.name.guests.sasl.enabled.mechanisms", ",GSSAPI", String::concat);
                 settings.put("listener.name.guests.gssapi.sasl.jaas.config",
                         "com.sun.security.auth.module.Krb5LoginModule required;");
+            }
+            if (settings.containsKey(FuzzProgram.CONNECTION_LIMIT)) {
+                settings.merge("listener.name.guests.sasl.enabled.mechanisms", ",OAUTHBEARER", String::concat);
+                settings.putAll(SimulatedIdentityProvider.listenerSettings("guests"));
             }
             settings.put("listener.name.guests.plain.sasl.jaas.config",
                     "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + GuestUser.NAME + "="

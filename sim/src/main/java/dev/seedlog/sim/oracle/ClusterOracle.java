@@ -29,6 +29,7 @@ import dev.seedlog.sim.oracle.replica.ReplicaWatch;
 import dev.seedlog.sim.oracle.replica.TierWatch;
 import dev.seedlog.sim.oracle.response.DecisionWatches;
 import dev.seedlog.sim.plan.BalancerGenerator;
+import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.RunSettings;
 import dev.seedlog.sim.report.Violation;
@@ -101,6 +102,9 @@ public final class ClusterOracle {
             throttles = new ThrottleWatch(recorder);
             decisions.observeMetadata(throttles);
             decisions.observeMetadata(new BalancerWatch(recorder));
+        }
+        if (OptionalClient.of(plan).contains(OptionalClient.FUZZER)) {
+            new MetricsWatch(world, cluster, recorder).scheduleNextScrape();
         }
         recovery = new RecoveryCheck(cluster, replicas);
         store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);

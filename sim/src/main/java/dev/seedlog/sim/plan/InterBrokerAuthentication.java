@@ -3,6 +3,7 @@ package dev.seedlog.sim.plan;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.node.Topology;
+import dev.seedlog.simworld.plugin.SimulatedIdentityProvider;
 import dev.seedlog.simworld.plugin.SimulatedPlugins;
 import java.util.Collections;
 import java.util.Map;
@@ -39,6 +40,18 @@ final class InterBrokerAuthentication {
         settings.put("sasl.enabled.mechanisms", "GSSAPI");
         settings.put("listener.name.nodes.gssapi.sasl.jaas.config",
                 SaslMechanism.GSSAPI.loginModule() + " required principal='node@" + SimulatedPlugins.REALM + "';");
+    }
+
+    /** Changes the mechanism in {@link #SETTINGS} to OAuth tokens from the simulated identity provider. */
+    static void useOAuth(Map<String, String> settings) {
+        settings.put("sasl.mechanism.inter.broker.protocol", "OAUTHBEARER");
+        settings.put("sasl.enabled.mechanisms", "OAUTHBEARER");
+        settings.put("sasl.oauthbearer.token.endpoint.url", SimulatedIdentityProvider.TOKEN_URL);
+        settings.putAll(SimulatedIdentityProvider.listenerSettings("nodes"));
+    }
+
+    static boolean usesOAuth(SimTopology topology) {
+        return topology.replication().containsValue(SimulatedIdentityProvider.TOKEN_URL);
     }
 
     static Topology.Listener listener(String host) {

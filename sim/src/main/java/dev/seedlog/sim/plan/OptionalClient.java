@@ -6,6 +6,7 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.fuzz.FuzzProgram;
 import dev.seedlog.sim.workload.hostile.HostileProgram;
 import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.sim.workload.hostile.StateFlood;
@@ -33,6 +34,8 @@ public enum OptionalClient {
     PASSWORD(PasswordProgram.NAME),
     /** Attacks the brokers, with an authorizer and the limits of {@link StateFlood}. */
     HOSTILE(HostileUser.NAME),
+    /** Sends random request sequences, with an authorizer and a connection limit. */
+    FUZZER(FuzzProgram.NAME),
     /** Changes quotas. */
     QUOTA(QuotaProgram.NAME),
     /** Moves replicas between log directories. */
@@ -71,6 +74,8 @@ public enum OptionalClient {
             case PASSWORD -> new PasswordProgram(workload, client);
             case PLUGINS -> new PluginProgram(workload, client);
             case HOSTILE -> new HostileProgram(workload, client);
+            case FUZZER -> new FuzzProgram(workload, client,
+                    List.copyOf(OperatorPlanGenerator.shape(plan.topology()).controllers().values()));
             case QUOTA -> new QuotaProgram(workload, client);
             case DIRECTORY_MOVER -> new DirectoryMover(workload, client, plan.settings().logDirs());
             case BALANCER -> new BalancerProgram(workload, client, OperatorPlanGenerator.shape(plan.topology()));
@@ -87,6 +92,7 @@ public enum OptionalClient {
             case PLUGINS -> GUEST.isIn(plan) && plan.settings().node().containsKey(PluginProgram.TOPIC_POLICY)
                     && plan.settings().node().containsKey(PluginProgram.CONFIG_POLICY);
             case HOSTILE -> GUEST.isIn(plan) && StateFlood.isConfigured(plan.settings().node());
+            case FUZZER -> GUEST.isIn(plan) && plan.settings().node().containsKey(FuzzProgram.CONNECTION_LIMIT);
             case GUEST, PASSWORD -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
             case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);
             case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;

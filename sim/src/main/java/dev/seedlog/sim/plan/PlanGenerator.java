@@ -3,6 +3,7 @@ package dev.seedlog.sim.plan;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.feature.ClusterFeatures;
+import dev.seedlog.sim.workload.fuzz.FuzzProgram;
 import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
@@ -130,6 +131,12 @@ public final class PlanGenerator {
             generateMemory(root.fork("memory"), shards, node);
             StateFlood.configure(node);
             PluginProgram.configure(root.fork("plugins"), node);
+            FuzzProgram.configure(root.fork("fuzzer"), node);
+            if (node.containsKey(FuzzProgram.CONNECTION_LIMIT)
+                    || InterBrokerAuthentication.usesOAuth(plan.topology())) {
+                // With a principal builder, OAuth tokens are verified by Kafka's own classes, which are not simulated.
+                node.remove(PluginProgram.PRINCIPAL_BUILDER);
+            }
         }
         generateDeleteRetention(root.fork("delete retention"), plan, mix, node);
         RandomSource moves = root.fork("throttled moves");

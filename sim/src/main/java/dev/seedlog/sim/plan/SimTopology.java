@@ -114,6 +114,8 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
             settings.putAll(InterBrokerAuthentication.SETTINGS);
             if (random.fork("kerberos").nextInt(2) == 0) {
                 InterBrokerAuthentication.useKerberos(settings);
+            } else if (random.fork("oauth").nextInt(2) == 0) {
+                InterBrokerAuthentication.useOAuth(settings);
             }
         }
         if (random.fork("shutdown").nextInt(100) < UNCONTROLLED_SHUTDOWN_PERCENT) {

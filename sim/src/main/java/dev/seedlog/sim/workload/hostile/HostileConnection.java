@@ -14,13 +14,16 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.message.RequestHeader;
 import dev.seedlog.wire.message.ResponseHeader;
 import java.nio.ByteOrder;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -32,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * A connection that sends arbitrary requests or bytes without waiting for responses. Scans all received bytes for data
  * leaked from the topic that the hostile user may not read. Closes itself when its lifetime expires.
  */
-final class HostileConnection {
+public final class HostileConnection {
 
     private static final long DEFAULT_LIFETIME_MS = 10_000;
 
@@ -54,7 +57,7 @@ final class HostileConnection {
     private record Pending(Api api, short version, Consumer<WireMessage> onResponse) {
     }
 
-    HostileConnection(ShardEnv env, HostPort broker, Recorder recorder, boolean mayReadSecret) {
+    public HostileConnection(ShardEnv env, HostPort broker, Recorder recorder, boolean mayReadSecret) {
         this.recorder = recorder;
         this.mayReadSecret = mayReadSecret;
         this.connection = env.network().connect(broker, new Handler());
@@ -92,15 +95,23 @@ final class HostileConnection {
      * @param onResponse gets the response, if one arrives
      * @return false if the send buffer is full
      */
-    boolean send(Api api, short version, WireMessage request, Consumer<WireMessage> onResponse) {
+    public boolean send(Api api, short version, WireMessage request, Consumer<WireMessage> onResponse) {
         int correlationId = nextCorrelationId++;
         pending.put(correlationId, new Pending(api, version, onResponse));
         byte[] frame = frame(api, version, correlationId, clientId, request);
         return sendBytes(frame, 0, frame.length);
     }
 
+    /** The error codes at all levels of a response, without NONE. */
+    public static Set<ErrorCode> errorsIn(WireMessage response) {
+        Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
+        response.countErrors(code -> errors.add(ErrorCode.forCode(code)));
+        errors.remove(ErrorCode.NONE);
+        return errors;
+    }
+
     /** Sets the client id of later requests, which may be null. */
-    void clientId(@Nullable String id) {
+    public void clientId(@Nullable String id) {
         clientId = id;
     }
 
@@ -125,11 +136,11 @@ final class HostileConnection {
     }
 
     /** Replaces the lifetime, from now on. */
-    void closeAfter(long lifetimeMs) {
+    public void closeAfter(long lifetimeMs) {
         lifetime.startIn(Nanos.ofMillis(lifetimeMs));
     }
 
-    void close() {
+    public void close() {
         closed = true;
         lifetime.stop();
         connection.close(CloseReason.DONE);

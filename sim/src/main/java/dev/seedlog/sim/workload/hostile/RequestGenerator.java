@@ -40,6 +40,11 @@ public final class RequestGenerator {
      */
     public record Field(Api api, String struct, String name, Class<?> type, boolean isList) {
 
+        /** The names under which a value for this field is looked up, from the most specific to the least. */
+        public List<String> lookupNames() {
+            return List.of(struct + "." + name, api.apiName() + "." + name, name);
+        }
+
         /** Whether the field or its elements have fields of their own. */
         public boolean isStruct() {
             return WireMessage.class.isAssignableFrom(type);

@@ -6,7 +6,6 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import java.util.ArrayDeque;
-import java.util.EnumSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -48,7 +47,7 @@ final class RequestSequence {
     /** Adds a valid request whose response must also meet a condition for the sequence to continue. */
     RequestSequence send(Api api, int version, Predicate<WireMessage> condition) {
         return addRequest(api, version, response -> {
-            if (errorsIn(response).isEmpty() && condition.test(response)) {
+            if (HostileConnection.errorsIn(response).isEmpty() && condition.test(response)) {
                 values.learn(response);
             } else {
                 steps.clear();
@@ -59,7 +58,7 @@ final class RequestSequence {
     /** Adds a request that must fail. Faults can cause any error, but only the expected error counts as coverage. */
     RequestSequence expectRejection(Api api, int version, ErrorCode expected, RunSituation situation) {
         return addRequest(api, version, response -> {
-            Set<ErrorCode> errors = errorsIn(response);
+            Set<ErrorCode> errors = HostileConnection.errorsIn(response);
             client.reachedIf(situation, errors.contains(expected));
             if (errors.isEmpty()) {
                 client.broken("not-fenced", Scope.CLUSTER,
@@ -86,12 +85,5 @@ final class RequestSequence {
         } else {
             steps.remove().run();
         }
-    }
-
-    private static Set<ErrorCode> errorsIn(WireMessage response) {
-        Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
-        response.countErrors(code -> errors.add(ErrorCode.forCode(code)));
-        errors.remove(ErrorCode.NONE);
-        return errors;
     }
 }

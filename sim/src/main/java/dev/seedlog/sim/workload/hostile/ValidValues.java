@@ -217,8 +217,7 @@ public final class ValidValues implements RequestGenerator.Values {
 
     @Override
     public Object of(RequestGenerator.Field field) {
-        for (String key : List.of(field.struct() + "." + field.name(), field.api().apiName() + "." + field.name(),
-                field.name())) {
+        for (String key : field.lookupNames()) {
             if (values.containsKey(key)) {
                 return values.get(key);
             }
