@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks that the simulator finds the planted bugs of specs/MUTANTS.md. Each trial of a bug prints one line as soon as it
-# is decided, with the seeds that it needed. All trials take hours; `ci/full --list` has the minutes of their parts.
+# is decided, with the seed that found the bug. `ci/full --list` has the minutes of their parts.
 #
 #   ci/sim/mutants.sh                    all trials
 #   ci/sim/mutants.sh READ_TWICE ...     those of these bugs
@@ -8,6 +8,7 @@
 #   ci/sim/mutants.sh --share 2/5 ...    only the second fifth of these trials
 #   ci/sim/mutants.sh --from 100000 ...  searches from this seed on, instead of seed 1
 #   ci/sim/mutants.sh --list ...         only lists these trials
+#   ci/sim/mutants.sh --record ...       remembers each detecting seed, which the next run tries first
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -17,12 +18,14 @@ source ci/lib/sim-tests.sh
 
 TRIAL_MINUTES=15
 logs=target/mutants
-share=1/1 from=1 only_list=false
+REMEMBERED=specs/results/mutant-seeds.tsv
+share=1/1 from=1 only_list=false is_recorded=${SEEDLOG_CI_RECORDING:-false}
 while [[ ${1:-} == --* ]]; do
     case $1 in
         --share) share=${2:-} && shift ;;
         --from) from=${2:-} && shift ;;
         --list) only_list=true ;;
+        --record) is_recorded=true ;;
         *) fail "there is no option $1" ;;
     esac
     shift || true
@@ -31,8 +34,10 @@ done
 [[ $share =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])) || fail "--share needs N/M"
 
 trials() {
+    local seed
+    seed=$(awk -F '\t' -v trial="$*" '$1 == trial { print $2 }' "$REMEMBERED")
     run_sim_program "$TRIAL_MINUTES" -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
-        "-Dseedlog.mutants.from=$from" dev.seedlog.sim.mutant.Trials "$@"
+        "-Dseedlog.mutants.from=$from" "-Dseedlog.mutants.remembered=${seed:-0}" dev.seedlog.sim.mutant.Trials "$@"
 }
 
 # decide PART BUG FINDER: runs one trial, and prints its line
@@ -44,10 +49,18 @@ decide() {
     ((status != 124)) || result="not decided in $TRIAL_MINUTES minutes"
     if ((status == 0)); then
         printf 'ok     %4d s  %s: %s\n' "$SECONDS" "$*" "$result"
+        [[ ! $result =~ ^seed\ ([0-9]+) ]] || printf '%s\t%s\n' "$*" "${BASH_REMATCH[1]}" >>"$logs/found.tsv"
     else
         printf 'FAILED %4d s  %s: %s (%s)\n' "$SECONDS" "$*" "$result" "$log"
     fi
     ((status == 0))
+}
+
+# Merges this run's seeds into the list, and drops trials that no longer exist.
+remember_seeds() {
+    awk -F '\t' 'NF == 2 { seed[$1] = $2 } NF == 1 && $1 in seed { print $1 "\t" seed[$1] }' \
+        "$REMEMBERED" "$logs/found.tsv" - <<<"$all" >"$logs/merged.tsv"
+    mv "$logs/merged.tsv" "$REMEMBERED"
 }
 
 mkdir -p "$logs"
@@ -65,6 +78,8 @@ if $only_list; then
 fi
 
 export -f run_sim_program trials decide
-export TRIAL_MINUTES logs from
+export TRIAL_MINUTES REMEMBERED logs from
+: >"$logs/found.tsv"
+! $is_recorded || trap remember_seeds EXIT
 xargs -P "$(nproc)" -L 1 bash -c 'decide "$@"' decide <<<"$selected" || fail "some trials have failed"
 echo "all $(wc -l <<<"$selected") trials are fine"

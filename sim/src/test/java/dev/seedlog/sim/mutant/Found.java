@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The first seed that shows a bug. A search begins at the system property {@code seedlog.mutants.from}, or at 1.
+ * A seed that shows a bug. A search begins at the system property {@code seedlog.mutants.from}, or at 1.
  *
  * @param seed the seed
  * @param verdict the kinds of its violations
@@ -12,6 +12,7 @@ import java.util.function.LongFunction;
 record Found(long seed, String verdict) {
 
     private static final long FROM = Long.getLong("seedlog.mutants.from", 1);
+    private static final long REMEMBERED = Long.getLong("seedlog.mutants.remembered", 0);
 
     /** The first of some seeds for which a world returns a verdict that is not empty. */
     static Optional<Found> first(LongFunction<String> world, int maxSeeds) {
@@ -24,18 +25,17 @@ record Found(long seed, String verdict) {
         return Optional.empty();
     }
 
-    /** The same, but a search in vain fails the trial. */
+    /** The same, but tries the remembered seed first, and fails the trial if no seed shows the bug. */
     static Found within(int maxSeeds, LongFunction<String> world) {
+        String verdict = REMEMBERED >= FROM && REMEMBERED < FROM + maxSeeds ? world.apply(REMEMBERED) : "";
+        if (!verdict.isEmpty()) {
+            return new Found(REMEMBERED, verdict);
+        }
         return first(world, maxSeeds).orElseThrow(() -> new AssertionError("not found in " + maxSeeds + " seeds"));
-    }
-
-    /** The number of seeds that the search needed, those included that it left out. */
-    long seeds() {
-        return seed - FROM + 1;
     }
 
     @Override
     public String toString() {
-        return seeds() + (seeds() == 1 ? " seed" : " seeds") + " (seed " + seed + " " + verdict + ")";
+        return "seed " + seed + " " + verdict;
     }
 }
