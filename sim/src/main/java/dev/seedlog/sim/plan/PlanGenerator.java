@@ -131,7 +131,7 @@ public final class PlanGenerator {
             generateMemory(root.fork("memory"), shards, node);
             StateFlood.configure(node);
             PluginProgram.configure(root.fork("plugins"), node);
-            FuzzProgram.configure(root.fork("fuzzer"), node);
+            FuzzProgram.configure(root.fork("fuzzer"), shards, node);
             if (node.containsKey(FuzzProgram.CONNECTION_LIMIT)
                     || InterBrokerAuthentication.usesOAuth(plan.topology())) {
                 // With a principal builder, OAuth tokens are verified by Kafka's own classes, which are not simulated.

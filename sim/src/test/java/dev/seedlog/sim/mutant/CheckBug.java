@@ -8,6 +8,7 @@ import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
+import dev.seedlog.wire.message.CreateTopicsRequest;
 
 /** Bugs that only one check finds, at least in some runs. */
 enum CheckBug {
@@ -204,6 +205,18 @@ enum CheckBug {
     /** The controller ignores a policy's rejection. */
     POLICY_IGNORED("plugin-bypassed", VerdictOfSeed.NONE,
             Bug.in("controller.call.PolicyDecisions$Entry", "reject/1", PlantedBugs.Nothing.class)),
+    /** Record batch checksums are never verified. */
+    CHECKSUM_IGNORED("invalid-accepted", VerdictOfSeed.NONE,
+            Bug.in("record.RecordBatch", "isCrcValid/0", PlantedBugs.Always.class)),
+    /** CreateTopics ignores validateOnly. */
+    VALIDATED_TOPIC_CREATED("dry-run-applied", VerdictOfSeed.NONE,
+            new Bug(CreateTopicsRequest.class.getName(), "validateOnly/0", PlantedClusterBugs.Never.class)),
+    /** All label values in the Prometheus output are empty, so series collide. */
+    LABEL_VALUES_OMITTED("invalid-scrape", VerdictOfSeed.NONE,
+            Bug.in("metric.PrometheusText", "escape/2", PlantedBugs.Nothing.class)),
+    /** The controller accepts requests with any broker epoch. */
+    BROKER_EPOCH_IGNORED("not-fenced", VerdictOfSeed.NONE,
+            Bug.in("controller.session.BrokerEpochs", "require/3", PlantedRequestBugs.CurrentBrokerEpoch.class)),
     /** A client gets a throttle time, but its connection is not muted. */
     THROTTLED_BUT_READ("quota-exceeded", VerdictOfSeed.NONE,
             Bug.in("server.connection.ClientConnection", "mute/1", PlantedBugs.Nothing.class)),
@@ -322,6 +335,8 @@ enum CheckBug {
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);
             case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES ->
                     OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
+            case CHECKSUM_IGNORED, VALIDATED_TOPIC_CREATED, LABEL_VALUES_OMITTED, BROKER_EPOCH_IGNORED ->
+                OptionalClient.of(plan).contains(OptionalClient.FUZZER);
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
             case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.mutant;
 
+import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.wire.ErrorCode;
 import net.bytebuddy.asm.Advice;
 
@@ -30,6 +31,18 @@ final class PlantedRequestBugs {
             if (error == ErrorCode.INVALID_FETCH_SESSION_EPOCH) {
                 error = ErrorCode.NONE;
             }
+        }
+    }
+
+    /** Replaces the broker epoch in a request with the registered epoch. */
+    static final class CurrentBrokerEpoch {
+        private CurrentBrokerEpoch() {
+        }
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(0) ClusterImage cluster, @Advice.Argument(1) int brokerId,
+                @Advice.Argument(value = 2, readOnly = false) long epoch) {
+            epoch = cluster.brokerEpoch(brokerId);
         }
     }
 }

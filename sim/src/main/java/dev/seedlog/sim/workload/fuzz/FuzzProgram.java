@@ -39,6 +39,7 @@ public final class FuzzProgram implements NodeProgram {
     public static final String CONNECTION_LIMIT = "max.connections.per.ip";
 
     private static final long MEAN_PAUSE_NANOS = Nanos.ofMillis(600);
+    private static final int MEMORY_BYTES_PER_SHARD = 2_000_000;
 
     private final Workload workload;
     private final ClientSettings settings;
@@ -50,12 +51,14 @@ public final class FuzzProgram implements NodeProgram {
         this.controllers = controllers;
     }
 
-    /** Adds connection limits, and therefore this client, to half of the runs that have an authorizer. */
-    public static void configure(RandomSource random, Map<String, String> node) {
+    /** Adds resource limits, and therefore this client, to half of the runs that have an authorizer. */
+    public static void configure(RandomSource random, int shards, Map<String, String> node) {
         if (random.nextInt(2) == 0) {
             node.put(CONNECTION_LIMIT, String.valueOf(ConnectionBurst.MAX_CONNECTIONS));
             node.put("connections.max.idle.ms", "30000");
             node.put("max.connection.creation.rate", "100");
+            node.putIfAbsent("socket.request.max.bytes", String.valueOf(MEMORY_BYTES_PER_SHARD));
+            node.putIfAbsent("queued.max.request.bytes", String.valueOf(shards * MEMORY_BYTES_PER_SHARD));
         }
     }
 

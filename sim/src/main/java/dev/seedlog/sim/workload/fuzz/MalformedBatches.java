@@ -28,6 +28,7 @@ final class MalformedBatches {
 
     private static final int BATCHES = 20;
     private static final int MAX_RECORDS = 4;
+    private static final int OVERSIZED_BYTES = 1_200_000;
     private static final int CHECKSUM_AT = RecordBatch.SIZE_UP_TO_MAGIC_BYTES;
     private static final int CHECKSUMMED_FROM = CHECKSUM_AT + Integer.BYTES;
 
@@ -61,6 +62,24 @@ final class MalformedBatches {
             connection.send(Api.PRODUCE, version, RequestGenerator.generate(Api.PRODUCE, version, values),
                     response -> check(client.recorder(), topic, batch, HostileConnection.errorsIn(response)));
         }
+        if (client.oneIn(10)) {
+            sendOversizedBatch(client, client.connect(client.leaderOf(topic)), values);
+        }
+    }
+
+    /** The batch exceeds {@code message.max.bytes}, and is large enough to need a heap reservation. */
+    private static void sendOversizedBatch(FuzzClient client, HostileConnection connection, ValidValues values) {
+        BatchBuilder batch = new BatchBuilder(client.workload().codecs()).begin(0, Compression.NONE);
+        batch.append(client.env().clock().epochMillis(), BufferSlice.of(new byte[OVERSIZED_BYTES]), null);
+        values.put(Payload.of(batch.build()), "records");
+        short version = client.version(Api.PRODUCE);
+        connection.send(Api.PRODUCE, version, RequestGenerator.generate(Api.PRODUCE, version, values), response -> {
+            Set<ErrorCode> errors = HostileConnection.errorsIn(response);
+            client.recorder().reachedIf(RunSituation.BATCH_LIMIT_REACHED, errors.contains(ErrorCode.MESSAGE_TOO_LARGE));
+            if (errors.isEmpty()) {
+                client.recorder().broken("invalid-accepted", Scope.CLUSTER, "a leader accepted an oversized batch");
+            }
+        });
     }
 
     private static void check(Recorder recorder, String topic, byte[] batch, Set<ErrorCode> errors) {

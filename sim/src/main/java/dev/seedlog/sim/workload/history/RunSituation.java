@@ -72,6 +72,7 @@ public enum RunSituation implements Situation {
     VALID_TOKEN_TRIED("a broker responded to a valid OAuth token", "authentication-rejected"),
     INVALID_TOKEN_TRIED("a broker responded to an invalid OAuth token", "invalid-accepted"),
     CORRUPT_BATCH_REJECTED("a leader rejected a produced batch as corrupt", "invalid-accepted"),
+    BATCH_LIMIT_REACHED("a leader rejected a batch above message.max.bytes", "invalid-accepted"),
     VALIDATED_ONLY("a request with validateOnly succeeded", "dry-run-applied"),
     CLIENT_METRICS_SCRAPED("a scrape contained metrics that a client had pushed", "invalid-scrape"),
     ADDRESS_LIMIT_REACHED("a client used all connections that its IP address was allowed", "state-limit-exceeded"),
