@@ -3,20 +3,20 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <groupId>dev.seedlog</groupId>
+  <parent>
+    <groupId>dev.seedlog</groupId>
+    <artifactId>seedlog-dependencies</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>core/dependencies/pom.xml</relativePath>
+  </parent>
   <artifactId>seedlog</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Seedlog</name>
   <description>An event streaming platform that speaks the Apache Kafka protocol and runs in a seeded simulator.</description>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
-    </license>
-  </licenses>
 
   <modules>
+    <module>core/dependencies</module>
     <module>core/generator</module>
     <module>core/property-seeds</module>
     <module>core/wire</module>
@@ -46,39 +46,6 @@
     <!-- core and net-sim, which must be deterministic, set this to false. -->
     <rules.determinism.skip>true</rules.determinism.skip>
 
-    <agrona.version>2.6.0</agrona.version>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.11.1</asm.version>
-    <byte-buddy.version>1.18.17</byte-buddy.version>
-    <!-- Version 13 needs JDK 21. -->
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <edn.version>0.7.1</edn.version>
-    <!-- The last version that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <forbiddenapis.version>3.11</forbiddenapis.version>
-    <jackson.version>2.23.0</jackson.version>
-    <jose4j.version>0.9.7</jose4j.version>
-    <jqwik.version>1.9.3</jqwik.version>
-    <jspecify.version>1.0.1</jspecify.version>
-    <!-- The test kit is compiled with JUnit 5, so that it runs with 5 and 6. -->
-    <junit.version>5.14.5</junit.version>
-    <kafka.version>4.4.0</kafka.version>
-    <lz4.version>1.14.1</lz4.version>
-    <nullaway.version>0.14.4</nullaway.version>
-    <!-- The version that Kafka's jars use in our tests. -->
-    <pcollections.version>4.0.2</pcollections.version>
-    <picocli.version>4.7.7</picocli.version>
-    <!-- The version that Kafka's jars use in our tests. -->
-    <re2j.version>1.8</re2j.version>
-    <!-- The version that Kafka's jars use in our tests. -->
-    <hash4j.version>0.22.0</hash4j.version>
-    <slf4j.version>2.0.20</slf4j.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <spring.version>7.1.0</spring.version>
-    <spring-kafka.version>4.2.0</spring-kafka.version>
-    <zstd.version>1.6.0-3</zstd.version>
-
     <!-- ci/build/coverage.sh sets this to the JaCoCo agent. -->
     <test.agent></test.agent>
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
@@ -90,179 +57,6 @@
     <!-- ci/build/slow-tests.sh runs the tests with this tag. -->
     <excludedGroups>slow</excludedGroups>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>org.junit</groupId>
-        <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-wire</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-core</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-core</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-property-seeds</artifactId>
-        <version>${project.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-histories</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-net-sim</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-net-real</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-sim</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-sim-cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-sim-jvm</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.seedlog</groupId>
-        <artifactId>seedlog-test</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.agrona</groupId>
-        <artifactId>agrona</artifactId>
-        <version>${agrona.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.dynatrace.hash4j</groupId>
-        <artifactId>hash4j</artifactId>
-        <version>${hash4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.re2j</groupId>
-        <artifactId>re2j</artifactId>
-        <version>${re2j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.hdrhistogram</groupId>
-        <artifactId>HdrHistogram</artifactId>
-        <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bitbucket.b_c</groupId>
-        <artifactId>jose4j</artifactId>
-        <version>${jose4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.pcollections</groupId>
-        <artifactId>pcollections</artifactId>
-        <version>${pcollections.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>at.yawk.lz4</groupId>
-        <artifactId>lz4-java</artifactId>
-        <version>${lz4.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>${zstd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.xerial.snappy</groupId>
-        <artifactId>snappy-java</artifactId>
-        <version>${snappy.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>us.bpsm</groupId>
-        <artifactId>edn-java</artifactId>
-        <version>${edn.version}</version>
-      </dependency>
-      <dependency>
-        <!-- Kafka's jars bring additional modules of Jackson into our tests, and all must have one version. -->
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
-        <version>${archunit.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>net.bytebuddy</groupId>
-        <artifactId>byte-buddy</artifactId>
-        <version>${byte-buddy.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.puppycrawl.tools</groupId>
-        <artifactId>checkstyle</artifactId>
-        <version>${checkstyle.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>de.thetaphi</groupId>
-        <artifactId>forbiddenapis</artifactId>
-        <version>${forbiddenapis.version}</version>
-        <scope>test</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <!-- Every module marks nullness with JSpecify, and tests with JUnit 5 and jqwik. -->
   <dependencies>
@@ -288,11 +82,6 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-clean-plugin</artifactId>
-          <version>3.5.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
@@ -307,42 +96,12 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-resources-plugin</artifactId>
-          <version>3.5.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.11.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.2.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>de.thetaphi</groupId>
@@ -373,7 +132,6 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
           <configuration>
             <java>
               <importOrder>
@@ -578,16 +336,6 @@
                 </goals>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-install-plugin</artifactId>
-            <version>3.2.0</version>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-deploy-plugin</artifactId>
-            <version>3.2.0</version>
           </plugin>
         </plugins>
       </build>
