@@ -336,7 +336,7 @@ enum CheckBug {
             case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES ->
                     OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
             case CHECKSUM_IGNORED, VALIDATED_TOPIC_CREATED, LABEL_VALUES_OMITTED, BROKER_EPOCH_IGNORED ->
-                OptionalClient.of(plan).contains(OptionalClient.FUZZER);
+                    OptionalClient.of(plan).contains(OptionalClient.FUZZER);
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
             case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,

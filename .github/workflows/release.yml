@@ -1,0 +1,115 @@
+# Builds, signs and publishes the release for a tag such as v0.1.0. specs/RELEASING.md lists the secrets and variables.
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]+.[0-9]+.[0-9]+*']
+
+permissions:
+  contents: read
+
+concurrency: release
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  # The build runs third-party code, so it has no access to secrets.
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - name: Check that the changelog has a dated section for this version
+        run: grep -E "^## ${GITHUB_REF_NAME#v} \([0-9-]{10}\)$" CHANGELOG.md
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+      - run: .ci/run
+      - id: pages
+        uses: actions/configure-pages@v5
+      # The image is built with podman as root.
+      - run: sudo --preserve-env env "PATH=$PATH" ci/packaging/release --all "${GITHUB_REF_NAME#v}"
+        env:
+          SEEDLOG_PROJECT_URL: ${{ github.server_url }}/${{ github.repository }}
+          SITE_BASE: ${{ steps.pages.outputs.base_path }}/
+          SITE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: release
+          path: target/release
+      - run: mkdir site && tar -xzf target/release/*-site.tar.gz -C site
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: site
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: release
+    permissions:
+      contents: write
+      id-token: write
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+          path: target/release
+      - uses: sigstore/cosign-installer@v3
+      - name: Sign the checksums and the Maven artifacts
+        run: |
+          gpg --batch --import <<<"$GPG_PRIVATE_KEY"
+          ci/packaging/sign
+        env:
+          GPG_PRIVATE_KEY: ${{ secrets.GPG_PRIVATE_KEY }}
+          GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
+      - name: Upload the Maven artifacts
+        run: >-
+          curl --fail-with-body --header "Authorization: Bearer $MAVEN_TOKEN"
+          --form bundle=@target/release/maven-bundle.zip "$MAVEN_UPLOAD_URL"
+        env:
+          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
+          MAVEN_UPLOAD_URL: ${{ vars.MAVEN_UPLOAD_URL }}
+      - name: Push and sign the image and the chart
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          docker login --username "$OCI_USERNAME" --password-stdin "${OCI_NAMESPACE%%/*}" <<<"$OCI_PASSWORD"
+          skopeo copy --digestfile digest "oci-archive:target/release/seedlog-$version-image.tar" \
+            "docker://$OCI_NAMESPACE/seedlog:$version"
+          cosign sign --yes "$OCI_NAMESPACE/seedlog@$(<digest)"
+          helm push "target/release/seedlog-$version-chart.tgz" "oci://$OCI_NAMESPACE/charts" 2>&1 | tee pushed
+          cosign sign --yes "$OCI_NAMESPACE/charts/seedlog@$(sed -n 's/^Digest: //p' pushed)"
+        env:
+          OCI_NAMESPACE: ${{ vars.OCI_NAMESPACE }}
+          OCI_USERNAME: ${{ secrets.OCI_USERNAME }}
+          OCI_PASSWORD: ${{ secrets.OCI_PASSWORD }}
+      - name: Create the GitHub release
+        run: |
+          awk -v version="${GITHUB_REF_NAME#v}" '/^## / { wanted = $2 == version; next } wanted' CHANGELOG.md >notes.md
+          options=(--verify-tag --notes-file notes.md)
+          [[ $GITHUB_REF_NAME != *-* ]] || options+=(--prerelease)
+          gh release create "$GITHUB_REF_NAME" "${options[@]}" target/release/{seedlog-*,SHA256SUMS*}
+        env:
+          GH_TOKEN: ${{ github.token }}
+
+  site:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment: github-pages
+    permissions:
+      pages: write
+      id-token: write
+    steps:
+      - uses: actions/deploy-pages@v4
