@@ -79,8 +79,9 @@
             <configuration>
               <compileSourceRoots>${project.basedir}</compileSourceRoots>
               <testExcludes>
-                <!-- Their libraries are large, so only "ci/full flink testcontainers" compiles these. -->
+                <!-- Their libraries are large, so only "ci/full flink spark testcontainers" compiles these. -->
                 <testExclude>**/FlinkClient.java</testExclude>
+                <testExclude>**/SparkClient.java</testExclude>
                 <testExclude>packaging/image/testcontainers/**</testExclude>
               </testExcludes>
             </configuration>

@@ -44,7 +44,7 @@ OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consum
     consumer-group-migration-on-3-nodes streams-group-on-3-nodes kafka-group-tools)
 OF_SHARE_GROUPS=(share-group-on-3-nodes share-group-librdkafka-on-3-nodes kafka-share-tools-on-3-nodes)
 # These run only by name, because they download or write a lot.
-ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes tiering-on-3-nodes size-on-3-nodes)
+ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes spark-on-3-nodes tiering-on-3-nodes size-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 CONDA_CONFLUENT_KAFKA=2.14.0
@@ -336,6 +336,14 @@ run_flink() {
     compile flink FlinkClient
     "$java" "${short_lived[@]}" -Xmx512m "-Djava.io.tmpdir=$work" "-Dorg.slf4j.simpleLogger.logFile=$node/client" \
         -cp "$class_path" dev.seedlog.ci.clients.FlinkClient "$bootstrap" "$node"
+}
+
+run_spark() {
+    local class_path
+    compile spark SparkClient
+    "$java" "${short_lived[@]}" -Xmx768m "-Djava.io.tmpdir=$work" \
+        --add-opens=java.base/{sun.nio.ch,java.nio,sun.util.calendar}=ALL-UNNAMED \
+        -cp "$class_path" dev.seedlog.ci.clients.SparkClient "$bootstrap" "$node" 2>"$node/client"
 }
 
 before_tiering() {

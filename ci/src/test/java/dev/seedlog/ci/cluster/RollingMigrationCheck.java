@@ -74,7 +74,7 @@ public final class RollingMigrationCheck {
                 .brokers(3).shards(4).configs(CheckFiles.parseProperties(SETTINGS))
                 .config("log.dirs", directory + "/node-{id}/data-a," + directory + "/node-{id}/data-b")
                 .timeout(Duration.ofMinutes(2));
-        MigrationSecurity.configure(builder, directory);
+        CheckSecurity.configure(builder, directory);
         try (ProcessCluster cluster = builder.start()) {
             RollingMigrationCheck check = new RollingMigrationCheck(cluster);
             check.startWorkload(arguments[3], isKafka);
@@ -186,7 +186,7 @@ public final class RollingMigrationCheck {
     }
 
     private String propertiesOf(String user) {
-        return MigrationSecurity.clientProperties(cluster.directory(), user).toString();
+        return CheckSecurity.clientProperties(cluster.directory(), user).toString();
     }
 
     private static boolean hasLine(Path file, String regex) {

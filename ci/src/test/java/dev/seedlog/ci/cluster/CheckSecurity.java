@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The TLS, SCRAM and ACL configuration of {@link RollingMigrationCheck}. All nodes share a self-signed certificate. The
+ * The TLS, SCRAM and ACL configuration for checks on secure clusters. All nodes share a self-signed certificate. The
  * user admin is a super user, alice runs the workload, and eve has no ACLs.
  */
-final class MigrationSecurity {
+final class CheckSecurity {
 
     private static final String NODE_SETTINGS = """
             listeners=SASL_SSL://localhost:0,CONTROLLER://localhost:0
@@ -24,7 +24,7 @@ final class MigrationSecurity {
             super.users=User:admin;User:CN=node
             """;
 
-    private MigrationSecurity() {
+    private CheckSecurity() {
     }
 
     /** Writes the certificate and the client properties to the directory, and configures the nodes. */
