@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -193,5 +194,24 @@ class MissingSegmentsTest {
         broker.start();
 
         assertLeadsCorrectly();
+    }
+
+    /** The transaction at offset 5 was aborted at offset 21. */
+    @Test
+    void aLeaderThatHasLostAnAbortMarkerDoesNotServeTheTransactionAsCommitted() {
+        write();
+        List<SimulatedNode> brokers = Stream.of(1, 2, 3).map(t.cluster::node).toList();
+        brokers.forEach(SimulatedNode::stop);
+        for (SimulatedNode each : brokers) {
+            Stream.of(LogFileNames.LOG, LogFileNames.TXN_INDEX).forEach(suffix -> each.disk()
+                    .lose(LogFileNames.file(each.server().directoryOf(TieredTopic.PARTITION), 20, suffix)));
+        }
+        t.cluster.allowDataLoss().allowUnavailable(TieredTopic.NAME);
+        brokers.forEach(SimulatedNode::start);
+        t.runFor(30_000);
+
+        SimulatedNode leader = t.cluster.leaderOf(TieredTopic.NAME, 0);
+        assertEquals(ErrorCode.NONE.code(), t.fetch(leader, 10).errorCode());
+        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), t.fetch(leader, 5).errorCode());
     }
 }
