@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  */
 final class ResourceSamples {
 
-    private static final List<String> RESOURCES = List.of("heap_mb", "resident_mb", "descriptors", "threads", "disk_mb");
+    private static final List<String> RESOURCES =
+            List.of("heap_mb", "resident_mb", "descriptors", "threads", "disk_mb");
     private static final double MAX_GROWTH = 1.1;
     private static final double BYTES_PER_MB = 1 << 20;
 
@@ -50,8 +51,8 @@ final class ResourceSamples {
                     String.valueOf(node.pid()), "GC.class_histogram")).awaitSuccess();
             Files.writeString(node.directory().resolve("histogram-" + (int) minute + ".txt"), histogram);
             double[] sample = {numberAfter("\nTotal +\\d+", histogram) / BYTES_PER_MB,
-                    numberAfter("VmRSS:", status) / 1024.0, process.resolve("fd").toFile().list().length,
-                    numberAfter("Threads:", status), sizeBytes(node.dataDirectory().toFile()) / BYTES_PER_MB};
+                numberAfter("VmRSS:", status) / 1024.0, process.resolve("fd").toFile().list().length,
+                numberAfter("Threads:", status), sizeBytes(node.dataDirectory().toFile()) / BYTES_PER_MB};
             byNode.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(sample);
             Files.writeString(file, format(minute) + "\t" + node.id() + Arrays.stream(sample)
                     .mapToObj(value -> "\t" + format(value)).collect(Collectors.joining()) + "\n",
