@@ -86,6 +86,8 @@ public record F(String name) {
     public static final F PRODUCER_PROFILE = new F("producer-profile");
     /** From here on, faults may destroy acknowledged records. From the nemesis. */
     public static final F BEYOND_BUDGET = new F("beyond-budget");
+    /** An operator discards a range of corrupt records: {@link OpValue.Bounds}, with an exclusive end. */
+    public static final F DISCARD_RECORDS = new F("discard-records");
     /** A violation that the simulator has found itself, from the nemesis: {@link Seen}. */
     public static final F VIOLATION = new F("violation");
     /** All faults have ended. From the nemesis. */
@@ -97,7 +99,8 @@ public record F(String name) {
         for (F f : new F[] {SEND, POLL, TXN, ASSIGN, SUBSCRIBE, CRASH, DEBUG_TOPIC_PARTITIONS, LIST_OFFSETS,
             DELETE_RECORDS, READ, WRITE, CAS, ADD, ENQUEUE, DEQUEUE, GROUP_JOIN, GROUP_HEARTBEAT, GROUP_ASSIGN,
             GROUP_REVOKE, COMMIT, FETCH_COMMITTED, RESET_OFFSETS, DELETE_GROUP, HISTORY_BEGIN, HISTORY_END,
-            KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, VIOLATION, HEAL, DRAIN, SHARE_FETCH, SHARE_ACK,
+            KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, DISCARD_RECORDS, VIOLATION, HEAL, DRAIN, SHARE_FETCH,
+            SHARE_ACK,
             SHARE_OFFSETS, SHARE_RESET, SHARE_RELOAD, SHARE_PROFILE}) {
             NAMED.put(f.name, f);
         }

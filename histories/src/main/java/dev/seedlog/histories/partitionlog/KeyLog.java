@@ -4,6 +4,7 @@ import dev.seedlog.histories.HistorySituation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class KeyLog {
     /** The known records, by offset. */
     final TreeMap<Long, Fact> facts = new TreeMap<>();
     final List<Gap> gaps = new ArrayList<>();
+    final List<Discard> discards = new ArrayList<>();
     final Durability durability = new Durability(this);
     /** The offsets up to which consumers can read, by the entry that shows it. They only increase. */
     final TreeMap<Long, Long> readableEnds = new TreeMap<>(Map.of(-1L, 0L));
@@ -41,6 +43,10 @@ final class KeyLog {
 
     /** Offsets that a consumer skipped between two history entries, and the anomaly to report if any held a record. */
     record Gap(String anomaly, long from, long to, long before, long by) {
+    }
+
+    /** Offsets that an operator discarded at a history entry. The end offset is exclusive. */
+    record Discard(long from, long to, long index) {
     }
 
     KeyLog(int key, boolean mayLoseRecords, Violations violations) {
@@ -68,9 +74,20 @@ final class KeyLog {
         deletions.put(index, Math.max(highestStart(index), before < 0 ? Long.MAX_VALUE : before));
     }
 
+    /** Whether an operator had discarded all offsets of a gap by the time that the consumer skipped them. */
+    boolean isDiscarded(Gap gap) {
+        long offset = gap.from;
+        for (Discard discard : discards.stream().sorted(Comparator.comparingLong(Discard::from)).toList()) {
+            if (discard.index < gap.by && discard.from <= offset) {
+                offset = Math.max(offset, discard.to);
+            }
+        }
+        return offset >= gap.to;
+    }
+
     /** Whether any record may have been deleted or compacted. */
     boolean mayRemove() {
-        return !deletions.isEmpty() || profile.cleanup() != KeyProfile.Cleanup.NONE;
+        return !deletions.isEmpty() || !discards.isEmpty() || profile.cleanup() != KeyProfile.Cleanup.NONE;
     }
 
     /** The largest possible log start offset at an entry. */

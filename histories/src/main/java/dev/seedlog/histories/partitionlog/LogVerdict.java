@@ -21,6 +21,10 @@ record LogVerdict(KeyLog log) {
         if (log.profile.cleanup().compacts()) {
             log.durability.allowCompaction();
         }
+        for (KeyLog.Discard discard : log.discards) {
+            log.facts.tailMap(discard.from()).values().stream().takeWhile(fact -> fact.offset < discard.to())
+                    .forEach(fact -> fact.keptUntil = Math.min(fact.keptUntil, discard.index()));
+        }
         checkOrder();
         // Compaction may have removed a record whose newer value was lost, and the record may have been sent again.
         if (!log.mayLoseRecords || log.profile.dense()) {
@@ -97,7 +101,7 @@ record LogVerdict(KeyLog log) {
         if (fact != null) {
             log.report(gap.anomaly(), "a consumer skipped " + fact + ": it went from " + gap.from() + " to "
                     + gap.to(), gap.before(), gap.by(), fact.sent.endedAt, fact.learntAt);
-        } else if (log.profile.dense()) {
+        } else if (log.profile.dense() && !log.isDiscarded(gap)) {
             log.report(gap.anomaly(), "a consumer received nothing from offset " + gap.from() + " to " + gap.to()
                     + ", although that range has records", gap.before(), gap.by());
         }

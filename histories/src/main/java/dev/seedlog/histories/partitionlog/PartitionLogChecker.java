@@ -96,6 +96,8 @@ public final class PartitionLogChecker implements OpSink {
             log(profile.key()).profile = profile;
         } else if (op.value() instanceof ProducerProfile profile) {
             producers.put((long) profile.producer(), profile);
+        } else if (op.value() instanceof OpValue.Bounds range && op.f().equals(F.DISCARD_RECORDS)) {
+            log(range.key()).discards.add(new KeyLog.Discard(range.start(), range.end(), op.index()));
         } else if (op.f().equals(F.BEYOND_BUDGET)) {
             beyondBudget = true;
             for (KeyLog log : logs.values()) {

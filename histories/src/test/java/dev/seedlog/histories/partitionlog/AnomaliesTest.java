@@ -66,6 +66,15 @@ class AnomaliesTest {
     }
 
     @Test
+    void onlyDiscardedOffsetsMayBeSkipped() {
+        String third = "0 send [[:send 0 3]] -> [[:send 0 [2 3]]]";
+        String discard = "n info discard-records {:key 0, :start 0, :end 1}";
+        valid(PLAIN, SENT_1, SENT_2, discard, last("[1 2]", 0, 2));
+        showsAll(List.of("int-poll-skip", "lost-write"), PLAIN, SENT_1, SENT_2, third, discard, last("[2 3]", 0, 3));
+        shows("int-poll-skip", PLAIN, SENT_1, SENT_2, poll(1, "[1 2]", 0, 2), discard, last("[1 2]", 0, 2));
+    }
+
+    @Test
     void anAcknowledgedRecordMissingFromTheFinalReadIsLost() {
         shows("lost-write", PLAIN, SENT_1, SENT_2, last("[0 1]", 0, 1));
         shows("lost-write", TRANSACTIONAL, SENT_1, SENT_2, last("[1 2]", 0, 2).replace(":positions {0 [0 2]}",
