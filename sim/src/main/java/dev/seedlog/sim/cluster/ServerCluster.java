@@ -108,7 +108,7 @@ public final class ServerCluster {
 
     /** Whether all nodes are running. */
     public boolean running() {
-        return nodes.stream().allMatch(each -> each.node().running());
+        return nodes.stream().allMatch(each -> each.node().running() && !each.isKeptStopped());
     }
 
     /** Whether any node was started with an object store. */

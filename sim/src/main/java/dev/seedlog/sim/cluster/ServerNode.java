@@ -17,6 +17,7 @@ import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.Topology;
+import dev.seedlog.node.tool.DiscardCorruptProgram;
 import dev.seedlog.node.tool.RecoverOptions;
 import dev.seedlog.node.tool.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
@@ -71,6 +72,7 @@ public final class ServerNode {
     private final RandomSource dialects;
     private int kafkaPercent;
     private boolean imitatesKafka;
+    private boolean isKeptStopped;
     private CommittedMetadata metadata;
     private List<String> directories;
     private Map<String, @Nullable String> overrides = Map.of();
@@ -255,7 +257,26 @@ public final class ServerNode {
 
     /** Runs {@code seedlog recover} instead of the node, which must be stopped. */
     public void recover(RecoverOptions options, Consumer<String> out) {
-        node.start(1, new RecoverProgram(configWith(overrides), CodecInstances.pureJava(), options, out));
+        node.start(1, recoverProgram(options, out));
+    }
+
+    /** The {@code seedlog recover} command with this node's configuration. */
+    public NodeProgram recoverProgram(RecoverOptions options, Consumer<String> out) {
+        return new RecoverProgram(configWith(overrides), CodecInstances.pureJava(), options, out);
+    }
+
+    /** The {@code seedlog discard-corrupt} command with this node's configuration. */
+    public NodeProgram discardCorruptProgram(TopicPartition partition, boolean execute) {
+        return new DiscardCorruptProgram(configWith(overrides), partition.toString(), execute, line -> {});
+    }
+
+    /** While set, {@link #start} has no effect, so that an operator can run offline tools. */
+    public void setKeptStopped(boolean value) {
+        isKeptStopped = value;
+    }
+
+    public boolean isKeptStopped() {
+        return isKeptStopped;
     }
 
     /** The node's simulated process and host. */
@@ -265,7 +286,7 @@ public final class ServerNode {
 
     /** Starts it if it does not run. */
     public void start() {
-        if (!node.running()) {
+        if (!node.running() && !isKeptStopped) {
             if (node.incarnation() > 0) {
                 totals.add(Totals.Count.RESTARTS, 1);
                 if (topology.portChangingController() == id() && mayMove.getAsBoolean()) {

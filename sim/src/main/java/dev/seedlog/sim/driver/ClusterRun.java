@@ -75,6 +75,7 @@ final class ClusterRun {
         oracle = new ClusterOracle(world, servers, budget, plan, this::add);
         oracle.recorder().withClientNames(() -> Optional.ofNullable(world.running()).map(SimNode::name));
         nemesis = new Nemesis(world, servers, clients, plan, budget, oracle.recorder(), totals);
+        nemesis.beforeMetadataLoss(oracle::beforeQuorumRecovery);
     }
 
     private void onEvent(String node, Event event) {

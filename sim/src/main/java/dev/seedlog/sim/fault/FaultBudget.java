@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A replica that has lost records does not count as another replica, even if its broker has not yet reported the
  * loss.
  * <li>The last eligible replica of a leaderless partition must not fail a flush.
+ * <li>No broker may lose records during a disaster recovery procedure.
  * <li>In a mixed Seedlog and Kafka cluster, no broker may lose records. Kafka also treats a killed broker as having
  * lost data, and the budget does not limit kills.
  * </ul>
@@ -55,6 +56,7 @@ public final class FaultBudget {
     /** The replicas that have lost records and are still in the ISR or ELR. */
     private final List<Map.Entry<Integer, TopicPartition>> unreported = new ArrayList<>();
     private final Set<Integer> corrupted = new TreeSet<>();
+    private boolean isRecoveringFromDisaster;
 
     /** The budget of a run. It allows everything if the seed is beyond the budget. */
     public FaultBudget(ServerCluster cluster, Plan plan) {
@@ -73,6 +75,15 @@ public final class FaultBudget {
     /** Whether this run is beyond the budget. */
     boolean isExceeded() {
         return exceeded;
+    }
+
+    /** Whether a disaster recovery procedure is in progress. */
+    boolean isRecoveringFromDisaster() {
+        return isRecoveringFromDisaster;
+    }
+
+    void setRecoveringFromDisaster(boolean value) {
+        isRecoveringFromDisaster = value;
     }
 
     /** Whether the node's host may lose power. */
@@ -177,7 +188,8 @@ public final class FaultBudget {
 
     private boolean allowsLostRecords(ServerNode server) {
         MetadataImage image = metadata.newest();
-        if (isMixed || !image.features().eligibleLeaderReplicasEnabled() || !isNoOtherPending(server, hit)) {
+        if (isMixed || isRecoveringFromDisaster || !image.features().eligibleLeaderReplicasEnabled()
+                || !isNoOtherPending(server, hit)) {
             return false;
         }
         for (TopicImage topic : image.topics().byId().values()) {

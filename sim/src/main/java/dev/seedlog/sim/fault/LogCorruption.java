@@ -327,6 +327,11 @@ public final class LogCorruption {
                 : MAGIC_AT + random.nextInt(RecordBatch.HEADER_SIZE_BYTES - MAGIC_AT);
     }
 
+    /** Whether a corruption fault is in progress. */
+    boolean isActive() {
+        return corruption != null;
+    }
+
     /** Restores the bytes before a power failure, unless the corruption is lasting. */
     public void restore() {
         if (corruption != null && !corruption.lasting) {

@@ -7,6 +7,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.node.tool.ToolShard;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.simworld.disk.SimDisk;
 import java.util.Map;
 
 /** A point-in-time backup of a node's metadata log and {@code meta.properties}. */
@@ -23,6 +24,15 @@ public final class MetadataBackup {
     /** The end offset of the log. */
     public long endOffset() {
         return endOffset;
+    }
+
+    /** Writes the files durably into a directory, without advancing the simulation. */
+    void writeTo(SimDisk disk, String target) {
+        disk.provide(target + "/" + MetadataFiles.PARTITION);
+        files.forEach((name, content) -> {
+            disk.touch(target + "/" + name);
+            disk.overwrite(target + "/" + name, content);
+        });
     }
 
     /** Writes the files into a directory on a host whose process is stopped. */

@@ -5,6 +5,8 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Plan;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ final class MetadataCorruption {
     private final FaultSite site;
     private final Plan plan;
     private final boolean keepsCheckpoints;
+    private final Set<Integer> corruptedNodeIds = new TreeSet<>();
     private @Nullable MetadataFiles corruptVoter;
     @LateInit
     private String corruptFile;
@@ -47,6 +50,9 @@ final class MetadataCorruption {
             // After a power failure, only the checkpoint distinguishes a corrupt batch from a torn write.
             name = files.corruptSegment(random, files.checkpointedHighWatermark());
         }
+        if (name != null) {
+            corruptedNodeIds.add(server.id());
+        }
         if (name != null && server.isController()) {
             corruptVoter = files;
             corruptFile = name;
@@ -55,6 +61,11 @@ final class MetadataCorruption {
         }
         return name != null ? FaultOutcome.HIT
                 : FaultOutcome.skipped("its variant found no file that may be corrupted");
+    }
+
+    /** Whether the node's metadata log was corrupted at any time. */
+    boolean hasCorrupted(ServerNode server) {
+        return corruptedNodeIds.contains(server.id());
     }
 
     private boolean isVoterCorrupt() {

@@ -21,9 +21,12 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,9 @@ public final class Nemesis {
     /** A fault waits this long for a role that no node has, such as the leader during an election. */
     private static final long TARGET_TIMEOUT_NANOS = Nanos.ofSeconds(10);
     private static final long RESTART_NANOS = Nanos.ofMillis(200);
+    /** These faults could destroy the last copy of some data during a disaster recovery procedure. */
+    private static final Set<FaultKind> DESTRUCTIVE = EnumSet.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTED_WRITE,
+            FaultKind.FLUSH_ERROR, FaultKind.LOST_DISK, FaultKind.LOST_CHECKPOINTS, FaultKind.CARELESS_OPERATOR);
 
     private final List<Fault> faults;
     /** The outcomes of the faults whose time has come, by their index. */
@@ -57,10 +63,14 @@ public final class Nemesis {
     private final LeaderFaults leaders;
     private final IsrExpansionFaults expansions;
     private final QuorumFaults quorum;
+    private final QuorumLoss quorumLoss;
+    private final PartitionCorruption partitionCorruption;
+    private final FaultBudget budget;
     private final WindowFaults windows;
     private final WindowDetector detector;
     /** Null unless some nodes imitate Kafka. */
     private final @Nullable WaitingPartitions waiting;
+    private LongConsumer beforeMetadataLoss = endOffset -> {};
     private boolean isHealed;
 
     /**
@@ -93,6 +103,10 @@ public final class Nemesis {
         this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
         this.expansions = new IsrExpansionFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);
+        this.budget = budget;
+        OfflineTools tools = new OfflineTools(site, nodes, machines);
+        this.quorumLoss = new QuorumLoss(tools, cluster, events, metadataCorruption, plan, recorder);
+        this.partitionCorruption = new PartitionCorruption(tools, cluster, events, plan, recorder);
         this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
         this.detector = new WindowDetector(targets, windows);
         this.waiting = plan.topology().isMixed()
@@ -105,6 +119,11 @@ public final class Nemesis {
                 world.faults().force(path.id(), path.permille());
             }
         }
+    }
+
+    /** Sets the action to run before the committed metadata from an offset onward is lost. */
+    public void beforeMetadataLoss(LongConsumer action) {
+        beforeMetadataLoss = action;
     }
 
     /** Schedules the faults. A fault whose time has already passed is injected immediately. */
@@ -158,6 +177,9 @@ public final class Nemesis {
     }
 
     private FaultOutcome inject(Scheduled fault, SimNode machine) {
+        if (budget.isRecoveringFromDisaster() && DESTRUCTIVE.contains(fault.kind())) {
+            return FaultOutcome.skipped("a disaster recovery procedure is in progress");
+        }
         RandomSource random = detailsOf(fault);
         long nanos = Nanos.ofMillis(fault.durationMs());
         return switch (fault.kind()) {
@@ -201,6 +223,8 @@ public final class Nemesis {
             case LATE_ISR_EXPANSION -> expansions.inject((Target.Leader) fault.target(), random);
             case CONTROLLER_CHAIN -> quorum.chain(random);
             case BLACKOUT -> quorum.blackout(random);
+            case LOST_QUORUM -> quorumLoss.inject(random, beforeMetadataLoss);
+            case CORRUPT_PARTITION -> partitionCorruption.inject((Target.Leader) fault.target(), random);
             default -> throw new IllegalStateException("no injection is known for " + fault);
         };
     }

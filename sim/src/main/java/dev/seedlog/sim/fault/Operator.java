@@ -3,6 +3,7 @@ package dev.seedlog.sim.fault;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -44,16 +45,26 @@ public final class Operator {
 
     /** Starts the node if it is stopped. After a failed flush, the disk is replaced first. */
     void start() {
-        if (!node().running()) {
-            beforeStart.run();
-            if (disk().faults().flushesFailed()) {
-                budget.diskReplaced(server);
-                disk().replace();
-            }
-            errorsAtStart = disk().faults().failed();
-            startedAtNanos = site.world().nowNanos();
+        if (!node().running() && !server.isKeptStopped()) {
+            prepareStart();
             server.start();
         }
+    }
+
+    /** Starts an offline tool instead of the node, which must be stopped. */
+    void runTool(NodeProgram tool) {
+        prepareStart();
+        node().start(1, tool);
+    }
+
+    private void prepareStart() {
+        beforeStart.run();
+        if (disk().faults().flushesFailed()) {
+            budget.diskReplaced(server);
+            disk().replace();
+        }
+        errorsAtStart = disk().faults().failed();
+        startedAtNanos = site.world().nowNanos();
     }
 
     /** Starts the node after a delay, if it is stopped then. */

@@ -95,7 +95,11 @@ public enum FaultKind {
     /** A host gets a new address, which silences its connections. DNS returns the old address for a while. */
     ADDRESS_CHANGE("address-change", Hits.Kind.HALF_OPEN, Scope.NODE, 20_000),
     /** A request to add a follower to the ISR arrives after the follower has lost data or has been fenced. */
-    LATE_ISR_EXPANSION("late-isr-expansion", null, Scope.PARTITION_LEADER, 0);
+    LATE_ISR_EXPANSION("late-isr-expansion", null, Scope.PARTITION_LEADER, 0),
+    /** A majority of the controllers lose their metadata, and an operator runs {@code seedlog recover}. */
+    LOST_QUORUM("lost-quorum", null, Scope.ALL_CONTROLLERS, 0),
+    /** A batch is corrupted in every replica, and an operator runs {@code seedlog discard-corrupt}. */
+    CORRUPT_PARTITION("corrupt-partition", null, Scope.PARTITION_LEADER, 0);
 
     /** The set of targets from which the generator chooses for a fault kind. */
     enum Scope {
@@ -190,6 +194,11 @@ public enum FaultKind {
     public boolean isOfClusters() {
         return this == FAILOVER_CHAIN || this == ISOLATED_LEADER || this == CONTROLLER_CHAIN || this == BLACKOUT
                 || this == LATE_ISR_EXPANSION;
+    }
+
+    /** Whether the cluster recovers only if an operator follows a disaster recovery procedure. */
+    public boolean isDisaster() {
+        return this == LOST_QUORUM || this == CORRUPT_PARTITION;
     }
 
     /** Whether it needs tiered storage. */

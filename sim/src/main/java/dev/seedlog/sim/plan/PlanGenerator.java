@@ -94,7 +94,10 @@ public final class PlanGenerator {
         mix = addLateIsrExpansions(root.fork("late ISR expansions"), plan.topology(), mix);
         List<Fault> faults =
                 new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
-        return WindowGenerator.addTo(plan.withFaults(PossibleFaults.of(plan, faults)), root.fork("windows"));
+        plan = plan.withFaults(PossibleFaults.of(plan, faults));
+        plan = DisasterGenerator.addLostQuorum(plan, root.fork("lost quorum"));
+        plan = DisasterGenerator.addCorruptPartition(plan, root.fork("partition corruption"));
+        return WindowGenerator.addTo(plan, root.fork("windows"));
     }
 
     /**
@@ -301,7 +304,7 @@ public final class PlanGenerator {
             means.put(FaultKind.POWER_CUT, mean);
         }
         for (FaultKind each : Stream.of(FaultKind.values())
-                .filter(any -> !any.isOfStore() && any != FaultKind.LATE_ISR_EXPANSION).toList()) {
+                .filter(any -> !any.isOfStore() && !any.isDisaster() && any != FaultKind.LATE_ISR_EXPANSION).toList()) {
             // Always consume random numbers for each kind, so that adding a kind affects only the later kinds.
             long other = SECOND * between(6, 40);
             boolean wanted = chance(each.isOfClusters() ? 50 : 35);

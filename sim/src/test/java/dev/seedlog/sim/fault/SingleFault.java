@@ -2,6 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.node.Topology;
+import dev.seedlog.sim.plan.DisasterGenerator;
 import dev.seedlog.sim.plan.FaultGenerator;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.FaultMix;
@@ -47,13 +48,16 @@ public final class SingleFault {
         if (kind != null && kind.isOfStore() && !generated.settings().node().containsKey(RunSettings.STORE_URL)) {
             generated = TierGenerator.applyTo(generated, new SeededRandom(seed).fork("tiers"));
         }
-        boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
+        boolean replicated = losesRecords(kind) || kind != null && (kind.isOfClusters() || kind.isDisaster());
         WorkloadPlan work = withStaticVoters(generated.workload());
         Plan calm =
                 new Plan(replicated ? cluster(kind) : SimTopology.SOLE, generated.settings().withBeyondBudget(false),
                         replicated ? work.forReplicas() : work, List.of(), seed);
         if (kind == null) {
             return calm;
+        }
+        if (kind == FaultKind.CORRUPT_PARTITION) {
+            calm = DisasterGenerator.withFrequentFlushes(calm);
         }
         long meanNanos = kind == FaultKind.CLIENT_PAUSE ? MEAN_NANOS / 4 : MEAN_NANOS;
         FaultMix mix = new FaultMix(kind.lasting() ? Map.of() : Map.of(kind, meanNanos),

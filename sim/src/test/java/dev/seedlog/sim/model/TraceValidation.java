@@ -1,6 +1,7 @@
 package dev.seedlog.sim.model;
 
 import dev.seedlog.sim.model.TraceStep.Action;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.replay.PlanFile;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
@@ -64,7 +66,9 @@ public final class TraceValidation implements ToIntFunction<String[]> {
     private void recordSeeds(long firstSeed, int count) throws IOException {
         long seed = firstSeed;
         for (int recorded = 0; recorded < count; seed++) {
-            Plan plan = PlanGenerator.generate(seed);
+            // The specification does not model disaster recovery procedures.
+            Plan plan =
+                    PlanGenerator.generate(seed).without(Set.of(FaultKind.LOST_QUORUM, FaultKind.CORRUPT_PARTITION));
             if (plan.topology().replicas() > 1 && !plan.faults().isEmpty()) {
                 batch.addAll(TraceRecorder.record("seed " + seed, plan));
                 recorded++;

@@ -49,6 +49,10 @@ enum SingleFaultBug {
     FLUSH_ERROR_SWALLOWED(Mutant.FLUSH_ERROR_SWALLOWED.bug()),
     /** A request that is rejected because of a full queue gets an error that is not retriable. */
     FULL_QUEUE_FATAL(Bug.in("machine.StateMachineErrors", "full/0", PlantedBugs.UnknownError.class)),
+    /** Quorum recovery neither advances the epochs nor compares the replicas' logs. */
+    RECOVERY_RECORDS_OMITTED(Bug.in("metadata.RecoveryRecords", "isJustRecovered/1", PlantedBugs.Always.class)),
+    /** Discarding a corrupt batch drops the entire segment, and quarantines nothing. */
+    DISCARD_DROPS_SEGMENT(Bug.in("log.recovery.SegmentRewriter", "append/3", PlantedBugs.Nothing.class)),
     /** A broker does not report the new log directory of a replica. */
     NEW_DIRECTORY_UNTOLD(Bug.in("replica.DirectoryAssignments", "assign/2", PlantedBugs.Nothing.class)),
     /** Recovery does not notice a segment that has vanished from the middle of a log. */

@@ -496,7 +496,7 @@ public final class ReplicaWatch implements LogObserver {
     /** Reports the first difference of a run. The others follow from it. */
     private Differences differences(TopicPartition partition, String subject) {
         return (offset, what) -> {
-            if (!broken) {
+            if (!broken && !recorder.isDiscarded(partition, offset)) {
                 broken = true;
                 recorder.broken("replicas-differ", Scope.of(partition).at(offset), subject + " " + what);
             }

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,6 +69,7 @@ public final class Recorder {
     private final SituationCounts situations = new SituationCounts();
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
     private final Map<TopicPartition, Long> corruptUntilNanos = new TreeMap<>();
+    private final List<OpValue.Bounds> discarded = new ArrayList<>();
     private final Map<Integer, String> clientsByProcess = new HashMap<>();
     private Supplier<Optional<String>> runningClient = Optional::empty;
     private Function<String, Uuid> topicIds = name -> Uuid.ZERO;
@@ -299,6 +301,19 @@ public final class Recorder {
     public Invocation deletesRecords(int key, long before) {
         deletedBefore.merge(key, before, Math::max);
         return admins.invoke(F.DELETE_RECORDS, new OpValue.Bounds(key, before, -1), Extras.NONE);
+    }
+
+    /** Records that an operator is about to discard a range of corrupt records. The end offset is exclusive. */
+    public void discards(TopicPartition partition, long startOffset, long endOffset) {
+        OpValue.Bounds range = new OpValue.Bounds(requireNonNull(presentKey(partition)), startOffset, endOffset);
+        discarded.add(range);
+        history.nemesis(F.DISCARD_RECORDS, range);
+    }
+
+    /** Whether an operator may have {@linkplain #discards discarded} a record. */
+    public boolean isDiscarded(TopicPartition partition, long offset) {
+        return discarded.stream().anyMatch(range -> Objects.equals(presentKey(partition), range.key())
+                && range.start() <= offset && offset < range.end());
     }
 
     /** Checks that no other producer has had the same producer id. */
