@@ -99,6 +99,8 @@ final class QuorumLoss {
         private final boolean usesBackup;
         private @Nullable MetadataBackup backup;
         private MetadataImage backupImage = MetadataImage.EMPTY;
+        /** A backup from before another fault's recovery may belong to an abandoned metadata history. */
+        private int recoveriesAtBackup;
 
         Attempt(RandomSource random, LongConsumer beforeRewind) {
             this.random = random;
@@ -130,10 +132,11 @@ final class QuorumLoss {
         private @Nullable MetadataBackup pollBackup(int polls) {
             MetadataImage newest = cluster.metadata().newest();
             // The controller does not wait for a broker that the backup does not list.
-            if (backup == null || !copies.hasRequiredChanges(backup)
+            if (backup == null || recoveriesAtBackup != recoveries || !copies.hasRequiredChanges(backup)
                     || backupImage.cluster().brokers().size() < plan.topology().nodes().brokers().size()) {
                 backup = copies.backUp(cluster.nodes()).orElse(null);
                 backupImage = newest;
+                recoveriesAtBackup = recoveries;
                 return null;
             }
             List<ChangedPartition> changes = new ArrayList<>();
