@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  */
 public record Plan(
         SimTopology topology, RunSettings settings, WorkloadPlan workload, List<Fault> faults, long noiseSeed) {
+    static final String CLUSTER_ID = "seedlog.cluster.id";
+
     private static final int MIN_VOTERS = 3;
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String SEGMENT_BYTES = "internal.segment.bytes";
@@ -104,6 +106,10 @@ public record Plan(
 
     /** Whether a node has to be formatted before its first start. */
     public boolean wantsFormat(Topology.Member member) {
+        if (settings.node().containsKey(CLUSTER_ID) && !topology.changingVoters()
+                && settings.features().equals(ClusterFeatures.LATEST)) {
+            return false;
+        }
         return topology.wantsFormat(member) || !topology.changingVoters() && member.is(ProcessRole.CONTROLLER)
                 && !settings.features().equals(ClusterFeatures.LATEST);
     }

@@ -44,6 +44,8 @@ public final class PlanGenerator {
     /** In one of so many clusters without tiered storage, nodes imitate Kafka. */
     private static final int MIXED_RUNS = 5;
     private static final int KAFKA_PERCENT = 50;
+    /** In one of so many suitable static quorums, the nodes format themselves. */
+    private static final int AUTO_FORMATTED_RUNS = 4;
 
     private final RandomSource random;
 
@@ -97,7 +99,21 @@ public final class PlanGenerator {
         plan = plan.withFaults(PossibleFaults.of(plan, faults));
         plan = DisasterGenerator.addLostQuorum(plan, root.fork("lost quorum"));
         plan = DisasterGenerator.addCorruptPartition(plan, root.fork("partition corruption"));
+        plan = addAutoFormatting(plan, root.fork("auto formatting"));
         return WindowGenerator.addTo(plan, root.fork("windows"));
+    }
+
+    /**
+     * Lets static voters start with empty volumes, as in containers, so that they must ask each other whether the
+     * cluster is new. A late voter does not vote until it has caught up, so no other voter's log may be corrupted.
+     */
+    private static Plan addAutoFormatting(Plan plan, RandomSource random) {
+        SimTopology topology = plan.topology();
+        boolean isSuitable = topology.nodes().controllers().size() > 1 && !topology.changingVoters()
+                && !topology.isMixed() && !plan.has(FaultKind.BIT_ROT)
+                && plan.settings().features().equals(ClusterFeatures.LATEST);
+        return isSuitable && random.nextInt(AUTO_FORMATTED_RUNS) == 0
+                ? plan.withSettings(plan.settings().with(Map.of(Plan.CLUSTER_ID, "the-simulated-cluster"))) : plan;
     }
 
     /**
