@@ -2,6 +2,7 @@ package dev.seedlog.node.shard;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.Faults;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.replica.LogDirectories;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * collected from all shards only when the controller requests them.
  */
 public final class StorageReporter {
+    /** Makes the small logs of a simulation large enough to matter to the balancer. */
+    private static final long INFLATION_FACTOR = 1 << 14;
+
     private final ShardMailbox mailbox;
     private final List<LogSizesField> parts = new ArrayList<>();
     /** The completion callback of the log size collection in progress, or null if there is none. */
@@ -32,7 +36,8 @@ public final class StorageReporter {
     }
 
     /** The sizes of one shard's logs. */
-    static LogSizesField sizesOf(ReplicaManager replicas) {
+    static LogSizesField sizesOf(ReplicaManager replicas, Faults faults) {
+        long scale = faults.at("balancer.sizes.inflated") ? INFLATION_FACTOR : 1;
         return new LogSizesField(
                 replicas.directories().all().stream().filter(each -> each.health().isOnline())
                         .map(each -> new LogSizesField.DirectoryEntry(each.requireDirectoryId(),
@@ -40,7 +45,7 @@ public final class StorageReporter {
                         .toList(),
                 replicas.all().stream().filter(replica -> replica.log() != null)
                         .map(replica -> new LogSizesField.LogEntry(replica.topicId(), replica.partition(),
-                                replica.requireLog().sizeBytes()))
+                                scale * replica.requireLog().sizeBytes()))
                         .toList());
     }
 

@@ -113,7 +113,8 @@ public final class WorkerShard implements ShardProgram {
         } else if (mail instanceof ShardControlMessage.ControllerVersions active) {
             requireServing().onControllerVersions(active.versions());
         } else if (mail instanceof ShardControlMessage.MeasureLogs) {
-            sendToControlLoop(new ShardControlMessage.LogsMeasured(StorageReporter.sizesOf(requireData().replicas())));
+            sendToControlLoop(new ShardControlMessage.LogsMeasured(
+                    StorageReporter.sizesOf(requireData().replicas(), env.faults())));
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerState.SERVING);
             requireServing().clients().serve();

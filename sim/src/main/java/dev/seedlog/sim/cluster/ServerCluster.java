@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.plan.RunSettings;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;
@@ -31,6 +32,10 @@ public final class ServerCluster {
         for (Topology.Member member : plan.topology().members()) {
             nodes.add(
                     new ServerNode(world.node(plan.topology().host(member)), factory, plan, member, metadata, totals));
+        }
+        if (plan.settings().logDirs().contains(RunSettings.MOUNTED_LOG_DIR)) {
+            nodes.stream().map(server -> server.node().disk())
+                    .forEach(disk -> disk.volumes().mount(RunSettings.MOUNTED_LOG_DIR, disk.capacityBytes()));
         }
     }
 

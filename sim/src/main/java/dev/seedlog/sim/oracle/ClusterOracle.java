@@ -19,6 +19,7 @@ import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.oracle.deadline.DeadlineWatches;
 import dev.seedlog.sim.oracle.deadline.RecordEvents;
 import dev.seedlog.sim.oracle.metadata.BalancerWatch;
+import dev.seedlog.sim.oracle.metadata.MinIsrWatch;
 import dev.seedlog.sim.oracle.metadata.QuorumWatch;
 import dev.seedlog.sim.oracle.metadata.ReplicaRemovalWatch;
 import dev.seedlog.sim.oracle.metadata.ThrottleWatch;
@@ -36,6 +37,8 @@ import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.sim.workload.plan.ClusterAction;
+import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.HostEvent;
 import dev.seedlog.simworld.engine.WorldObserver;
@@ -91,13 +94,17 @@ public final class ClusterOracle {
                         .isPresent());
         replicas = new ReplicaWatch(world, cluster, recorder);
         decisions = new DecisionWatches(world, cluster, recorder);
-        deadlines = new DeadlineWatches(world, cluster, recorder);
+        deadlines = new DeadlineWatches(world, cluster, recorder, plan);
         replicas.observeHighWatermarks(deadlines::onHighWatermark);
         replicas.observe(new RecordEvents((node, record) -> {
             decisions.onCommitted(record);
             events.onEvent(node, record);
         }, deadlines));
         decisions.observeMetadata(new ReplicaRemovalWatch(recorder));
+        if (plan.workload().clients(ClusterPlan.class).stream()
+                .anyMatch(operator -> operator.actions().contains(ClusterAction.CHANGE_MIN_ISR))) {
+            decisions.observeMetadata(new MinIsrWatch(recorder));
+        }
         if (BalancerGenerator.isIn(plan.topology())) {
             throttles = new ThrottleWatch(recorder);
             decisions.observeMetadata(throttles);
@@ -105,6 +112,12 @@ public final class ClusterOracle {
         }
         if (OptionalClient.of(plan).contains(OptionalClient.FUZZER)) {
             new MetricsWatch(world, cluster, recorder).scheduleNextScrape();
+        }
+        if (OptionalClient.of(plan).contains(OptionalClient.RACK)) {
+            AssignmentWatch.start(world, cluster.metadata(), recorder);
+        }
+        if (plan.settings().node().containsKey(FetchSessionWatch.SLOTS)) {
+            new FetchSessionWatch(world, cluster, recorder).schedule();
         }
         recovery = new RecoveryCheck(cluster, replicas);
         store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);

@@ -3,6 +3,9 @@ package dev.seedlog.sim.plan;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.operator.BalancerProgram;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Generates clusters in which brokers are added and removed, to test the balancer. A plan that contains these balancer
@@ -15,6 +18,8 @@ public final class BalancerGenerator {
 
     /** Half of the seeds have several nodes, so these are a fifth of all. */
     private static final int BALANCED_PERCENT = 40;
+
+    private static final String INFLATED_SIZES = "balancer.sizes.inflated";
 
     private BalancerGenerator() {
     }
@@ -35,6 +40,23 @@ public final class BalancerGenerator {
                         pick(random, "1", "2", "5"))
                 .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND.name(),
                         pick(random, "500", "5000", "500000"));
+    }
+
+    /**
+     * In half of the balancer's runs, brokers overstate their log sizes, because the balancer ignores differences as
+     * small as the logs of a run. A second log directory then has its own file system.
+     */
+    static Plan addLargeLogs(Plan plan, RandomSource random) {
+        List<Fault> faults = new ArrayList<>(plan.faults());
+        faults.removeIf(fault -> fault instanceof Fault.RarePath path && path.id().equals(INFLATED_SIZES));
+        if (!isIn(plan.topology()) || random.nextInt(2) == 0) {
+            return plan.withFaults(faults);
+        }
+        faults.add(0, new Fault.RarePath(INFLATED_SIZES, 1_000));
+        RunSettings settings = plan.settings();
+        return plan.withFaults(faults).withSettings(settings.logDirs().size() == 1 ? settings
+                : settings.with(
+                        Map.of(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR + "," + RunSettings.MOUNTED_LOG_DIR)));
     }
 
     /** Whether an operator uses the balancer in this cluster. */

@@ -12,6 +12,7 @@ import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.scripted.RackProgram;
 import dev.seedlog.sim.workload.streams.StreamsProgram;
 import dev.seedlog.wire.Api;
 import java.util.ArrayList;
@@ -61,6 +62,15 @@ final class GroupProtocolGenerator {
             new GroupProtocolGenerator(random.fork("streams"), plan.workload()).generateStreams(node);
         }
         return plan.withSettings(plan.settings().with(node)).withWorkload(plan.workload().withEach(generator::redraw));
+    }
+
+    /** Adds the {@link RackProgram} to most plans in which a partition may have no replica in some rack. */
+    static Plan addRackClient(Plan plan, RandomSource random) {
+        SimTopology topology = plan.topology();
+        boolean isWanted = topology.racks() > 1 && topology.nodes().brokers().size() > topology.replicas()
+                && plan.settings().features().levels().containsKey(SupportedFeatures.GROUP) && random.nextInt(3) > 0;
+        return isWanted ? plan.withSettings(plan.settings().with(Map.of(RackProgram.ASSIGNORS, "uniform,range")))
+                : plan;
     }
 
     /** A third of the plans get the {@link StreamsProgram}. */

@@ -9,6 +9,7 @@ import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class OperatorPlanGenerator {
             // Unclean elections are only allowed beyond the fault budget.
             generated.add(ClusterAction.ELECT_UNCLEAN);
         }
-        for (ClusterAction action : ClusterAction.values()) {
+        for (ClusterAction action : EnumSet.complementOf(EnumSet.of(ClusterAction.CHANGE_MIN_ISR))) {
             // Always consume a random number per action, so that adding an action affects only the later actions.
             boolean wanted = random.nextInt(100) >= LEFT_OUT_PERCENT;
             if (wanted && possible.contains(action)) {
@@ -60,11 +61,31 @@ final class OperatorPlanGenerator {
                 ? new ClusterPlan(client, meanPauseNanos, generated, shape(topology), initialVersion) : null;
     }
 
+    /**
+     * Lets some operators change {@code min.insync.replicas}. A change clears the eligible leader replicas that the
+     * fault budget relies on, so a run within the budget qualifies only if no broker loses acknowledged records.
+     */
+    static Plan addMinIsrChanges(Plan plan, RandomSource random) {
+        boolean keepsRecords = plan.settings().flushedAcks() && !plan.has(FaultKind.LOST_DISK)
+                && !plan.has(FaultKind.CARELESS_OPERATOR);
+        if (plan.topology().replicas() == 1 || plan.topology().isMixed()
+                || !keepsRecords && !plan.settings().beyondBudget() || random.nextInt(5) == 0) {
+            return plan;
+        }
+        return plan.withWorkload(plan.workload().withOperators(plan.workload().clients(ClusterPlan.class).stream()
+                .map(operator -> new ClusterPlan(operator.client(), operator.meanPauseNanos(),
+                        Stream.concat(operator.actions().stream(),
+                                Collections.nCopies(2, ClusterAction.CHANGE_MIN_ISR).stream()).toList(),
+                        operator.shape(), operator.initialVersion()))
+                .toList()));
+    }
+
     /** An operator for another topology, with the actions that are possible there; empty if none is. */
     static Optional<ClusterPlan> fitted(ClusterPlan operator, SimTopology topology) {
         EnumSet<ClusterAction> possible = possible(topology, operator.initialVersion());
         if (topology.replicas() > 1) {
             possible.add(ClusterAction.ELECT_UNCLEAN);
+            possible.add(ClusterAction.CHANGE_MIN_ISR);
         }
         List<ClusterAction> actions = operator.actions().stream().filter(possible::contains).toList();
         return actions.isEmpty() ? Optional.empty() : Optional.of(new ClusterPlan(operator.client(),

@@ -13,6 +13,9 @@ import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.sim.workload.operator.BalancerProgram;
 import dev.seedlog.sim.workload.operator.DirectoryMover;
 import dev.seedlog.sim.workload.quota.QuotaProgram;
+import dev.seedlog.sim.workload.scripted.ExpirationProgram;
+import dev.seedlog.sim.workload.scripted.LimitProgram;
+import dev.seedlog.sim.workload.scripted.RackProgram;
 import dev.seedlog.sim.workload.security.GuestProgram;
 import dev.seedlog.sim.workload.security.PasswordProgram;
 import dev.seedlog.sim.workload.security.PluginProgram;
@@ -46,6 +49,12 @@ public enum OptionalClient {
     BALANCER(BalancerProgram.NAME),
     /** Never revokes, joins again, syncs, or ends its transaction. */
     STUBBORN(StubbornProgram.NAME),
+    /** Abandons state so that it expires, with short expiration times. */
+    EXPIRATION(ExpirationProgram.NAME),
+    /** Fills groups and share sessions, with low limits. */
+    LIMIT(LimitProgram.NAME),
+    /** Joins consumer groups from several racks. */
+    RACK(RackProgram.NAME),
     /** Tries to bypass Kerberos and the policy plugins, with an authorizer and both policies. */
     PLUGINS(PluginProgram.NAME);
 
@@ -81,9 +90,20 @@ public enum OptionalClient {
             case BALANCER -> new BalancerProgram(workload, client, OperatorPlanGenerator.shape(plan.topology()));
             case STUBBORN -> new StubbornProgram(workload, client,
                     plan.settings().features().levels().containsKey(SupportedFeatures.GROUP));
+            case EXPIRATION ->
+                    new ExpirationProgram(workload, client, plan.settings().node(), plan.topology().replicas());
+            case LIMIT -> new LimitProgram(workload, client, plan.settings().node());
+            case RACK -> new RackProgram(workload, client, plan.topology().racks(),
+                    OperatorPlanGenerator.shape(plan.topology()));
             case STREAMS -> new StreamsProgram(workload, client,
                     Integer.parseInt(plan.settings().node().get(StreamsProgram.STANDBY_REPLICAS)));
         };
+    }
+
+    /** A scripted client needs its setting, and a topic that is never deleted. */
+    private static boolean hasScripts(Plan plan, String setting) {
+        return plan.settings().node().containsKey(setting)
+                && plan.workload().topics().stream().anyMatch(topic -> !topic.churned());
     }
 
     private boolean isIn(Plan plan) {
@@ -98,6 +118,9 @@ public enum OptionalClient {
             case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;
             case BALANCER -> BalancerGenerator.isIn(plan.topology());
             case STUBBORN -> plan.settings().node().containsKey(StubbornProgram.ABORT_INTERVAL_MS);
+            case EXPIRATION -> hasScripts(plan, ExpirationProgram.TRANSACTIONAL_ID_EXPIRATION);
+            case LIMIT -> LimitProgram.LIMITS.stream().anyMatch(limit -> hasScripts(plan, limit));
+            case RACK -> plan.topology().racks() > 0 && hasScripts(plan, RackProgram.ASSIGNORS);
             case STREAMS -> plan.settings().node().containsKey(StreamsProgram.STANDBY_REPLICAS)
                     && StreamsProgram.sourceIn(plan.workload()).isPresent();
         };

@@ -92,7 +92,8 @@ public final class PlanGenerator {
                 && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
             plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
-        plan = ShareWorkloadGenerator.applyTo(plan, root.fork("queues"));
+        plan = ShareWorkloadGenerator.applyTo(plan, root.fork("queues"), root.fork("strict queues"));
+        plan = GroupProtocolGenerator.addRackClient(LimitGenerator.applyTo(plan, root), root.fork("rack client"));
         mix = addLateIsrExpansions(root.fork("late ISR expansions"), plan.topology(), mix);
         List<Fault> faults =
                 new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
@@ -100,7 +101,9 @@ public final class PlanGenerator {
         plan = DisasterGenerator.addLostQuorum(plan, root.fork("lost quorum"));
         plan = DisasterGenerator.addCorruptPartition(plan, root.fork("partition corruption"));
         plan = addAutoFormatting(plan, root.fork("auto formatting"));
-        return WindowGenerator.addTo(plan, root.fork("windows"));
+        plan = WindowGenerator.addTo(plan, root.fork("windows"));
+        plan = BalancerGenerator.addLargeLogs(plan, root.fork("large logs"));
+        return OperatorPlanGenerator.addMinIsrChanges(plan, root.fork("min ISR changes"));
     }
 
     /**

@@ -34,6 +34,8 @@ public record RunSettings(
     public static final String SHARDS = "seedlog.shards";
     /** The first log directory of each node; most have no other. */
     public static final String FIRST_LOG_DIR = "/data";
+    /** A log directory with its own file system. */
+    public static final String MOUNTED_LOG_DIR = "/mounted";
     /** The configuration for the log directories. */
     public static final String LOG_DIRS = "log.dirs";
 

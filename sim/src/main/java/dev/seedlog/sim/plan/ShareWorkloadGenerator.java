@@ -7,6 +7,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.QueuePlan;
+import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class ShareWorkloadGenerator {
     }
 
     /** Adds share groups to some plans. Kafka 3.9 has none, and their progress needs the fault budget. */
-    static Plan applyTo(Plan plan, RandomSource random) {
+    static Plan applyTo(Plan plan, RandomSource random, RandomSource strictness) {
         int level = plan.settings().features().levels().getOrDefault(SupportedFeatures.SHARE, (short) 0);
         if (level == 0 || plan.topology().kafkaPercent() > 0 || plan.settings().beyondBudget()
                 || random.nextInt(100) >= QUEUES_PERCENT) {
@@ -42,6 +43,9 @@ final class ShareWorkloadGenerator {
         Map<String, String> node = new TreeMap<>(plan.settings().node());
         node.putAll(generator.nodeSettings(plan.topology().replicas()));
         WorkloadPlan queues = generator.group("queue-0", level >= LEVEL_WITH_DEAD_LETTERS);
+        if (strictness.nextInt(2) == 0) {
+            queues = queues.withEach(client -> generator.makeStrict(client, level >= LEVEL_WITH_DEAD_LETTERS));
+        }
         if (generator.chance(25)) {
             queues = queues.plus(generator.group("queue-1", false));
         }
@@ -92,6 +96,26 @@ final class ShareWorkloadGenerator {
                     Nanos.ofMillis(pick(5, 100, 400)), pick(0, 3, 15), pick(0, 2, 10)));
         }
         return new WorkloadPlan(List.of(), clients);
+    }
+
+    /**
+     * Combines the choices that the checks of dead letters and aborted records need: the group reads the committed
+     * records of all topics, rejects some records, and is never reset.
+     */
+    private ClientPlan makeStrict(ClientPlan client, boolean hasDeadLetters) {
+        if (client instanceof WorkerPlan worker) {
+            return new WorkerPlan(worker.client(), worker.settings(),
+                    work.topics().stream().map(TopicPlan::name).toList(),
+                    worker.meanLifeNanos(), worker.meanWorkNanos(), Math.max(3, worker.failPercent()),
+                    worker.stallPercent());
+        }
+        QueuePlan queue = (QueuePlan) client;
+        Map<String, String> configs = new TreeMap<>(queue.configs());
+        configs.put(QueuePlan.ISOLATION_LEVEL, "read_committed");
+        if (hasDeadLetters) {
+            configs.put(QueuePlan.DEAD_LETTER_TOPIC, "dlq." + queue.groupId());
+        }
+        return new QueuePlan(queue.client(), queue.groupId(), configs, 0);
     }
 
     private ClientSettings client(String name) {

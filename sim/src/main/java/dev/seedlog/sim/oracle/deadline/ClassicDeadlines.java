@@ -45,7 +45,8 @@ final class ClassicDeadlines implements TimerWatch {
         this.deadlines = deadlines;
     }
 
-    void onCommitted(GroupRecord record) {
+    @Override
+    public void onCommitted(GroupRecord record) {
         if (!(record.key() instanceof GroupMetadataKey key)) {
             return;
         }

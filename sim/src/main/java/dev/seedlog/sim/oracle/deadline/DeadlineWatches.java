@@ -7,9 +7,12 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.oracle.replica.ClockSkew;
 import dev.seedlog.sim.oracle.replica.ReplicaWatch;
 import dev.seedlog.sim.oracle.response.Exchange;
 import dev.seedlog.sim.oracle.response.WireTap;
+import dev.seedlog.sim.plan.OptionalClient;
+import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.HostEvent;
@@ -20,6 +23,7 @@ import dev.seedlog.txn.TransactionState;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.coordinator.TransactionLogValue;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -39,21 +43,29 @@ public final class DeadlineWatches implements IoObserver, WireTap.RequestObserve
     private final Leaderships leaderships;
     private final Deadlines deadlines;
     private final IsrDeadlines isrs;
-    private final MemberDeadlines members;
-    private final ClassicDeadlines classics;
     private final List<TimerWatch> watches;
 
-    public DeadlineWatches(SimWorld world, ServerCluster cluster, Recorder recorder) {
+    public DeadlineWatches(SimWorld world, ServerCluster cluster, Recorder recorder, Plan plan) {
         this.cluster = cluster;
         leaderships = new Leaderships(cluster, recorder);
         deadlines = new Deadlines(world, leaderships, recorder);
         isrs = new IsrDeadlines(world, cluster, leaderships, deadlines);
-        members = new MemberDeadlines(leaderships, deadlines);
-        classics = new ClassicDeadlines(world, leaderships, deadlines);
-        watches = List.of(new ControllerDeadlines(cluster, leaderships, deadlines), isrs, members, classics,
-                new LockDeadlines(world, cluster, leaderships, deadlines, recorder));
+        watches = new ArrayList<>(List.of(new ControllerDeadlines(cluster, leaderships, deadlines), isrs,
+                new MemberDeadlines(leaderships, deadlines), new ClassicDeadlines(world, leaderships, deadlines),
+                new LockDeadlines(world, cluster, leaderships, deadlines, recorder)));
+        Set<Api> apis = EnumSet.copyOf(APIS);
+        if (OptionalClient.of(plan).contains(OptionalClient.EXPIRATION)) {
+            apis.addAll(
+                    List.of(Api.LEAVE_GROUP, Api.INIT_PRODUCER_ID, Api.END_TXN, Api.PRODUCE, Api.DESCRIBE_PRODUCERS));
+            CoordinatorExpirations expirations =
+                    new CoordinatorExpirations(leaderships, deadlines, recorder, new ClockSkew(world, cluster),
+                            plan.settings().node());
+            world.observeIo(expirations);
+            watches.add(expirations);
+            watches.add(new ProducerExpirations(world, leaderships, deadlines, recorder));
+        }
         cluster.metadata().observe(leaderships);
-        world.observeIo(new WireTap(world, APIS, Integer.MAX_VALUE, this::onSent).observeRequests(this));
+        world.observeIo(new WireTap(world, apis, Integer.MAX_VALUE, this::onSent).observeRequests(this));
         world.observeIo(this);
     }
 
@@ -82,13 +94,13 @@ public final class DeadlineWatches implements IoObserver, WireTap.RequestObserve
 
     @Override
     public void onCommitted(GroupRecord record) {
-        members.onCommitted(record);
-        classics.onCommitted(record);
+        watches.forEach(each -> each.onCommitted(record));
     }
 
     /** A coordinator aborts a transaction at its first check after the timeout (KIP-98). */
     @Override
     public void onCommitted(TransactionRecord record) {
+        watches.forEach(each -> each.onCommitted(record));
         Subject id = Subject.transaction(record.transactionalId());
         Obligation abort = new Obligation(Duty.ABORT, id, id.name());
         TransactionLogValue value = record.value();

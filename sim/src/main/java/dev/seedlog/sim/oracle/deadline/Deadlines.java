@@ -214,8 +214,8 @@ final class Deadlines {
                 case CLASSIC_SESSION -> countOnce(RunSituation.CLASSIC_SESSION_DUE, isDue);
                 case LOCK_EXPIRY -> countOnce(RunSituation.LOCK_EXPIRY_DUE, isDue);
                 case JOIN, SYNC -> isAwaitingHeartbeat = 2 * fractionOfLimit >= 1;
-                case ABORT -> {
-                    // A probe counts the transactions that time out.
+                case ABORT, EXPIRATION, GROUP_DELETION, PRODUCER_EXPIRATION -> {
+                    // These actions are counted when they happen.
                 }
             }
         }

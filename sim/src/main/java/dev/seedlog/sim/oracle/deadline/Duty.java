@@ -12,6 +12,9 @@ enum Duty {
     JOIN("removed the member that does not join again,", Evidence.RESPONSE, Storage.VOLATILE),
     SYNC("removed the member that does not sync,", Evidence.RESPONSE, Storage.VOLATILE),
     ABORT("aborted the transaction of", Evidence.COMMIT, Storage.DURABLE),
+    EXPIRATION("expired the unused state of", Evidence.COMMIT, Storage.DURABLE),
+    GROUP_DELETION("deleted the empty group", Evidence.COMMIT, Storage.DURABLE),
+    PRODUCER_EXPIRATION("expired the idle producer id in", Evidence.RESPONSE, Storage.VOLATILE),
     LOCK_EXPIRY("released", Evidence.RESPONSE, Storage.VOLATILE);
 
     private final String action;

@@ -54,7 +54,8 @@ final class MemberDeadlines implements TimerWatch {
         return new Obligation(duty, Subject.group(groupId), memberId);
     }
 
-    void onCommitted(GroupRecord record) {
+    @Override
+    public void onCommitted(GroupRecord record) {
         WireMessage value = record.value();
         if (record.key() instanceof ConsumerGroupMemberMetadataKey key) {
             onConsumer(key, (ConsumerGroupMemberMetadataValue) value);

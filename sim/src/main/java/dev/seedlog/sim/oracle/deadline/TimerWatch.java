@@ -1,9 +1,11 @@
 package dev.seedlog.sim.oracle.deadline;
 
 import dev.seedlog.env.event.Event;
+import dev.seedlog.group.GroupRecord;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.response.Exchange;
 import dev.seedlog.sim.oracle.response.WireTap;
+import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.wire.WireMessage;
 import java.util.List;
 
@@ -24,6 +26,12 @@ interface TimerWatch {
 
     /** A node has read a request, or has finished it. It processes the request at some time between both calls. */
     default void onRequest(WireMessage request) {
+    }
+
+    default void onCommitted(GroupRecord record) {
+    }
+
+    default void onCommitted(TransactionRecord record) {
     }
 
     /** A node has sent a response. */

@@ -61,6 +61,8 @@ public final class BalancerWatch implements MetadataReplay.Observer {
                     !move.equals(known.get(id)) && !move.added().isEmpty() && !after.decommissioning().isEmpty());
             recorder.reachedIf(RunSituation.REASSIGNED_ACROSS_RACKS,
                     !move.equals(known.get(id)) && racks(move.from(), image) > 1);
+            recorder.reachedIf(RunSituation.REASSIGNED_BY_SIZE,
+                    !move.equals(known.get(id)) && move.reason() == ReassignmentReason.BYTES);
             String problem = move.equals(known.get(id)) ? null : problemOf(move, known.get(id), image);
             if (problem != null) {
                 TopicPartition name =

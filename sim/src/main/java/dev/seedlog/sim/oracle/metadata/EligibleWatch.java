@@ -33,7 +33,7 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
                 && !is.isIncomplete(id) && !isCorrupt.test(id, partition.partition())).toList();
         long left = complete(is).count();
-        int needed = Math.min(minIsr(partition.topic().name()),
+        int needed = Math.min(minIsr(after, partition.topic().name()),
                 is.replicas().size() - is.assignment().adding().size());
         if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed
                 && complete(was).allMatch(this::hasSameEpoch)) {
@@ -55,9 +55,9 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
         return then != null && now != null && then.epoch() == now.epoch();
     }
 
-    private int minIsr(String topic) {
+    static int minIsr(MetadataImage image, String topic) {
         return Stream.of(ConfigResource.topic(topic), ConfigResource.ALL_BROKERS)
-                .flatMap(resource -> Stream.ofNullable(after.configs().value(resource, "min.insync.replicas")))
+                .flatMap(resource -> Stream.ofNullable(image.configs().value(resource, "min.insync.replicas")))
                 .findFirst().map(String::strip).map(Integer::parseInt).orElse(1);
     }
 }

@@ -2,17 +2,23 @@ package dev.seedlog.sim.workload.operator;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.workload.client.ActingShard;
+import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
+import dev.seedlog.wire.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +134,7 @@ public final class ClusterProgram implements NodeProgram {
                 case CHANGE_FEATURES -> features.change();
                 case ADD_VOTER -> quorum.addVoter();
                 case REMOVE_VOTER -> quorum.removeVoter();
+                case CHANGE_MIN_ISR -> all.forEach(each -> changeMinIsr(each.name()));
                 case UPGRADE -> features.upgrade();
                 default -> {
                     if (partition != null) {
@@ -135,6 +142,19 @@ public final class ClusterProgram implements NodeProgram {
                     }
                 }
             }
+        }
+
+        /** Usually keeps the value high until the topic has eligible leader replicas, and then lowers the value. */
+        private void changeMinIsr(String topic) {
+            TopicImage image = workload().clusterWork().nodes().metadata().topics().topic(topic);
+            boolean hasElr =
+                    image != null && image.partitions().values().stream().anyMatch(each -> !each.elr().isEmpty());
+            int replicas = plan.shape().replicas();
+            String value =
+                    String.valueOf(hasElr || random().nextInt(8) == 0 ? 1 + random().nextInt(replicas - 1) : replicas);
+            admin().call(ConfigCalls.alterTopic(topic, Map.of("min.insync.replicas", value)),
+                    new Expected<>(recorder(), "changing min.insync.replicas of " + topic,
+                            Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION), done -> {}, (error, certain) -> {}));
         }
 
         private void electUnclean(String topic) {

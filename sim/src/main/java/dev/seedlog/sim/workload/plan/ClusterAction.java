@@ -23,5 +23,7 @@ public enum ClusterAction {
     /**
      * Requests an unclean leader election, or enables or disables them for a topic. Acknowledged records may be lost.
      */
-    ELECT_UNCLEAN
+    ELECT_UNCLEAN,
+    /** Changes a topic's {@code min.insync.replicas}, which clears the topic's eligible leader replicas. */
+    CHANGE_MIN_ISR
 }

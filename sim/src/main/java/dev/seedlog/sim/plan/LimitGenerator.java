@@ -1,0 +1,86 @@
+package dev.seedlog.sim.plan;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.metadata.feature.SupportedFeatures;
+import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.scripted.ExpirationProgram;
+import dev.seedlog.sim.workload.scripted.LimitProgram;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Lowers expiration times and size limits so that a run reaches them. An expired offset or a full group would break the
+ * guarantees of ordinary clients, so a setting is lowered only if no ordinary client depends on it. Runs with an
+ * authorizer are excluded, because their additional clients use all kinds of state.
+ */
+final class LimitGenerator {
+    private static final String CHECK_INTERVAL_MS = "1000";
+
+    private LimitGenerator() {
+    }
+
+    static Plan applyTo(Plan plan, RandomSource root) {
+        if (plan.settings().node().containsKey(RunSettings.AUTHORIZER)) {
+            return plan;
+        }
+        Map<String, String> node = new TreeMap<>();
+        generateExpirations(root.fork("expirations"), plan, node);
+        generateGroupLimits(root.fork("group limits"), plan, node);
+        RandomSource sessions = root.fork("fetch session slots");
+        if (sessions.nextInt(6) == 0) {
+            // Clients and followers that get no session continue with full fetch requests.
+            node.put(BrokerConfigKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS.name(),
+                    String.valueOf(sessions.nextInt(4)));
+        }
+        return plan.withSettings(plan.settings().with(node));
+    }
+
+    private static void generateExpirations(RandomSource random, Plan plan, Map<String, String> node) {
+        WorkloadPlan work = plan.workload();
+        boolean hasOffsets = work.has(MemberPlan.class) || OptionalClient.of(plan).contains(OptionalClient.STREAMS);
+        boolean hasProducerIds =
+                work.clients(ProducerPlan.class).stream().anyMatch(producer -> producer.settings().idempotent());
+        if (plan.settings().beyondBudget() || work.has(TransactionPlan.Writer.class) || hasOffsets && hasProducerIds
+                || random.nextInt(3) == 0) {
+            return;
+        }
+        node.put(ExpirationProgram.TRANSACTIONAL_ID_EXPIRATION, String.valueOf(3_000 + random.nextInt(5_000)));
+        node.put("transaction.remove.expired.transaction.cleanup.interval.ms", CHECK_INTERVAL_MS);
+        if (!hasOffsets) {
+            node.put(ExpirationProgram.OFFSETS_RETENTION, "1");
+            node.put("offsets.retention.check.interval.ms", CHECK_INTERVAL_MS);
+        }
+        if (!hasProducerIds) {
+            node.put(ExpirationProgram.PRODUCER_ID_EXPIRATION, "3000");
+            node.put("producer.id.expiration.check.interval.ms", "500");
+        }
+    }
+
+    private static void generateGroupLimits(RandomSource random, Plan plan, Map<String, String> node) {
+        if (random.nextInt(5) > 0) {
+            return;
+        }
+        WorkloadPlan work = plan.workload();
+        Map<String, Short> features = plan.settings().features().levels();
+        String limit = String.valueOf(2 + random.nextInt(2));
+        if (!work.has(MemberPlan.class) && !work.has(TransactionPlan.Pipeline.class)) {
+            node.put(LimitProgram.CLASSIC_SIZE, limit);
+            if (features.containsKey(SupportedFeatures.GROUP)) {
+                node.put(LimitProgram.CONSUMER_SIZE, limit);
+            }
+        }
+        if (features.containsKey(SupportedFeatures.SHARE) && !work.has(WorkerPlan.class)) {
+            node.put(LimitProgram.SHARE_SIZE, limit);
+            node.put(LimitProgram.SHARE_SESSIONS, limit);
+        }
+        if (features.containsKey(SupportedFeatures.STREAMS)
+                && !OptionalClient.of(plan).contains(OptionalClient.STREAMS)) {
+            node.put(LimitProgram.STREAMS_SIZE, limit);
+        }
+    }
+}
