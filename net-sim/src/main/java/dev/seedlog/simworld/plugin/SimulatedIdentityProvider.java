@@ -5,10 +5,9 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.RSAPrivateKeySpec;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jose4j.json.JsonUtil;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.keys.BigEndianBigInteger;
@@ -41,30 +40,34 @@ public final class SimulatedIdentityProvider {
 
     /** The node settings with which a listener, named in lower case, trusts this provider. */
     public static Map<String, String> listenerSettings(String listener) {
-        return new TreeMap<>(Map.of("sasl.oauthbearer.jwks.endpoint.url", KEYS_URL,
-                "sasl.oauthbearer.jwks.endpoint.refresh.ms", "15000",
-                "sasl.oauthbearer.expected.issuer", ISSUER,
-                "sasl.oauthbearer.expected.audience", AUDIENCE,
-                "listener.name." + listener + ".oauthbearer.sasl.jaas.config",
-                SaslMechanism.OAUTHBEARER.loginModule() + " required clientId=node clientSecret=secret;"));
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("sasl.oauthbearer.jwks.endpoint.url", KEYS_URL);
+        settings.put("sasl.oauthbearer.jwks.endpoint.refresh.ms", "15000");
+        settings.put("sasl.oauthbearer.expected.issuer", ISSUER);
+        settings.put("sasl.oauthbearer.expected.audience", AUDIENCE);
+        settings.put("listener.name." + listener + ".oauthbearer.sasl.jaas.config",
+                SaslMechanism.OAUTHBEARER.loginModule() + " required clientId=node clientSecret=secret;");
+        return settings;
     }
 
     /** The document at a URL, or null if there is none. */
     public static @Nullable String document(String url) {
         return switch (url) {
-            case KEYS_URL -> JsonUtil.toJson(Map.of("keys", List.of(new TreeMap<>(Map.of("kty", "RSA", "kid", KEY_ID,
-                    "n", BigEndianBigInteger.toBase64Url(P.multiply(Q)),
-                    "e", BigEndianBigInteger.toBase64Url(EXPONENT))))));
-            case TOKEN_URL -> JsonUtil.toJson(Map.of("access_token", NODE_TOKEN));
+            case KEYS_URL -> json("{'keys':[{'kty':'RSA','kid':'%s','n':'%s','e':'%s'}]}", KEY_ID,
+                    BigEndianBigInteger.toBase64Url(P.multiply(Q)), BigEndianBigInteger.toBase64Url(EXPONENT));
+            case TOKEN_URL -> json("{'access_token':'%s'}", NODE_TOKEN);
             default -> null;
         };
     }
 
     /** The claims of a token, as JSON. The expiration time is in seconds since the Unix epoch. */
     public static String claims(String user, String issuer, String audience, long expirationSeconds) {
-        return JsonUtil.toJson(new TreeMap<>(
-                Map.<String, Object>of("sub", user, "iss", issuer, "aud", audience, "iat", 0, "exp",
-                        expirationSeconds)));
+        return json("{'sub':'%s','iss':'%s','aud':'%s','iat':0,'exp':%d}", user, issuer, audience, expirationSeconds);
+    }
+
+    /** The values must not need escaping. */
+    private static String json(String template, Object... values) {
+        return String.format(Locale.ROOT, template, values).replace('\'', '"');
     }
 
     /** Creates a token. Signing takes milliseconds, so callers should keep the result. */

@@ -70,6 +70,8 @@ public final class ClusterOracle {
     private final RecoveryCheck recovery;
     private final ObjectStoreAudit store;
     private final EventRate rate;
+    /** False for scenarios, which may disable or throttle the log cleaner. */
+    private final boolean hasPlannedWorkload;
     private @Nullable ThrottleWatch throttles;
     private @Nullable Clients clients;
     private long settleNanos;
@@ -81,6 +83,7 @@ public final class ClusterOracle {
         this.world = world;
         this.cluster = cluster;
         this.budget = budget;
+        hasPlannedWorkload = plan.settings().durationNanos() > 0;
         recorder = new Recorder(world::nowNanos, Extras.of("seed", plan.noiseSeed()))
                 .withReplicas(plan.topology().replicas()).withTopicIds(cluster.metadata()::topicId)
                 .withTimeouts(() -> world.probes().count("txn.timed-out"));
@@ -280,6 +283,9 @@ public final class ClusterOracle {
             }
             store.check(recovery.recovering(members));
             members.forEach(this::checkNativeMemory);
+            if (hasPlannedWorkload) {
+                members.forEach(new CleanerCheck(world, recorder)::check);
+            }
         }
     }
 

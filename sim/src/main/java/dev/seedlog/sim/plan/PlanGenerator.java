@@ -301,7 +301,7 @@ public final class PlanGenerator {
         if (chance(25)) {
             // The cleaner's buffer holds fewer keys than the records have.
             node.put("log.cleaner.dedupe.buffer.size", "384");
-            node.put("log.cleaner.io.buffer.load.factor", "0.6");
+            node.put("log.cleaner.io.buffer.load.factor", "0.3");
         }
         node.put("log.segment.delete.delay.ms", String.valueOf(pick(0, 1_000, 60_000)));
         node.put("offsets.topic.num.partitions", String.valueOf(between(1, 5)));

@@ -7,6 +7,8 @@ import dev.seedlog.sim.plan.BalancerGenerator;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.workload.plan.ClusterAction;
+import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 
@@ -217,6 +219,18 @@ enum CheckBug {
     /** The controller accepts requests with any broker epoch. */
     BROKER_EPOCH_IGNORED("not-fenced", VerdictOfSeed.NONE,
             Bug.in("controller.session.BrokerEpochs", "require/3", PlantedRequestBugs.CurrentBrokerEpoch.class)),
+    /** Committed offsets expire without waiting for the retention time. */
+    OFFSETS_ALWAYS_EXPIRED("expired-too-early", VerdictOfSeed.NONE,
+            Bug.in("group.offsets.GroupExpiration", "isExpired/3", PlantedBugs.Always.class)),
+    /** The assignors ignore the members' racks. */
+    MEMBER_RACKS_IGNORED("wrong-assignment", VerdictOfSeed.ALL,
+            Bug.in("group.consumer.assignor.Racks", "isUsed/0", PlantedClusterBugs.Never.class)),
+    /** A change of the minimum ISR size does not clear the eligible leader replicas. */
+    ELR_NEVER_CLEARED("stale-elr", VerdictOfSeed.ALL,
+            Bug.in("controller.config.ElrReset", "minimumChanged/1", PlantedBugs.Nothing.class)),
+    /** A compaction starts, but never advances. */
+    COMPACTION_STUCK("no-progress", VerdictOfSeed.NONE,
+            Bug.in("log.compaction.LogCompaction", "advance/0", PlantedBugs.Nothing.class)),
     /** A client gets a throttle time, but its connection is not muted. */
     THROTTLED_BUT_READ("quota-exceeded", VerdictOfSeed.NONE,
             Bug.in("server.connection.ClientConnection", "mute/1", PlantedBugs.Nothing.class)),
@@ -337,6 +351,10 @@ enum CheckBug {
                     OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
             case CHECKSUM_IGNORED, VALIDATED_TOPIC_CREATED, LABEL_VALUES_OMITTED, BROKER_EPOCH_IGNORED ->
                     OptionalClient.of(plan).contains(OptionalClient.FUZZER);
+            case OFFSETS_ALWAYS_EXPIRED -> OptionalClient.of(plan).contains(OptionalClient.EXPIRATION);
+            case MEMBER_RACKS_IGNORED -> OptionalClient.of(plan).contains(OptionalClient.RACK);
+            case ELR_NEVER_CLEARED -> plan.workload().clients(ClusterPlan.class).stream()
+                    .anyMatch(operator -> operator.actions().contains(ClusterAction.CHANGE_MIN_ISR));
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
             case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,
