@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -152,9 +153,18 @@ final class EnduranceClients {
         }
     }
 
+    /** As in Kafka, a broker in controlled shutdown gets no new replicas, so the creation may have to be repeated. */
     private void createTopic(String name, int partitions, Map<String, String> configs) throws Exception {
-        await(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 3).configs(configs))).all(),
-                TopicExistsException.class);
+        try {
+            await(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 3).configs(configs))).all(),
+                    TopicExistsException.class);
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof InvalidReplicationFactorException)) {
+                throw e;
+            }
+            Thread.sleep(SESSION_INTERVAL_MS);
+            createTopic(name, partitions, configs);
+        }
     }
 
     void deleteTopics(String prefix) throws Exception {

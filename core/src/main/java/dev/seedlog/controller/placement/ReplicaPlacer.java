@@ -69,7 +69,7 @@ public final class ReplicaPlacer {
         if (replicationFactor > brokers.size()) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
                     + replicationFactor + " time(s): only " + brokers.size()
-                    + " broker(s) are registered and not cordoned.");
+                    + " broker(s) are registered and not cordoned, decommissioning or shutting down.");
         }
     }
 

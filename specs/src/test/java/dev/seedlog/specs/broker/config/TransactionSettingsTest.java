@@ -87,7 +87,8 @@ class TransactionSettingsTest extends SingleNodeTest {
             assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, payments.findCoordinator(), "there is one broker");
             assertEquals(List.of("WARN Failed to auto-create a topic, because"
                     + " transaction.state.log.replication.factor=2 cannot be met: Unable to replicate the partition 2"
-                    + " time(s): only 1 broker(s) are registered and not cordoned."),
+                    + " time(s): only 1 broker(s) are registered and not cordoned, decommissioning or"
+                    + " shutting down."),
                     log.lines());
         }
         restartWith("transaction.state.log.replication.factor", "1");
