@@ -213,7 +213,7 @@ final class LogTruncation {
         state = State.FLUSHING;
         waitingFor = 3;
         TruncationMarker.put(log.context.disk(), log.directory);
-        truncated.renameSegments(continuedSegment()).forEach(flushes::onRemoved);
+        truncated.renameSegments(continuedSegment(), retention::remove).forEach(flushes::onRemoved);
         if (full) {
             replaceSegments();
         } else {

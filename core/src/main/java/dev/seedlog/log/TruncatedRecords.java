@@ -13,6 +13,7 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentTailCopy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,9 +113,11 @@ final class TruncatedRecords {
      * Quarantines entire segments by renaming them and removing them from the log, newest first.
      *
      * @param continued as in {@link #flush}; this segment stays in the log
+     * @param delete deletes an empty segment beyond the new log end offset. If that segment outlived the earlier
+     *     segments in a crash, recovery would report their records as lost
      * @return the renamed segments
      */
-    List<Segment> renameSegments(@Nullable Segment continued) {
+    List<Segment> renameSegments(@Nullable Segment continued, Consumer<Segment> delete) {
         List<Segment> renamed = new ArrayList<>();
         int first = Math.max(0, log.segments.floor(fromOffset));
         for (int number = log.segments.size() - 1; isPending() && number >= first; number--) {
@@ -124,6 +127,9 @@ final class TruncatedRecords {
                 log.segments.remove(number);
                 log.snapshots.delete(segment.baseOffset());
                 renamed.add(segment);
+            } else if (segment.baseOffset() > log.offsets.end()) {
+                log.segments.remove(number);
+                delete.accept(segment);
             }
         }
         if (isPending()) {

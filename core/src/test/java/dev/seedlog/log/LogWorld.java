@@ -153,10 +153,10 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
         boolean[] closed = new boolean[1];
         directory.closeCleanly(5, () -> closed[0] = true);
         for (int i = 0; i < 50 && !closed[0]; i++) {
-            turn();
+            runForMs(1);
         }
         if (!closed[0]) {
-            throw new AssertionError("the directory does not close");
+            throw new AssertionError("the directory does not close", offline);
         }
     }
 
