@@ -130,7 +130,7 @@ public final class ClientPrograms implements Clients {
             return "operators wait for results";
         }
         if (!transactions.stream().allMatch(TransactionProgram::done) || !lists.stream().allMatch(ListProgram::done)) {
-            return "transactional producers wait for results";
+            return "transactional producers have not completed their last transaction";
         }
         return Stream.of(workload.unfinished(), substituted.stream().map(Substitutes.Program::unfinished),
                 pipelines.stream().map(PipelineProgram::unfinished)).flatMap(Function.identity())

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A producer that writes to several partitions in each transaction, and commits or aborts it. A fenced producer
- * restarts after a while, and fences the producer that has taken over its transactional id.
+ * restarts after a while, and fences the producer that has taken over its transactional id. After the faults have
+ * ended, the producer must commit one more transaction, which shows that transactions are available again.
  */
 public final class TransactionProgram implements KillableProgram {
 
@@ -38,9 +39,9 @@ public final class TransactionProgram implements KillableProgram {
         this.plan = plan;
     }
 
-    /** Whether no transaction is pending. */
+    /** Whether a transaction was committed after the faults had ended. */
     public boolean done() {
-        return shard == null || shard.transactions == null || !shard.transactions.isOpen();
+        return shard == null || shard.isDone;
     }
 
     @Override
@@ -60,6 +61,7 @@ public final class TransactionProgram implements KillableProgram {
     private static final class Shard extends ClientShard implements TransactionListener {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
+        private static final long FINAL_PAUSE_NANOS = 100_000_000;
         private static final int PERMILLE = 1000;
         /** One commit in this many is abandoned before its response, so its outcome is unknown. */
         private static final int ABANDONED_EVERY = 10;
@@ -76,6 +78,7 @@ public final class TransactionProgram implements KillableProgram {
         private @Nullable TransactionalProducer producer;
         private long counter;
         private boolean fenced;
+        private boolean isDone;
 
         private Shard(Workload workload, TransactionPlan.Writer plan, ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
@@ -103,7 +106,7 @@ public final class TransactionProgram implements KillableProgram {
         }
 
         private void next() {
-            if (workload().ending()) {
+            if (isDone) {
                 return;
             }
             if (fenced) {
@@ -132,7 +135,7 @@ public final class TransactionProgram implements KillableProgram {
             requireProducer().begin();
             batches.forEach(requireProducer()::add);
             requireProducer().advance();
-            end.startIn(generator.openNanos());
+            end.startIn(workload().ending() ? 0 : generator.openNanos());
         }
 
         private void finish() {
@@ -144,12 +147,12 @@ public final class TransactionProgram implements KillableProgram {
             if (requireProducer().state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
-            if (generator.isAborted()) {
+            if (!workload().ending() && generator.isAborted()) {
                 requireProducer().abort();
             } else {
                 requireTransactions().committing();
                 requireProducer().commit();
-                if (abandoned.nextInt(ABANDONED_EVERY) == 0) {
+                if (!workload().ending() && abandoned.nextInt(ABANDONED_EVERY) == 0) {
                     end.startIn(abandoned.nextInt(MAX_ABANDONED_NANOS));
                 }
             }
@@ -161,12 +164,13 @@ public final class TransactionProgram implements KillableProgram {
 
         @Override
         public void onReady() {
-            pause(plan.meanPauseNanos());
+            pause(workload().ending() ? FINAL_PAUSE_NANOS : plan.meanPauseNanos());
         }
 
         @Override
         public void onCommitted() {
             requireTransactions().committed();
+            isDone = workload().ending();
         }
 
         @Override
