@@ -57,6 +57,7 @@ public final class MemoryDisk implements Disk {
     public boolean failFlushes;
     public boolean failPrefetches;
     public int prefetches;
+    public long usableBytes = Long.MAX_VALUE;
     public boolean failReads;
     /** The bytes of each read. */
     public final List<Integer> readSizes = new ArrayList<>();
@@ -292,7 +293,7 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public long usableBytes(String directory) {
-        return Long.MAX_VALUE;
+        return usableBytes;
     }
 
     @Override

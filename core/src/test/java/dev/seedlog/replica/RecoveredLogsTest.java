@@ -90,4 +90,13 @@ class RecoveredLogsTest {
         assertEquals(List.of(), recovered.takeStrays());
         assertSame(log, take(HERE));
     }
+
+    @Test
+    void aDuplicateEmptyLogIsNotUsedAfterItBecomesAStray() {
+        PartitionLog kept = found(HERE, Uuid.ZERO);
+        PartitionLog duplicate = found(THERE, Uuid.ZERO);
+        assertEquals(List.of(duplicate), recovered.takeStrays());
+        assertSame(kept, take(HERE));
+        assertNull(take(THERE));
+    }
 }

@@ -1,6 +1,8 @@
 package dev.seedlog.log.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
@@ -9,6 +11,7 @@ import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** A corrupt index below the recovery point is rebuilt from the batches of its segment. */
@@ -62,12 +65,30 @@ class LostIndexTest {
         world.start();
         LogRecovery recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> {});
         while (recovery.state() != LogRecovery.State.FLUSHING) {
-            recovery.advance();
+            assertNotEquals(LogRecovery.State.READY, recovery.advance());
         }
         assertEquals(1, disk.content(index()).length);
         disk.cutPower(new SeededRandom(1));
         world.start();
         log = world.load();
         assertFindsEachRecord();
+    }
+
+    /** Otherwise the broker would wait forever for this log at startup. */
+    @Test
+    void aFailedFlushWakesTheCaller() {
+        threeSegments();
+        disk.put(index(), new byte[1]);
+        world.start();
+        AtomicBoolean isWoken = new AtomicBoolean();
+        LogRecovery recovery =
+                world.directory.recover(LogWorld.PARTITION, world.config, world, () -> isWoken.set(true));
+        disk.failFlushes = true;
+        while (recovery.state() != LogRecovery.State.FLUSHING) {
+            assertNotEquals(LogRecovery.State.READY, recovery.advance());
+        }
+        disk.complete();
+        assertEquals(LogRecovery.State.FAILED, recovery.state());
+        assertTrue(isWoken.get());
     }
 }

@@ -3,8 +3,11 @@ package dev.seedlog.specs.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.client.Screen;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.RealCluster;
@@ -189,5 +192,24 @@ class StatusCommandTest {
                 throw new IOException("Broken pipe");
             }
         };
+    }
+
+    @Test
+    void anEmptyLogDoesNotReplaceTheQuarantinedOnlyReplica() throws IOException {
+        try (RealCluster cluster = ClusterDriver.real().brokers(1).topic("orders", 1, 1).start()) {
+            var node = cluster.node(1);
+            try (WireClient client = cluster.connect(node.address())) {
+                DataPath.produce(client, "orders", 0, DataPath.batch(3));
+            }
+            Path log = node.stop().directory().resolve("orders-0");
+            Path quarantined = Files.move(log, log.resolveSibling(
+                    LogFileNames.strayDirectory(new TopicPartition("orders", 0), "no-replica", new Uuid(1, 1))));
+
+            node.start().awaitServing();
+
+            cluster.awaitUntil("the replica is offline",
+                    () -> node.metric("kafka.server:type=ReplicaManager,name=ReplicaCount,state=log-quarantined") == 1);
+            assertTrue(Files.exists(quarantined) && !Files.exists(log));
+        }
     }
 }
