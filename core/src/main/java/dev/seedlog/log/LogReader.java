@@ -3,14 +3,11 @@ package dev.seedlog.log;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.BatchScan;
-import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentSummary;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +30,11 @@ final class LogReader {
 
     private final LogState log;
     private final PageCacheTracker coldReads;
+    private final MissingMarkers missingMarkers;
 
     LogReader(LogState log, Runnable onPrefetched) {
         this.log = log;
+        this.missingMarkers = new MissingMarkers(log);
         this.coldReads = new PageCacheTracker(log, onPrefetched);
     }
 
@@ -265,8 +264,10 @@ final class LogReader {
 
     /** Returns only the aborted transactions that overlap a consumer's read; the rest of the log may have many more. */
     List<AbortedTransaction> abortedTransactions(long fromOffset, int sizeBytes, long upperBound) {
-        if (!log.corruption.isEmpty()) {
-            checkNoMarkerIsMissing(fromOffset, sizeBytes, Math.min(upperBound, log.offsets.end()));
+        long doubtfulFrom = missingMarkers.firstDoubtfulOffset(fromOffset);
+        if (doubtfulFrom != Long.MAX_VALUE
+                && locateRecords(fromOffset, Math.min(upperBound, log.offsets.end())) < log.segments.size()) {
+            missingMarkers.checkRead(log.context.scan(), sizeBytes, doubtfulFrom);
         }
         int number = Math.max(0, log.segments.floor(fromOffset));
         while (number < log.segments.size() && log.segments.get(number).indexes().transactions().entries() == 0) {
@@ -282,36 +283,15 @@ final class LogReader {
         int end = (int) Math.min(Integer.MAX_VALUE, log.context.scan().position() + sizeBytes);
         long bound = Math.min(log.segments.get(located).offsetBoundAt(end),
                 log.segments.endOffset(located, log.offsets.end()));
-        return abortedTransactions(fromOffset, Math.min(upperBound, bound));
-    }
-
-    /**
-     * Fails a read that leaves a transaction open before a hole. The abort marker and its index entry may have been
-     * lost with the segment, and the consumer would then treat aborted records as committed.
-     */
-    private void checkNoMarkerIsMissing(long fromOffset, int sizeBytes, long bound) {
-        CorruptRange hole = log.corruption.all().stream()
-                .filter(range -> range.isHole() && range.overlaps(fromOffset, log.offsets.end())).findFirst()
-                .orElse(null);
-        if (hole == null || locateRecords(fromOffset, bound) == log.segments.size()) {
-            return;
-        }
-        BatchScan scan = log.context.scan();
-        long end = scan.position() + sizeBytes;
-        Set<Long> openProducerIds = new TreeSet<>();
-        do {
-            if (scan.batch().isControl()) {
-                openProducerIds.remove(scan.batch().producerId());
-            } else if (scan.batch().isTransactional()) {
-                openProducerIds.add(scan.batch().producerId());
-            }
-        } while (scan.nextPosition() < end && scan.next() == BatchScan.Step.BATCH);
-        if (!openProducerIds.isEmpty()) {
-            throw new CorruptFileException(log.directory(), "a transaction's marker may be in the missing " + hole);
-        }
+        return collectAborted(fromOffset, Math.min(upperBound, bound));
     }
 
     List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound) {
+        missingMarkers.checkRange(fromOffset, upperBound);
+        return collectAborted(fromOffset, upperBound);
+    }
+
+    private List<AbortedTransaction> collectAborted(long fromOffset, long upperBound) {
         List<AbortedTransaction> found = new ArrayList<>(0);
         for (int number = Math.max(0, log.segments.floor(fromOffset)); number < log.segments.size(); number++) {
             if (log.segments.get(number).indexes().transactions().collect(fromOffset, upperBound, found)) {

@@ -7,6 +7,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the producer snapshot files in a partition directory by offset. */
 public final class SnapshotFiles {
@@ -46,14 +47,24 @@ public final class SnapshotFiles {
 
     /** Reads the snapshot at this offset, and returns whether it exists and its checksum is valid. */
     public boolean isValid(long offset) {
+        return read(offset) != null;
+    }
+
+    /** An offset below which all transactions had ended before {@code limit}; 0 without a usable snapshot. */
+    public long decidedBelow(long limit) {
+        long offset = latest(limit);
+        List<ProducerEntry> producers = read(offset);
+        return producers == null ? 0 : producers.stream().mapToLong(ProducerEntry::transactionFirstOffset)
+                .filter(first -> first != ProducerEntry.NO_TRANSACTION).min().orElse(offset);
+    }
+
+    /** Returns null if the snapshot is missing or corrupt. */
+    private @Nullable List<ProducerEntry> read(long offset) {
         try {
             byte[] bytes = contains(offset) ? SmallFiles.read(disk, path(offset)) : null;
-            if (bytes != null) {
-                ProducerSnapshot.decode(path(offset), bytes);
-            }
-            return bytes != null;
+            return bytes == null ? null : ProducerSnapshot.decode(path(offset), bytes);
         } catch (CorruptFileException e) {
-            return false;
+            return null;
         }
     }
 

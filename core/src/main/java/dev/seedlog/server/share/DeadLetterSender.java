@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /**
  * Sends a shard's dead-letter batches to each broker in order, and limits the bytes in flight. All groups use the same
  * connection to a broker, and a request that overflows the connection's send queue fails. Without this limit, large
- * batches would be copied again and again, and would make the writes of other users fail too.
+ * batches would overflow the queue and be copied on every retry, and other share groups' writes would fail too.
  */
 final class DeadLetterSender {
 

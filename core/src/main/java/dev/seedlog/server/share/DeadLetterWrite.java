@@ -184,7 +184,7 @@ final class DeadLetterWrite {
         if (target.count() > 0) {
             return true;
         }
-        ConsumerRead read = context.reader().readAt(partition.leader(), partition.reader(),
+        ConsumerRead read = context.reader().readAt(partition.leader(), partition.deadLetterReader(),
                 new ConsumerRead.Limits(firstOffset, MAX_READ_BYTES, true, 0), () -> true);
         int sourceBytes = read.batches().sizeBytes();
         if (isCancelled || read.batches().cold() || read.error() == ErrorCode.KAFKA_STORAGE_ERROR

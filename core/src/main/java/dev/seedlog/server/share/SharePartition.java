@@ -122,6 +122,11 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
         return FetchReader.ofConsumer(client, settings.isCommittedOnly());
     }
 
+    /** Reads records that were already delivered, so the outcome of nearby transactions does not matter. */
+    FetchReader deadLetterReader() {
+        return FetchReader.ofConsumer(client, false);
+    }
+
     /** The records of a partition that is loaded. A caller that changes them calls {@link #advance}. */
     InFlightRecords records() {
         return records;

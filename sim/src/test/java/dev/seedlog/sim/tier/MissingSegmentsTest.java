@@ -196,21 +196,39 @@ class MissingSegmentsTest {
         assertLeadsCorrectly();
     }
 
-    /** The transaction at offset 5 was aborted at offset 21. */
-    @Test
-    void aLeaderThatHasLostAnAbortMarkerDoesNotServeTheTransactionAsCommitted() {
-        write();
+    private SimulatedNode loseInAllReplicas(long baseOffset) {
         List<SimulatedNode> brokers = Stream.of(1, 2, 3).map(t.cluster::node).toList();
         brokers.forEach(SimulatedNode::stop);
         for (SimulatedNode each : brokers) {
-            Stream.of(LogFileNames.LOG, LogFileNames.TXN_INDEX).forEach(suffix -> each.disk()
-                    .lose(LogFileNames.file(each.server().directoryOf(TieredTopic.PARTITION), 20, suffix)));
+            Stream.of(LogFileNames.LOG, LogFileNames.TXN_INDEX)
+                    .map(suffix -> LogFileNames.file(directory, baseOffset, suffix))
+                    .filter(each.disk()::isFile).forEach(each.disk()::lose);
         }
         t.cluster.allowDataLoss().allowUnavailable(TieredTopic.NAME);
         brokers.forEach(SimulatedNode::start);
         t.runFor(30_000);
+        return t.cluster.leaderOf(TieredTopic.NAME, 0);
+    }
 
-        SimulatedNode leader = t.cluster.leaderOf(TieredTopic.NAME, 0);
+    @Test
+    void aTransactionThatEndedBeforeTheHoleStaysReadable() {
+        write();
+        assertEquals(5, t.fetch(loseInAllReplicas(40), 5).abortedTransactions().get(0).firstOffset());
+    }
+
+    @Test
+    void aTransactionWhoseMarkerIsLostIsNotUploaded() {
+        write();
+        SimulatedNode leader = loseInAllReplicas(20);
+        t.alter("remote.storage.enable", "true", "local.retention.bytes", "1000").runFor(30_000);
+        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), t.fetch(leader, 5).errorCode());
+    }
+
+    /** The transaction at offset 5 was aborted at offset 21. */
+    @Test
+    void aTransactionWhoseMarkerIsLostIsNotServedAsCommitted() {
+        write();
+        SimulatedNode leader = loseInAllReplicas(20);
         assertEquals(ErrorCode.NONE.code(), t.fetch(leader, 10).errorCode());
         assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), t.fetch(leader, 5).errorCode());
     }
