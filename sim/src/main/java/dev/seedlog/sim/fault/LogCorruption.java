@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogCorruption {
 
     /** How long corrupt bytes may still be in flight after the repair. */
-    private static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
+    static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
     private static final String SEGMENT_SUFFIX = ".log";
     private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
     private static final int LENGTH_AT = 8;

@@ -30,7 +30,8 @@ import java.util.List;
 /**
  * Corrupts the same committed batch in every replica of a partition. Once the leader has detected the corruption, the
  * operator stops the leader and runs {@code seedlog discard-corrupt}, as specs/guides/repair.md describes. The other
- * replicas must then repair themselves. Only the offsets of that batch are exempt from the durability checks.
+ * replicas must then repair themselves. The durability checks exempt only the offsets of that batch, and acknowledged
+ * records whose offsets are unknown.
  */
 record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEvents events, Plan plan,
         Recorder recorder) {
@@ -150,6 +151,7 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
             if (repaired.size() == replicas.size()
                     && replicas.stream().noneMatch(each -> CorruptFiles.isCorrupt(each, partition))) {
                 tools.hosts().budget().setRecoveringFromDisaster(false);
+                recorder.corrupted(partition, tools.site().world().nowNanos() + LogCorruption.ON_THE_WAY_NANOS);
                 recorder.reachedIf(RunSituation.DISCARD_REPLICATED, replicas.size() > 1);
             } else if (repaired.isEmpty() && leader != null && leader.isServing()
                     && CorruptFiles.isMarked(leader.node().disk(), leader.directoryOf(partition))) {

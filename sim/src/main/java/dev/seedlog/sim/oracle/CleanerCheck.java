@@ -10,8 +10,8 @@ import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimWorld;
 
 /**
- * Checks that no log cleaner is stuck after the faults have ended. The other checks would miss that, because a log that
- * is never compacted still has all required records.
+ * Checks that no log cleaner is stuck after the faults have ended. The other checks would miss a compaction that
+ * never ends, because the log still has all required records.
  */
 record CleanerCheck(SimWorld world, Recorder recorder) {
 

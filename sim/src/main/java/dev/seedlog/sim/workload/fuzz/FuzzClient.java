@@ -15,7 +15,10 @@ import dev.seedlog.sim.workload.hostile.HostileConnection;
 import dev.seedlog.sim.workload.hostile.ValidValues;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The context of a fuzzing action: connections, the fuzzer's topics, and randomness. */
@@ -25,6 +28,8 @@ record FuzzClient(ShardEnv env, Workload workload, RandomSource random) {
     static final String PREFIX = "fuzz";
     static final String TOPIC = "fuzz-events";
     static final String COMPACTED_TOPIC = "fuzz-table";
+    static final Map<String, String> COMPACTED_CONFIGS = Collections.unmodifiableMap(new TreeMap<>(
+            Map.of("cleanup.policy", "compact", "compression.type", "lz4", "message.timestamp.type", "LogAppendTime")));
 
     Recorder recorder() {
         return workload.recorder();

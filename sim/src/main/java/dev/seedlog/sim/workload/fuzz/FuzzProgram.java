@@ -82,8 +82,7 @@ public final class FuzzProgram implements NodeProgram {
         protected void prepare() {
             short replicas = workload().plan().topics().get(0).replicas();
             setup.add(TopicCalls.create(FuzzClient.TOPIC, 2, replicas, Map.of("retention.ms", "-1")));
-            setup.add(TopicCalls.create(FuzzClient.COMPACTED_TOPIC, 1, replicas, Map.of("cleanup.policy", "compact",
-                    "compression.type", "lz4", "message.timestamp.type", "LogAppendTime")));
+            setup.add(TopicCalls.create(FuzzClient.COMPACTED_TOPIC, 1, replicas, FuzzClient.COMPACTED_CONFIGS));
             setup.add(AclCalls.create(List.of(allow(AclOperation.READ, ResourceType.TOPIC),
                     allow(AclOperation.WRITE, ResourceType.TOPIC), allow(AclOperation.READ, ResourceType.GROUP),
                     allow(AclOperation.DELETE, ResourceType.GROUP),

@@ -94,7 +94,7 @@ final class RandomRequests {
             Set<ErrorCode> errors = HostileConnection.errorsIn(response);
             if (errors.isEmpty() || errors.contains(ErrorCode.MEMBER_ID_REQUIRED)) {
                 learn(response);
-                checkDryRuns();
+                checkDryRun(api);
             }
             sendNext(connection);
         });
@@ -125,15 +125,15 @@ final class RandomRequests {
                 "ConsumerGroupHeartbeat.memberEpoch");
     }
 
-    private void checkDryRuns() {
+    private void checkDryRun(Api api) {
         if (!List.of(true).equals(dictionary.always().get("validateOnly"))) {
             return;
         }
-        client.recorder().reachedIf(RunSituation.VALIDATED_ONLY, true);
+        client.recorder().reachedIf(RunSituation.VALIDATED_ONLY, api == Api.CREATE_TOPICS);
         MetadataImage image = client.metadata();
         TopicImage table = image.topics().topic(FuzzClient.COMPACTED_TOPIC);
         if (image.topics().topic(DRY_RUN_TOPIC) != null || table != null && (table.partitionCount() > 1
-                || !"lz4".equals(image.configs().value(ConfigResource.topic(table.name()), "compression.type")))) {
+                || !FuzzClient.COMPACTED_CONFIGS.equals(image.configs().of(ConfigResource.topic(table.name()))))) {
             client.recorder().broken("dry-run-applied", Scope.of(Subject.METADATA_LOG),
                     "a request with validateOnly created " + DRY_RUN_TOPIC + " or changed "
                             + FuzzClient.COMPACTED_TOPIC);

@@ -78,6 +78,8 @@ public final class TransactionProgram implements KillableProgram {
         private @Nullable TransactionalProducer producer;
         private long counter;
         private boolean fenced;
+        /** Whether the current transaction began after the faults had ended. */
+        private boolean isFinal;
         private boolean isDone;
 
         private Shard(Workload workload, TransactionPlan.Writer plan, ShardEnv env, NodeControl control) {
@@ -135,7 +137,8 @@ public final class TransactionProgram implements KillableProgram {
             requireProducer().begin();
             batches.forEach(requireProducer()::add);
             requireProducer().advance();
-            end.startIn(workload().ending() ? 0 : generator.openNanos());
+            isFinal = workload().ending();
+            end.startIn(isFinal ? 0 : generator.openNanos());
         }
 
         private void finish() {
@@ -147,12 +150,12 @@ public final class TransactionProgram implements KillableProgram {
             if (requireProducer().state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
-            if (!workload().ending() && generator.isAborted()) {
+            if (!isFinal && generator.isAborted()) {
                 requireProducer().abort();
             } else {
                 requireTransactions().committing();
                 requireProducer().commit();
-                if (!workload().ending() && abandoned.nextInt(ABANDONED_EVERY) == 0) {
+                if (!isFinal && abandoned.nextInt(ABANDONED_EVERY) == 0) {
                     end.startIn(abandoned.nextInt(MAX_ABANDONED_NANOS));
                 }
             }
@@ -170,7 +173,7 @@ public final class TransactionProgram implements KillableProgram {
         @Override
         public void onCommitted() {
             requireTransactions().committed();
-            isDone = workload().ending();
+            isDone = isFinal;
         }
 
         @Override
