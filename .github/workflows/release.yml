@@ -41,6 +41,7 @@ jobs:
       - run: sudo --preserve-env env "PATH=$PATH" ci/packaging/release --all "${GITHUB_REF_NAME#v}"
         env:
           SEEDLOG_PROJECT_URL: ${{ github.server_url }}/${{ github.repository }}
+          OCI_NAMESPACE: ${{ vars.OCI_NAMESPACE }}
           SITE_BASE: ${{ steps.pages.outputs.base_path }}/
           SITE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}
       - uses: actions/upload-artifact@v7

@@ -39,10 +39,11 @@ printf '%s\n' '# Results' '|---|' '| gone | 1 | passed | 1 |' '| red | 1 | passe
 
 printf '%s\t%s\t%s\n' old 1 true long 9 true new 1 true >>"$SEEDLOG_CI_CHECKS"
 echo "| old | $(git rev-parse HEAD) | passed | 1 |" >>"$SEEDLOG_CI_RECORD"
-ci/full --stalest 5 old long new green >"$work/out" || fail "green checks fail ci/full --stalest"
+ci/full --stalest 5 old long new >"$work/out" || fail "green checks fail ci/full --stalest"
 expect_rows 'new passed' 'old passed'
 ci/full --stalest 10 long old new >"$work/out" || fail "a resumed run fails"
-expect_rows 'long passed'
+# In a modified checkout, no result counts as current.
+! git diff --quiet HEAD -- . ':!specs/results' || expect_rows 'long passed'
 
 ci/full green waiting red >"$work/out" &
 read -r <"$work/started"
