@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a log's readers from blocking the shard's event loop on disk I/O. Only data that this process has recently
  * appended or prefetched counts as cached ({@link PageCache}). A lookup that is about to read any other part of a
  * segment or an index is aborted, and the caller repeats it after a prefetch on another thread. A sequential reader
- * waits only at its start, because the next range is prefetched while it reads the current range.
+ * waits only on its first read, because the next range is prefetched while it reads the current range.
  *
  * <p>The estimate is wrong if the operating system has evicted the data early. The read then blocks the event loop.
  */

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Kafka calls a policy on the controller's thread, in the middle of handling a request. Here a request is first
  * handled as a dry run, which validates it and collects the changes that it would make. The plugins decide on those
  * changes on their own threads, while the controller handles other requests. The request is then handled again, using
- * the decisions. If the metadata has changed in a way that gives the request a different meaning, that attempt becomes
- * another dry run.
+ * the decisions. If the request now produces different changes, because the metadata has changed, those changes go
+ * through the policy again.
  *
  * <p>Invariant: a change is only appended to the metadata log if the policy has allowed exactly that change.
  */

@@ -10,10 +10,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates host addresses and DNS. A host's first address is its name. Packets to a former address are dropped.
+ * Simulates host addresses and DNS. Initially, a host's address is the same as its host name.
+ * Packets to a former address are dropped.
  *
- * <p>These faults affect programs that resolve names themselves, as nodes do. A program that connects by name always
- * reaches the host's current address.
+ * <p>Address changes and DNS failures affect only programs that resolve names themselves, as nodes do. A program that
+ * connects by name always reaches the host's current address.
  */
 final class SimDns {
     private final SimContext context;

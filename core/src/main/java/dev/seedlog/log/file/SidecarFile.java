@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
- * The Seedlog-specific files that have content, and the envelope that they share:
+ * Seedlog's own sidecar files, other than empty marker files, and their common envelope:
  *
  * <pre>
  * .seedlog_directory_epoch 1    the file's name and format version
@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
  * crc32c 1a2b3c4d               the checksum of all preceding bytes
  * </pre>
  *
- * <p>The checksum is verified first, so that a corrupt version is never mistaken for a later format. The name reveals a
- * misdirected write of another sidecar file. Later versions may change the body, but must keep the envelope.
+ * <p>The checksum is verified first, so that a corrupt version is never mistaken for a later format. The embedded name
+ * detects a write that was meant for another sidecar file. Later versions may change the body, but not the envelope.
  */
 public enum SidecarFile {
     DURABILITY(LogFileNames.DURABILITY, 1),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that lowering a topic's {@code min.insync.replicas} clears the eligible leader replicas of every partition
- * with an ISR (KIP-966). The leader may now commit records that those replicas do not have.
+ * with a non-empty ISR (KIP-966). The leader may now commit records that those replicas do not have.
  */
 public record MinIsrWatch(Recorder recorder) implements MetadataReplay.Observer {
     @Override

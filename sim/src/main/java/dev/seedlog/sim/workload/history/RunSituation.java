@@ -3,7 +3,10 @@ package dev.seedlog.sim.workload.history;
 import dev.seedlog.histories.Situation;
 import java.util.List;
 
-/** The situations that the oracles and workloads guard, each with the violations or invariants that it tests. */
+/**
+ * Conditions that simulated runs should sometimes reach, each with the names of the checks that it exercises. A check
+ * proves nothing if its condition never occurs, so {@code --require-coverage} fails in that case.
+ */
 public enum RunSituation implements Situation {
     LEADER_ELECTED("a leader was elected for a partition with committed records", "replicas-differ"),
     ISR_JOINED("a replica joined the ISR of a partition with committed records", "replicas-differ", "replica-gap"),
@@ -85,7 +88,7 @@ public enum RunSituation implements Situation {
     INVALID_TOKEN_TRIED("a broker responded to an invalid OAuth token", "invalid-accepted"),
     CORRUPT_BATCH_REJECTED("a leader rejected a produced batch as corrupt", "invalid-accepted"),
     BATCH_LIMIT_REACHED("a leader rejected a batch above message.max.bytes", "invalid-accepted"),
-    VALIDATED_ONLY("a request with validateOnly succeeded", "dry-run-applied"),
+    VALIDATED_ONLY("a topic creation with validateOnly succeeded", "dry-run-applied"),
     CLIENT_METRICS_SCRAPED("a scrape contained metrics that a client had pushed", "invalid-scrape"),
     ADDRESS_LIMIT_REACHED("a client used all connections that its IP address was allowed", "state-limit-exceeded"),
     STALE_BROKER_EPOCH("a controller received a request with an old broker epoch", "not-fenced"),
