@@ -146,10 +146,23 @@ public final class GroupAdminHandlers {
                     rejection -> List.of(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId)
                             .errorCode(rejection.error().code()).build()));
             shareStates.deleteAll(groupId,
-                    () -> coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)), reply),
+                    hasDeletedState -> coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)),
+                            hasDeletedState ? ignoringNewMembers(reply) : reply),
                     reply::reject);
         }
         responses.allAsked();
+    }
+
+    /**
+     * A member can join a share group while its offsets are being deleted. NON_EMPTY_GROUP would wrongly imply that the
+     * offsets still exist, so the deletion succeeds, as if the member had joined a new group afterwards.
+     */
+    private static Reply<List<DeleteGroupsResponse.DeletableGroupResult>> ignoringNewMembers(
+            Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply) {
+        return Reply.of(results -> reply.respond(results.stream()
+                .map(result -> result.errorCode() == ErrorCode.NON_EMPTY_GROUP.code()
+                        ? DeleteGroupsResponse.DeletableGroupResult.builder().groupId(result.groupId()).build() : result)
+                .toList()), reply::reject);
     }
 
     /** The response if an entire DescribeGroups request fails. */

@@ -107,13 +107,13 @@ final class ShareStateChanges {
                         "Group {}: failed to record share partition initialization: {}", change.groupId(), rejection)));
     }
 
-    /** Deletes all share state of an empty share group. For any other group, {@code then} runs immediately. */
-    void deleteAll(String groupId, Runnable then, Consumer<Rejection> onRejection) {
+    /** Deletes all share state of an empty share group. {@code then} is told whether there was any such state. */
+    void deleteAll(String groupId, Consumer<Boolean> then, Consumer<Rejection> onRejection) {
         coordinators.submit(groupId, groups -> groups.of(ShareGroups.class).deleteAllOffsets(groupId),
                 Reply.of(needed -> needed.ifPresentOrElse(
                         change -> run(change, null, Reply.of(results -> firstError(results.values())
-                                .ifPresentOrElse(onRejection, then), onRejection)),
-                        then), onRejection));
+                                .ifPresentOrElse(onRejection, () -> then.accept(true)), onRejection)),
+                        () -> then.accept(false)), onRejection));
     }
 
     static Optional<Rejection> firstError(Collection<StateItem> results) {

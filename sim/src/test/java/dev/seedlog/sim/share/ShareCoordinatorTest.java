@@ -30,14 +30,19 @@ import dev.seedlog.record.Compression;
 import dev.seedlog.share.ShareState;
 import dev.seedlog.share.StateApi;
 import dev.seedlog.share.StateApis;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest;
 import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
 import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
 import dev.seedlog.wire.message.AlterShareGroupOffsetsResponse;
+import dev.seedlog.wire.message.DeleteGroupsRequest;
+import dev.seedlog.wire.message.DeleteGroupsResponse;
 import dev.seedlog.wire.message.DeleteShareGroupOffsetsRequest;
 import dev.seedlog.wire.message.DeleteShareGroupOffsetsResponse;
+import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -241,6 +246,24 @@ class ShareCoordinatorTest {
         assertEquals(List.of(), q.offsets());
         assertEquals(UNKNOWN_TOPIC_OR_PARTITION.code(), deleteOffsets().responses().get(0).errorCode());
         assertEquals(INVALID_REQUEST, errorOf(StateApis.READ, ShareState.ofLeader(0)));
+    }
+
+    /** Seed 9310363: the response was NON_EMPTY_GROUP, although the offsets were gone. */
+    @Test
+    void aDeletionSucceedsIfAMemberJoinsAfterItHasBegun() {
+        q = WorkQueue.simple("seedlog.fsync.acks", "true").produce(3).startAt(2);
+        SimulatedNode node = q.leader().stickDisk();
+        try (WireClient admin = q.cluster.connect(node.address()); WireClient member = q.cluster.connect(node.address())) {
+            admin.send(Api.DELETE_GROUPS, 2, DeleteGroupsRequest.builder().groupsNames(List.of(WorkQueue.GROUP)).build());
+            q.pass(100);
+            member.send(Api.SHARE_GROUP_HEARTBEAT, 1, ShareGroupHeartbeatRequest.builder().groupId(WorkQueue.GROUP)
+                    .memberId("late").subscribedTopicNames(List.of(WorkQueue.TOPIC)).build());
+            q.pass(100);
+            node.unstickDisk();
+
+            assertEquals(0, admin.receive(Api.DELETE_GROUPS, 2, DeleteGroupsResponse::read).results().get(0).errorCode());
+            assertEquals(List.of(), q.offsets());
+        }
     }
 
     /** A share group never expires, and would keep its id from the other types of groups. */
