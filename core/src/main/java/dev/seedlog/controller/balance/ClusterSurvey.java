@@ -17,6 +17,7 @@ import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicPartitionId;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A snapshot of the cluster state and the partition balancer's goals, in the form that the reassignment planner needs.
@@ -220,5 +222,17 @@ final class ClusterSurvey {
             case DISK -> goals.scope() != Goals.Scope.NOTHING;
             case RACKS, REPLICA_COUNT, BYTES, LEADERS -> goals.scope() == Goals.Scope.EVERYTHING;
         };
+    }
+
+    /** Whether a planned reassignment keeps its racks, or may still lose a rack. A lost broker may have returned. */
+    boolean keepsEnoughRacks(ReplicaChange move) {
+        return move.reason() == ReassignmentReason.REQUESTED || move.to().size() < move.from().size()
+                || move.removed().stream().anyMatch(broker -> availability(broker) == Availability.LOST)
+                || countRacks(move.to()) >= countRacks(move.from());
+    }
+
+    private long countRacks(List<Integer> brokers) {
+        return brokers.stream().flatMap(id -> Stream.ofNullable(image.cluster().broker(id)))
+                .map(broker -> requireNonNullElse(broker.rack(), "")).distinct().count();
     }
 }

@@ -242,6 +242,23 @@ class BalancerScenariosTest {
         }
     }
 
+    /** Seed 9310392. The paused broker delays the next plan, which waits for all log sizes. */
+    @Test
+    void anOutdatedPlanDoesNotDropTheRackOfABrokerThatHasReturned() {
+        var cluster = brokers(6, 3).config(AUTO, "true").config(DEAD_TIMEOUT, "1000").config(MAX_MOVES, "0")
+                .config("broker.rack", "a").nodeConfig(4, "broker.rack", "b");
+        try (var t = on(Scenario.on(cluster), "orders", 2, 4)) {
+            t.expect(t.node(4).kill()).fenced();
+            t.balancer().decommission(t.node(4));
+            t.node(3).pause();
+            t.node(4).start().awaitServing();
+            t.operator().configure(MAX_MOVES, "5");
+            t.runFor(1_000).node(3).resume();
+
+            assertEquals(List.of(2, 4), topic(t.runFor(10_000), "orders").partition(0).replicas());
+        }
+    }
+
     /** redpanda#12069. */
     @Test
     void aFullDiskIsRelievedWhileAnotherBrokerIsInMaintenance() {
