@@ -161,7 +161,8 @@ public final class GroupAdminHandlers {
             Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply) {
         return Reply.of(results -> reply.respond(results.stream()
                 .map(result -> result.errorCode() == ErrorCode.NON_EMPTY_GROUP.code()
-                        ? DeleteGroupsResponse.DeletableGroupResult.builder().groupId(result.groupId()).build() : result)
+                        ? DeleteGroupsResponse.DeletableGroupResult.builder().groupId(result.groupId()).build()
+                        : result)
                 .toList()), reply::reject);
     }
 

@@ -253,15 +253,18 @@ class ShareCoordinatorTest {
     void aDeletionSucceedsIfAMemberJoinsAfterItHasBegun() {
         q = WorkQueue.simple("seedlog.fsync.acks", "true").produce(3).startAt(2);
         SimulatedNode node = q.leader().stickDisk();
-        try (WireClient admin = q.cluster.connect(node.address()); WireClient member = q.cluster.connect(node.address())) {
-            admin.send(Api.DELETE_GROUPS, 2, DeleteGroupsRequest.builder().groupsNames(List.of(WorkQueue.GROUP)).build());
+        try (WireClient admin = q.cluster.connect(node.address());
+                WireClient member = q.cluster.connect(node.address())) {
+            admin.send(Api.DELETE_GROUPS, 2,
+                    DeleteGroupsRequest.builder().groupsNames(List.of(WorkQueue.GROUP)).build());
             q.pass(100);
             member.send(Api.SHARE_GROUP_HEARTBEAT, 1, ShareGroupHeartbeatRequest.builder().groupId(WorkQueue.GROUP)
                     .memberId("late").subscribedTopicNames(List.of(WorkQueue.TOPIC)).build());
             q.pass(100);
             node.unstickDisk();
 
-            assertEquals(0, admin.receive(Api.DELETE_GROUPS, 2, DeleteGroupsResponse::read).results().get(0).errorCode());
+            assertEquals(0,
+                    admin.receive(Api.DELETE_GROUPS, 2, DeleteGroupsResponse::read).results().get(0).errorCode());
             assertEquals(List.of(), q.offsets());
         }
     }
