@@ -13,6 +13,11 @@
   <name>Seedlog specs</name>
   <description>What must be true: rules, differential, property and conformance suites.</description>
 
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.seedlog</groupId>

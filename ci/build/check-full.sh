@@ -45,6 +45,10 @@ ci/full --stalest 10 long old new >"$work/out" || fail "a resumed run fails"
 # In a modified checkout, no result counts as current.
 ! git diff --quiet HEAD -- . ':!specs/results' || expect_rows 'long passed'
 
+printf '%s\t1\t%s\n' builder "build_once it mkdir $work/built" user "build_once it false" >>"$SEEDLOG_CI_CHECKS"
+ci/full builder user >"$work/out" || fail "two checks do not share a build"
+! ci/full user >"$work/out" || fail "a build is shared with a later run"
+
 ci/full green waiting red >"$work/out" &
 read -r <"$work/started"
 kill $!

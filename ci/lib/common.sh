@@ -39,3 +39,11 @@ jdk_home() {
         fi
     done
 }
+
+# build_once NAME COMMAND...: runs a build step, unless an earlier check in the same run of ci/full has completed it
+build_once() {
+    local marker=${SEEDLOG_CI_BUILDS:+$SEEDLOG_CI_BUILDS/$1}
+    [[ ! -e $marker ]] || return 0
+    "${@:2}" || return
+    [[ -z $marker ]] || touch "$marker"
+}

@@ -1,8 +1,9 @@
-# Runs Maven projects that use the test kit as a user's project does. Source it from the root of the checkout.
+# Runs Maven projects that use the test kit as a user's project does. Source it from the root of the checkout,
+# after ci/lib/common.sh.
 # shellcheck shell=bash
 
 build_testkit() {
-    ./mvnw -q -B -DskipTests package -pl sim/testkit -am
+    build_once testkit ./mvnw -q -B -DskipTests package -pl sim/testkit -am
 }
 
 testkit_version() {

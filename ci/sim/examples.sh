@@ -5,6 +5,8 @@
 #   ci/sim/examples.sh --no-build -Dtest=FailoverTest    with the jars of the last build; other arguments go to Maven
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
 # shellcheck source=ci/lib/testkit.sh
 source ci/lib/testkit.sh
 

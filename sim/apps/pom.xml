@@ -14,6 +14,7 @@
   <description>Tests that run Kafka's own clients in the simulator. They test the kit, and Seedlog.</description>
 
   <properties>
+    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <clients.version>${kafka.version}</clients.version>
     <h2.version>2.5.252</h2.version>
@@ -52,13 +53,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.jvm.flags} "-javaagent:${project.basedir}/../testkit/target/seedlog-test-${project.version}.jar" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
         </configuration>
       </plugin>
     </plugins>

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Looks for resource leaks in three nodes with TLS, compaction and tiered storage. Clients constantly create and abandon
- * topics, groups, producers and connections, and all retention and expiration times are a few minutes. Nodes 1 and 2
- * are restarted in turn. Node 3 is never restarted, so its resource usage must level off.
+ * Looks for resource leaks in three nodes with TLS, compaction and tiered storage. Clients constantly create and
+ * abandon topics, groups, producers and connections, and all retention and expiration times are a few minutes. Nodes 1
+ * and 2 are restarted in turn. Node 3 is never restarted, so its resource usage must level off.
  *
  * <p>Run by {@code ci/cluster/endurance.sh}. Arguments: the working directory, the minutes, and additional settings.
  */

@@ -13,12 +13,14 @@ import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.RealTestWorld;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Runs the object store contract with signed requests against each S3 server that ci/cluster/s3.sh starts. */
+@Tag("slow")
 @EnabledIfEnvironmentVariable(named = "TEST_S3_ENDPOINT", matches = ".+")
 class S3ServerTest extends ObjectStoreContract {
 

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class RealClientSeedsTest {
     }
 
     @Test
+    @Tag("slow")
     @EnabledIfSystemProperty(named = SEEDS, matches = ".*")
     void chosenSeedsPass() throws IOException {
         long[] seeds = Stream.of(System.getProperty(SEEDS).split(",")).map(range -> range.split("\\.\\."))
@@ -101,6 +103,7 @@ class RealClientSeedsTest {
     }
 
     @Test
+    @Tag("slow")
     @EnabledIfSystemProperty(named = PLAN, matches = ".*")
     void chosenPlanPasses() throws IOException {
         Replay replay = Replay.of(PlanFile.read(Path.of(System.getProperty(PLAN))), RealClients::run, NOISE_SEEDS);
