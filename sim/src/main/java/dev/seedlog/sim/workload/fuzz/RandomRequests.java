@@ -24,7 +24,9 @@ import dev.seedlog.wire.message.ShareFetchResponse;
 import dev.seedlog.wire.message.ShareGroupHeartbeatResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,11 +134,17 @@ final class RandomRequests {
         client.recorder().reachedIf(RunSituation.VALIDATED_ONLY, api == Api.CREATE_TOPICS);
         MetadataImage image = client.metadata();
         TopicImage table = image.topics().topic(FuzzClient.COMPACTED_TOPIC);
-        if (image.topics().topic(DRY_RUN_TOPIC) != null || table != null && (table.partitionCount() > 1
-                || !FuzzClient.COMPACTED_CONFIGS.equals(image.configs().of(ConfigResource.topic(table.name()))))) {
+        if (image.topics().topic(DRY_RUN_TOPIC) != null || table != null && hasChanged(table, image)) {
             client.recorder().broken("dry-run-applied", Scope.of(Subject.METADATA_LOG),
                     "a request with validateOnly created " + DRY_RUN_TOPIC + " or changed "
                             + FuzzClient.COMPACTED_TOPIC);
         }
+    }
+
+    /** Ignores replication throttles, which the balancer sets on any topic. */
+    private static boolean hasChanged(TopicImage table, MetadataImage image) {
+        Map<String, String> configs = new TreeMap<>(image.configs().of(ConfigResource.topic(table.name())));
+        configs.keySet().removeIf(key -> key.endsWith(".throttled.replicas"));
+        return table.partitionCount() > 1 || !configs.equals(FuzzClient.COMPACTED_CONFIGS);
     }
 }
