@@ -144,11 +144,15 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * may have left a stale snapshot. They are also ignored if a readable checkpoint has no recovery point for this
      * log. Seedlog checkpoints a recovery point before it deletes segments, and Kafka may write a snapshot before the
      * records below it are flushed.
+     *
+     * @param knownGapsBelow the offset below which the segment inventory explains gaps, such as discarded records
      */
-    boolean isDeletedBeforeHoleAt(long baseOffset, SnapshotFiles snapshots, boolean wasTruncating) {
+    boolean isDeletedBeforeHoleAt(long baseOffset, long knownGapsBelow, SnapshotFiles snapshots,
+            boolean wasTruncating) {
         boolean isFlushed = baseOffset <= recoveryPoint
                 || !pointsKnown && !wasTruncating && baseOffset <= snapshots.latest(Long.MAX_VALUE);
-        return baseOffset <= logStartOffset || !startKnown && isFlushed && baseOffset > gapsBelow();
+        return baseOffset <= logStartOffset
+                || !startKnown && isFlushed && baseOffset > Math.max(gapsBelow(), knownGapsBelow);
     }
 
     /**

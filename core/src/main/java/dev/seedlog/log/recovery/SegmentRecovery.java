@@ -151,7 +151,8 @@ final class SegmentRecovery {
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
                 && !corruption.isMarkedAsHole(checkedEndOffset)
-                && hints.isDeletedBeforeHoleAt(segment.baseOffset(), log.snapshots, changes.isTruncationMarked());
+                && hints.isDeletedBeforeHoleAt(segment.baseOffset(), missingSegments.gapsBelow(), log.snapshots,
+                        changes.isTruncationMarked());
     }
 
     /** Whether the segment before this one was checked too. Trusted segments are not read. */

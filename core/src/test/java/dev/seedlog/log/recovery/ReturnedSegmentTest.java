@@ -91,6 +91,27 @@ class ReturnedSegmentTest {
         assertEquals(2, loaded.logStartOffset());
     }
 
+    /** Seed 9320982: the segments before discarded records were mistaken for deleted segments, and quarantined. */
+    @Test
+    void aKnownGapDoesNotImplyADeletionIfTheStartIsUnknown() {
+        world.config = LogConfig.DEFAULT.withSegmentBytes(100);
+        PartitionLog log = world.start().beginRun().create();
+        for (int i = 0; i < 4; i++) {
+            LogWorld.append(log, Batches.at(world.nowMs).records(1, 10), 0);
+        }
+        world.turns(3);
+        world.stop();
+        disk.delete(file(log, 1, LogFileNames.LOG));
+        PartitionLog withHole = world.start().load();
+        world.beginRun();
+        withHole.acceptHoles();
+        world.turns(20);
+        disk.kill();
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
+
+        assertEquals(0, world.start().load().logStartOffset());
+    }
+
     /** A truncation had replaced the first segment by the second one. */
     @Test
     void aSegmentThatBeginsWithinAnotherOneIsRemoved() {
