@@ -122,11 +122,16 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
         boolean mayHold = life.deliveries().stream().anyMatch(delivery -> delivery.call().member().equals(call.member())
                 && delivery.call().from() < call.to() && !hasEnded(delivery, call))
                 || evidence.partition().lostFetches.stream()
-                        .anyMatch(lost -> lost.member().equals(call.member()) && lost.from() < call.to());
+                        .anyMatch(lost -> mayBeOfMember(lost, call.member()) && lost.from() < call.to());
         if (!mayHold && !mayBeBelowStart(ack)) {
             report(ShareAnomaly.STALE_ACK, "was acknowledged by member " + call.member() + ", which did not hold it",
                     life.deliveries().get(0).call(), call);
         }
+    }
+
+    /** A fetch of corrupt records is recorded without a member id. */
+    private static boolean mayBeOfMember(Call lostFetch, String member) {
+        return lostFetch.member().isEmpty() || lostFetch.member().equals(member);
     }
 
     /** Whether a delivery was released, or followed by another one, before an acknowledgement started. */

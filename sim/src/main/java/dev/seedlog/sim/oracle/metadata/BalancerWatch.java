@@ -74,10 +74,7 @@ public final class BalancerWatch implements MetadataReplay.Observer {
         });
     }
 
-    /**
-     * A partition may lose a rack at an operator's request, or with a broker that is down. A retargeted reassignment
-     * may keep a replica that it added before the broker's decommission began.
-     */
+    /** A retargeted reassignment is also judged by how it changes its previous target. */
     private static @Nullable String problemOf(ReplicaChange move, @Nullable ReplicaChange retargeted,
             MetadataImage image) {
         BalancerImage state = BalancerImage.of(image);
@@ -85,9 +82,18 @@ public final class BalancerWatch implements MetadataReplay.Observer {
                 .anyMatch(state::isDecommissioning)) {
             return "although it decommissions " + state.decommissioning();
         }
+        boolean keepsRacks = keepsRacks(move, image)
+                || retargeted != null
+                        && keepsRacks(new ReplicaChange(move.reason(), retargeted.to(), move.to()), image);
+        return keepsRacks ? null : "which spans fewer racks";
+    }
+
+    /** A partition may lose a rack at an operator's request, or with a broker that is down. */
+    private static boolean keepsRacks(ReplicaChange move, MetadataImage image) {
+        BalancerImage state = BalancerImage.of(image);
         boolean mayLoseRack = move.reason() == ReassignmentReason.REQUESTED || move.to().size() < move.from().size()
                 || move.removed().stream().anyMatch(id -> state.isForced(id) || !image.cluster().isActive(id));
-        return mayLoseRack || racks(move.to(), image) >= racks(move.from(), image) ? null : "which spans fewer racks";
+        return mayLoseRack || racks(move.to(), image) >= racks(move.from(), image);
     }
 
     private static long racks(List<Integer> brokers, MetadataImage image) {
