@@ -15,6 +15,7 @@ import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -351,8 +352,18 @@ public final class LogCorruption {
         return place.baseOffset >= recoveryPoint(place.partition, place.directory);
     }
 
+    /** After a crash, a broker ignores a checkpoint that may belong to a deleted topic with the same name. */
     private long recoveryPoint(TopicPartition partition, String directory) {
-        return CheckpointLoss.checkpoint(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
+        String parent = directory.substring(0, directory.lastIndexOf('/'));
+        boolean isRecreated = disk().isDirectory(parent) && disk().names(parent, true).stream()
+                .filter(name -> name.startsWith(partition + ".") && name.endsWith(LogFileNames.DELETE_DIRECTORY))
+                .anyMatch(name -> !Arrays.equals(topicIdFile(parent + "/" + name), topicIdFile(directory)));
+        return isRecreated ? 0 : CheckpointLoss.checkpoint(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
+    }
+
+    private byte[] topicIdFile(String directory) {
+        String path = directory + "/" + LogFileNames.PARTITION_METADATA;
+        return disk().isFile(path) ? disk().content(path) : new byte[0];
     }
 
     /**
