@@ -354,7 +354,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         partitions.remove(log.partition());
     }
 
-    /** Stores the offsets of another shard's log for the checkpoints. */
+    /** Stores the offsets of another shard's loaded log for the checkpoints. */
     public void report(TopicPartition partition, LogOffsets reported) {
         offsets.report(partition, reported);
         partitions.remove(partition);

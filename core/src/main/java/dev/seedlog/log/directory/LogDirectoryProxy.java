@@ -110,6 +110,8 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     public void add(PartitionLog log) {
         logs.put(log.partition(), log);
         unloaded.remove(log.partition());
+        // This report tells the owner that the log is loaded, so it is sent even if the offsets are unchanged.
+        reported.remove(log.partition());
         report(List.of(log));
     }
 

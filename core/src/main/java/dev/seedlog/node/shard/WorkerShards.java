@@ -221,8 +221,9 @@ public final class WorkerShards {
             }
         } else if (mail instanceof ShardControlMessage.Checkpoint asked) {
             LogDirectory directory = directories.at(asked.path());
-            directory.report(asked.report().partition(), asked.report().offsets());
-            whenDurable(from, asked.number(), directory, directory::checkpoint);
+            // The log may still be recovering, so it must not count as loaded, which would allow a clean shutdown.
+            whenDurable(from, asked.number(), directory,
+                    done -> directory.checkpoint(asked.report().partition(), asked.report().offsets(), done));
         } else if (mail instanceof ShardControlMessage.RecordsLost lost) {
             LogDirectory directory = directories.at(lost.path());
             whenDurable(from, lost.number(), directory, directory::recordsLost);

@@ -184,8 +184,7 @@ class LogDirectoryProxyTest {
 
         @Override
         public void checkpoint(LogReport report, DiskDone done) {
-            world.directory.report(report.partition(), report.offsets());
-            world.directory.checkpoint(done);
+            world.directory.checkpoint(report.partition(), report.offsets(), done);
         }
 
         @Override

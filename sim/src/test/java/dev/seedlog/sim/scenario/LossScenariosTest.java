@@ -2,9 +2,12 @@ package dev.seedlog.sim.scenario;
 
 import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
+import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +104,25 @@ class LossScenariosTest {
 
             assertEquals(1,
                     node.logDirs().stream().filter(each -> node.disk().isDirectory(each + "/deleted-0")).count());
+        }
+    }
+
+    /** Seed 9330760: after such a marker, the next process trusted an unflushed log and its outdated leader epochs. */
+    @Test
+    void aShutdownDuringLogRecoveryIsNotMarkedAsClean() {
+        try (var t = Scenario.on(simulated(1).brokers(1)).topic("orders", replicas(1))) {
+            t.cluster().allowDataLoss();
+            t.producer().send(10).expectAcked(10);
+            var node = t.runFor(15_000).node(1).kill();
+            // A torn tail below the checkpointed high watermark makes recovery write the checkpoints.
+            String segment = LogFileNames.file("/data/orders-0", 0, LogFileNames.LOG);
+            node.disk().media().rot(segment, node.disk().content(segment).length - 1, 1);
+            node.start();
+            t.cluster().stepUntil(() -> node.disk().isFile("/data/orders-0/" + LogFileNames.TRUNCATING));
+
+            node.stop();
+
+            assertFalse(node.disk().isFile("/data/" + LogFileNames.CLEAN_SHUTDOWN));
         }
     }
 }
