@@ -181,10 +181,18 @@ public final class FollowedPartition {
         return log.config().flushesAcknowledged() && log.flushedEndOffset() < log.logEndOffset();
     }
 
-    /** The epoch of the record before the fetch offset, or -1. A repair at the log start uses the first epoch. */
+    /**
+     * The epoch of the record before the fetch offset, or -1. A repair at the log start uses the first epoch. If the
+     * leader has deleted that record, a repair uses the latest epoch, which the leader can still verify.
+     */
     int lastEpoch() {
-        return repair.isActive() ? log.leaderEpochs().epochOf(Math.max(fetchOffset() - 1, log.logStartOffset()))
+        return repair.isActive() && !isFetchingAfterDeletedRecords(leaderStartOffset)
+                ? log.leaderEpochs().epochOf(Math.max(fetchOffset() - 1, log.logStartOffset()))
                 : log.leaderEpochs().latestEpoch();
+    }
+
+    private boolean isFetchingAfterDeletedRecords(long leadersStartOffset) {
+        return fetchOffset() == leadersStartOffset && log.logStartOffset() < leadersStartOffset;
     }
 
     private SessionPosition position() {
@@ -323,6 +331,12 @@ public final class FollowedPartition {
      *     does not have that epoch, the next fetch returns an earlier one.
      */
     void truncate(EpochEnd leaders, long leadersStartOffset) {
+        if (isFetchingAfterDeletedRecords(leadersStartOffset) && lastEpoch() != log.leaderEpochs().latestEpoch()) {
+            // The leader mistook a repair's fetch offset for the log end. The later records may be committed, and this
+            // replica may be in the ISR, so it keeps them and fetches again with the latest epoch.
+            leaderStartOffset = leadersStartOffset;
+            return;
+        }
         EpochEnd own = log.endOffsetFor(leaders.epoch());
         long end;
         if (own.epoch() < 0) {

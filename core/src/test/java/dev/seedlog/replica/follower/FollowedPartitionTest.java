@@ -15,6 +15,7 @@ import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.compaction.CompactedLog;
+import dev.seedlog.log.file.LogFileNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,28 @@ class FollowedPartitionTest {
         var following = new FollowedPartition(new Uuid(7, 9), compacted.log, 1, false);
         following.truncate(new EpochEnd(0, 1), 0);
         assertEquals(0, compacted.log.logEndOffset(), "the leader has a=1, which compaction has removed here");
+    }
+
+    @Test
+    void aRepairAtTheLeadersLogStartTruncatesOnlyIfTheLatestEpochDiverges() {
+        one.lead(0).append(2).lead(1).append(3).lead(2).append(1);
+        one.world.stop();
+        String path = LogFileNames.file(one.log.directory(), 0, LogFileNames.LOG);
+        byte[] segment = one.disk.content(path);
+        segment[segment.length / 2] ^= 1;
+        one.disk.put(path, segment);
+        one.disk.delete(path.replace(LogFileNames.LOG, ".index"));
+        PartitionLog log = LogWorld.on(one.disk).start().load();
+        var following = new FollowedPartition(new Uuid(7, 9), log, 3, true);
+        following.repair().skipDeleted(2);
+        assertEquals(0, following.lastEpoch());
+
+        following.truncate(new EpochEnd(0, 2), 2);
+        assertEquals(6, log.logEndOffset(), "the leader has only deleted epoch 0");
+        assertEquals(2, following.lastEpoch());
+
+        following.truncate(new EpochEnd(2, 2), 2);
+        assertEquals(2, log.logEndOffset(), "the leader's log starts with an epoch after 2");
     }
 
     @Test
