@@ -407,6 +407,26 @@ class CorruptReplicasTest {
                 () -> cluster.node(1).metric(CORRUPT) + cluster.node(2).metric(CORRUPT) == 0);
     }
 
+    /** The leader has deleted the corrupt batch and its leader epoch, which must not look like a divergence. */
+    @Test
+    void aFollowerKeepsItsLaterRecordsWhenTheLeaderHasDeletedTheCorruptEpoch() {
+        start("delete", 1, 2, 3);
+        cluster.node(1).stop();
+        cluster.awaitLeader("orders", 0, 2);
+        startAgain(1);
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+        topic.produceAll(2, SEGMENT_BATCHES);
+        cluster.node(3).stop();
+        cluster.allowDeleteRecords("orders");
+        topic.deleteRecordsBefore(2, BATCHES);
+        flipForTheStart(3, 7);
+
+        startAgain(3);
+
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+        assertEquals(List.of(), files(3, LogFileNames.STRAY), "a truncation would have quarantined the records");
+    }
+
     @Test
     void theScrubberKeepsItsRate() {
         cluster.config("seedlog.scrub.bytes.per.second", "100");
