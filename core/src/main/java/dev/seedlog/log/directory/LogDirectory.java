@@ -12,7 +12,6 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.TurnWrites;
@@ -25,8 +24,6 @@ import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
-import dev.seedlog.log.file.PartitionMetadata;
-import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.DirectoryLimits;
@@ -36,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,17 +90,10 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private final DirectoryEpoch directoryEpoch;
     private final PeriodicCheckpoints periodicCheckpoints;
     private final List<TopicPartition> partitions = new ArrayList<>();
-    @LateInit
-    private PartitionDirectories found;
+    private final DirectoryOpener opener;
     private State state = State.OPENING;
     private @Nullable DiskLock lock;
     private @Nullable MetaProperties identity;
-    private boolean stoppedCleanly;
-    private boolean hasOnlyKafkasMetadata;
-    private long stoppedAtBrokerEpoch = CleanShutdownMarker.NO_EPOCH;
-    private int opening;
-    /** Whether the checkpoints on disk list logs that no longer exist. */
-    private boolean outdated;
     private int closing;
     private long brokerEpoch;
     @LateInit
@@ -115,10 +104,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this(env, path, DirectoryLimits.ofOpenFiles(maxOpenFiles), CheckpointIntervals.DEFAULT, listener);
     }
 
-    /**
-     * Creates a directory that is not open yet.
-     *
-     */
+    /** Creates a directory that is not open yet. */
     public LogDirectory(ShardEnv env, String path, DirectoryLimits limits, CheckpointIntervals intervals,
             Listener listener) {
         this.env = env;
@@ -129,6 +115,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this.directoryEpoch = new DirectoryEpoch(env.disk(), health);
         this.context = new LogContext(env, health, this, limits);
         this.offsets = new DirectoryOffsets(env.disk(), path);
+        this.opener = new DirectoryOpener(env, path, health, offsets, run, this::onOpened);
         this.deleter = new LogDeleter(context, () -> state == State.OPEN, this::forget);
         this.ballast = new Ballast(context, () -> state == State.OPEN);
         this.periodicCheckpoints = new PeriodicCheckpoints(env, offsets, health, intervals, () -> state == State.OPEN);
@@ -159,38 +146,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             MetaProperties before = DirectoryIdentity.read(env.disk(), path);
             identity = owner.resolve(path, before);
             ballast.releaseIfFull();
-            boolean marked = readMarker();
-            run.load(marked, stoppedAtBrokerEpoch);
-            directoryEpoch.load();
-            offsets.load(run.isOurs());
-            found = PartitionDirectories.list(env.disk(), path);
-            partitions.addAll(found.names().keySet());
-            Set<TopicPartition> present = new TreeSet<>(partitions);
-            boolean complete = hasAllLogs(present);
-            // After a crash, the checkpoints may still hold the offsets of a deleted log with the same name.
-            present.removeIf(partition -> !stoppedCleanly && found.isRecreated(partition,
-                    directory -> PartitionMetadata.read(env.disk(), env.probes(), directory)));
-            hasOnlyKafkasMetadata = partitions.size() == 1 && partitions.get(0).isMetadata()
-                    && isMetadataOfKafka.getAsBoolean();
-            present.removeIf(partition -> hasOnlyKafkasMetadata);
-            outdated = offsets.keepOnly(present);
-            opening = 1;
-            if (!identity.equals(before)) {
-                opening++;
-                FileReplacement.start(env.disk(), path, LogFileNames.META_PROPERTIES, identity.encode(),
-                        this::onOpeningStep);
-            }
-            if (partitions.isEmpty() && !offsets.wereCheckpointsRead()) {
-                opening++;
-                offsets.create(this::onOpeningStep);
-            }
-            if (marked) {
-                run.keep(this::dropMarker);
-            } else if (!complete) {
-                run.keep(this::onOpeningStep);
-            } else {
-                env.disk().flushDirectory(path, this::onOpeningStep);
-            }
+            opener.read(directoryEpoch);
+            partitions.addAll(foundPartitions());
+            opener.prepareForAppends(identity.equals(before) ? null : identity, isMetadataOfKafka);
         } catch (DiskException e) {
             releaseLock();
             throw health.fail("opening", e);
@@ -200,85 +158,10 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         }
     }
 
-    private boolean readMarker() {
-        byte[] bytes = SmallFiles.read(env.disk(), path + "/" + LogFileNames.CLEAN_SHUTDOWN);
-        if (bytes != null) {
-            stoppedCleanly = true;
-            stoppedAtBrokerEpoch = CleanShutdownMarker.decode(bytes);
-        }
-        return stoppedCleanly;
-    }
-
-    /**
-     * Deletes the clean shutdown marker before anything is appended: after a crash it would cover unflushed records.
-     */
-    private void dropMarker(@Nullable DiskException failure) {
-        if (failure != null) {
-            onOpeningStep(failure);
-            return;
-        }
-        try {
-            env.disk().delete(path + "/" + LogFileNames.CLEAN_SHUTDOWN);
-            env.disk().flushDirectory(path, this::onOpeningStep);
-        } catch (DiskException e) {
-            health.fail("opening", e);
-        }
-    }
-
-    /**
-     * Checks that every log with records in the checkpoints still exists. If a log has disappeared, the broker must not
-     * become leader with an empty log, because the other replicas would truncate their records.
-     */
-    private boolean hasAllLogs(Set<TopicPartition> present) {
-        List<TopicPartition> missing = offsets.withRecords();
-        missing.removeAll(present);
-        missing.removeIf(found::isRenamed);
-        // Kafka leaves a stale high watermark entry when the last log in a directory is removed.
-        missing.removeIf(partition -> stoppedCleanly && !offsets.hasRecoveryPoint(partition));
-        if (missing.isEmpty()) {
-            return true;
-        }
-        env.probes().report(LOGGER, new NodeEvent.FoundLogsMissing(path, List.copyOf(missing)));
-        run.distrust();
-        return false;
-    }
-
-    private void onOpeningStep(@Nullable DiskException failure) {
-        if (failure != null) {
-            health.fail("opening", failure);
-        } else if (--opening == 0 && state == State.OPENING) {
-            if (outdated) {
-                forgetMissingLogs();
-                return;
-            }
-            if (!deleteLeftovers()) {
-                return;
-            }
-            state = State.OPEN;
-            periodicCheckpoints.start();
-            listener.onOpen(this);
-        }
-    }
-
-    /**
-     * Removes nonexistent logs from the checkpoints. This must happen before a new log reuses such a name, and before
-     * renamed directories are deleted, because those directories distinguish deleted logs from lost logs. Any lost log
-     * has already been recorded in the durability marker.
-     */
-    private void forgetMissingLogs() {
-        outdated = false;
-        opening = 1;
-        inOrder(() -> offsets.writePoints(this::onOpeningStep));
-    }
-
-    /** Deletes the directories that were renamed for deletion. The renames are durable by now. */
-    private boolean deleteLeftovers() {
-        try {
-            found.deleted().forEach(directory -> LogDeleter.deleteNow(env.disk(), directory, false));
-        } catch (DiskException e) {
-            health.fail("completing the deletions of an earlier process", e);
-        }
-        return health.isOnline();
+    private void onOpened() {
+        state = State.OPEN;
+        periodicCheckpoints.start();
+        listener.onOpen(this);
     }
 
     /** The partitions that were found here and are not loaded yet, including {@code __cluster_metadata}. */
@@ -289,18 +172,17 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     /** All partitions that had a log or future log here when the directory was opened, whether loaded or not. */
     public Set<TopicPartition> foundPartitions() {
-        return Collections.unmodifiableSet(found.names().keySet());
+        return Collections.unmodifiableSet(opener.found().names().keySet());
     }
 
     /** The checkpointed offsets of a log that is about to be loaded. */
     public RecoveryHints hintsFor(TopicPartition partition) {
-        return hasOnlyKafkasMetadata && partition.isMetadata() ? RecoveryHints.ofKafkasMetadata()
-                : offsets.hintsFor(partition, stoppedCleanly, run.machineWasBooted());
+        return opener.hintsFor(partition);
     }
 
     /** The name of a partition's directory when the log directory was opened. */
     String nameOf(TopicPartition partition) {
-        return found.names().getOrDefault(partition, partition.toString());
+        return opener.found().names().getOrDefault(partition, partition.toString());
     }
 
     @Override
@@ -455,7 +337,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         try {
             step.run();
         } catch (DiskException e) {
-            health.fail(state == State.OPENING ? "opening" : "writing the checkpoints", e);
+            health.fail("writing the checkpoints", e);
         }
     }
 
@@ -513,12 +395,12 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     /** Whether the last shutdown was clean. */
     public boolean stoppedCleanly() {
-        return stoppedCleanly;
+        return opener.stoppedCleanly();
     }
 
     /** The broker epoch of the last clean shutdown, or -1 (KIP-966). */
     public long stoppedAtBrokerEpoch() {
-        return stoppedAtBrokerEpoch;
+        return opener.stoppedAtBrokerEpoch();
     }
 
     /** The marker that shows whether the directory has lost data since a broker registration. */
