@@ -74,7 +74,7 @@ public final class BalancerWatch implements MetadataReplay.Observer {
         });
     }
 
-    /** A retargeted reassignment is also judged by how it changes its previous target. */
+    /** When a reassignment gets a new target, the new target is also compared with the previous target. */
     private static @Nullable String problemOf(ReplicaChange move, @Nullable ReplicaChange retargeted,
             MetadataImage image) {
         BalancerImage state = BalancerImage.of(image);
