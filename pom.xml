@@ -54,8 +54,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
-    <!-- ci/build/slow-tests.sh runs the tests with this tag. -->
-    <excludedGroups>slow</excludedGroups>
+    <!-- ci/build/slow-tests.sh runs the slow tests. The windows and newest-jdk checks run the other-platform tests. -->
+    <excludedGroups>slow,other-platform</excludedGroups>
   </properties>
 
   <!-- Every module marks nullness with JSpecify, and tests with JUnit 5 and jqwik. -->

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -171,6 +172,7 @@ class StartCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"C:\\my data", "C:\\temp"})
     @EnabledOnOs(value = OS.WINDOWS, disabledReason = "needs drive letters")
+    @Tag("other-platform")
     void unescapedBackslashesAreExplained(String directory) throws IOException {
         assertEquals(ExitStatus.USAGE, start("--config", config("log.dirs=" + directory).toString()));
         assertTrue(err.toString().contains("use forward slashes"), err.toString());

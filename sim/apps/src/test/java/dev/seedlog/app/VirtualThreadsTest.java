@@ -17,10 +17,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 
 /** Virtual threads are simulated like any other. Reflection lets this compile for Java 17. */
 @EnabledForJreRange(minVersion = 21)
+@Tag("other-platform")
 class VirtualThreadsTest {
 
     private static ExecutorService newExecutor() throws ReflectiveOperationException {

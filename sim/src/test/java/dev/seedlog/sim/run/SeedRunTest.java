@@ -56,6 +56,7 @@ class SeedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void equalSeedsGiveEqualHistories() throws IOException {
         byte[] first = written(history(11));
         assertArrayEquals(first, written(history(11)));

@@ -2,6 +2,7 @@ package dev.seedlog.sim.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A fixed sample of the operator error sweep. Each of these errors once lost or hid records. A clone's manifest lets
  * partitions wait unless their leader epoch is above the clone's, so the sample has both cases.
  */
+@Tag("slow")
 class OperatorErrorSweepTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

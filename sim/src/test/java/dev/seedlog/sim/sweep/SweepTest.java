@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A fixed sample of the sweep. Most of its cases have once lost or hidden records, or ended a node. */
+@Tag("slow")
 class SweepTest {
 
     /** Each row has a pattern for the description of a case, and its outcome. */

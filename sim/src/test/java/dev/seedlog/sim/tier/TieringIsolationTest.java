@@ -12,6 +12,7 @@ import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.Api;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Neither the store nor a client of a tiered topic takes what others need. */
@@ -72,6 +73,7 @@ class TieringIsolationTest {
     }
 
     @Test
+    @Tag("slow")
     void recordsWithOldTimestampsRollOneSegmentInEachInterval() {
         try (var t = TieredTopic.cluster(1, "remote.log.manager.task.interval.ms", "5000").create(
                 "internal.segment.bytes", "1000000", "local.retention.bytes", "-2", "local.retention.ms", "1000")) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * operations. Each operation is tried in turn. The broker must keep running, and must have every record once the disk
  * works again.
  */
+@Tag("slow")
 class DiskErrorsDuringRecoveryTest {
     private static final String DIRECTORY = "/more";
     private static final String LOG = DIRECTORY + "/orders-0";

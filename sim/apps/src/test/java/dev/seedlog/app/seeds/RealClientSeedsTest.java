@@ -60,6 +60,7 @@ class RealClientSeedsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void aSeedWithEveryKindOfClientPassesAndRepeats(boolean isClassic) throws IOException {
         assumeTrue(isClassic || ClientBuilder.hasConsumerProtocol());
         Plan plan = Stream.iterate(1L, seed -> seed + 1).map(PlanGenerator::generate)

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -159,6 +160,7 @@ class CheckCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void checksHalfAMillionOperations() throws IOException {
         Path file = directory.resolve("large.edn");
         try (HistoryWriter writer = new HistoryWriter(new BufferedOutputStream(Files.newOutputStream(file)))) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -301,6 +302,7 @@ class SimCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void aSecondRunIsNotTraced(@TempDir Path folder) {
         String trace = folder.resolve("trace").toString();
         assertEquals(0, execute(null, "--seed", "3", "--trace", trace, "--twice"), err.toString());

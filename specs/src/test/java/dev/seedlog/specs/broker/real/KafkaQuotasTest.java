@@ -21,6 +21,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's clients are throttled by quotas that Kafka's admin client sets. */
@@ -32,6 +33,7 @@ class KafkaQuotasTest extends RealSingleNodeTest {
     private static final ClientQuotaEntity SLOW = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow"));
 
     @Test
+    @Tag("slow")
     void clientsAboveTheirQuotaAreThrottledAndLoseNothing() throws Exception {
         try (Admin admin = Admin.create(settings())) {
             admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);

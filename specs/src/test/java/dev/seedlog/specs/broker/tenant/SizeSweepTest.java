@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.specs.broker.tenant.ResourceUsage.Resource;
 import java.util.EnumSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fixed sample of the size sweep. Each of these inputs once exhausted a node's memory or blocked another user. */
+@Tag("slow")
 class SizeSweepTest {
 
     private static final List<SizedInput> INPUTS = SizeSweep.inputs();
