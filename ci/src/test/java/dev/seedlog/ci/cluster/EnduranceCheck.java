@@ -1,6 +1,7 @@
 package dev.seedlog.ci.cluster;
 
 import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.NodeImplementation;
 import dev.seedlog.sim.driver.ProcessCluster;
 import dev.seedlog.sim.driver.ProcessNode;
 import java.nio.file.Path;
@@ -21,6 +22,12 @@ public final class EnduranceCheck {
 
     /** Shorter than the expiration times, which the workload's history checks do not allow for. */
     private static final Duration ROUND = Duration.ofMinutes(2);
+    /** Longer than {@code log.segment.delete.delay.ms}, so that samples do not include the last round's topics. */
+    private static final Duration DELETION_TIME = Duration.ofSeconds(15);
+    /** Short-lived JVMs would spend much of their CPU time in the optimizing compiler. Node 3 has the defaults. */
+    private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
+    private static final NodeImplementation SHORT_LIVED = NodeImplementation.seedlog("Seedlog",
+            List.of("env", "SEEDLOG_OPTS=" + QUICK_JIT, Installations.LAUNCHER.toString()));
     private static final String SETTINGS = """
             default.replication.factor=3
             min.insync.replicas=2
@@ -66,7 +73,7 @@ public final class EnduranceCheck {
         Path credentials = CheckSecurity.clientProperties(cluster.directory(), "admin");
         Map<String, Object> properties = new TreeMap<>(CheckFiles.readProperties(credentials));
         properties.put("bootstrap.servers", cluster.bootstrapServers());
-        ClusterTools tools = new ClusterTools(cluster, Map.of());
+        ClusterTools tools = new ClusterTools(cluster, Map.of("SEEDLOG_OPTS", QUICK_JIT));
         ResourceSamples samples = new ResourceSamples(cluster);
         EnduranceClients clients = new EnduranceClients(properties);
         for (int round = 1; Instant.now().isBefore(end); round++) {
@@ -75,9 +82,10 @@ public final class EnduranceCheck {
                     "--history", cluster.directory().resolve("history.edn"));
             cluster.runFor(ROUND.dividedBy(4));
             ProcessNode node = cluster.node(1 + round % 2);
-            (round % 4 < 2 ? node.kill() : node.stop()).start().awaitServing();
+            (round % 4 < 2 ? node.kill() : node.stop()).start(SHORT_LIVED).awaitServing();
             workload.awaitSuccess();
             clients.deleteTopics("workload-");
+            cluster.runFor(DELETION_TIME);
             samples.take();
             tools.printProgress("round " + round + " has a valid history; " + clients.progress());
         }

@@ -89,9 +89,9 @@ final class ResourceSamples {
                 Pattern.compile(pattern + "\\s+(\\d+)").matcher(text).results().findFirst().orElseThrow().group(1));
     }
 
-    /** Unlike {@code Files.walk}, this tolerates files that the node deletes meanwhile. */
+    /** Tolerates concurrent deletions. Ignores the ballast files, whose constant size would hide growth. */
     private static long sizeBytes(File path) {
-        File[] children = path.listFiles();
+        File[] children = path.listFiles(child -> !child.getName().equals(".seedlog_ballast"));
         return children == null ? path.length() : Stream.of(children).mapToLong(ResourceSamples::sizeBytes).sum();
     }
 }
