@@ -56,6 +56,8 @@ final class PartitionDirectories {
             deleted.add(path + "/" + name);
         } else if (partition != null) {
             names.put(partition, name);
+        } else if (name.endsWith(LogFileNames.STRAY)) {
+            LOGGER.info("Keeping the quarantined directory {}/{}", path, name);
         } else if (name.contains("-") && !name.equals(LogFileNames.KAFKA_REMOTE_INDEXES)) {
             warn(name);
         }
