@@ -101,4 +101,14 @@ class StallsTest {
 
         assertFalse(report.contains("is behind"), report);
     }
+
+    @Test
+    void aGroupWithoutCommitsMayStoreItsOffsetsElsewhere() {
+        assertFails(SIMULATOR.brokers(1), sim -> {
+            Forwarder.feed(sim, 10, ofSeconds(5));
+            Forwarder.consumer(sim).poll(ofSeconds(10));
+            sim.runFor(ofSeconds(15));
+            throw new AssertionError("another reason");
+        }, "group forwarder is behind, unless it stores its offsets outside Kafka");
+    }
 }

@@ -164,7 +164,7 @@ final class Exploration {
         } else if (!hasCompletedASeed) {
             throw Objects.requireNonNull(reference.failedAssumption());
         } else if (!isOfProperty) {
-            System.out.printf(Locale.ROOT, "%s passed: seeds %d, faults %d, %.1f s, %s, hash %016x%s%n",
+            System.out.printf(Locale.ROOT, "%s passed: seeds %d, random faults %d, %.1f s, %s, hash %016x%s%n",
                     report.testName(),
                     seeds, faults, (System.nanoTime() - startNanos) / 1e9, Agent.jdk(), hashSum,
                     SeedOptions.isSingleSeed() ? report.writeLog(reference) : "");

@@ -66,10 +66,15 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
         } else if (failed.plan().isShrunk()) {
             text.append("\n  It fails without any random fault.");
         }
-        List<Line> narrative = new Highlights(failed.journal(), failure.text()).lines();
+        Highlights highlights = new Highlights(failed.journal(), failure.text());
+        List<Line> narrative = highlights.lines();
         if (!narrative.isEmpty()) {
             text.append("\n  what happened, in short:");
             aligned(narrative).forEach(line -> text.append("\n  ").append(cut(line, MAX_LINE_CHARACTERS)));
+        }
+        long omitted = highlights.omittedCount();
+        if (omitted > 0) {
+            text.append("\n    (related events that are only in the log file: ").append(omitted).append(')');
         }
         stallsOf(failed).forEach(line -> text.append("\n  ").append(line));
         text.append(howToRepeat(failed)).append(writeLog(failed));

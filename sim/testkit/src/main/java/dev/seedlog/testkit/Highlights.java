@@ -64,7 +64,7 @@ final class Highlights {
         clues = failure.replaceAll("\\R(?=" + BUT_WAS + ")", "").lines().sorted(Comparator.comparingInt(String::length))
                 .map(line -> cluesIn(line, journal.records())).filter(found -> !found.isEmpty()).findFirst()
                 .orElse(List.of());
-        focused = aroundFirstFault(history(entry -> clues.stream().anyMatch(clue -> clue.isIn(entry))));
+        focused = aroundFirstFault(history(this::hasClue));
     }
 
     private static Stream<String> ids(String text) {
@@ -112,7 +112,21 @@ final class Highlights {
         return focused.stream().findFirst().map(index -> entries.get(index).nanos());
     }
 
+    /** The number of events about the failure's record that {@link #lines} leaves out. */
+    long omittedCount() {
+        Set<Integer> chosen = choose();
+        return indexes(this::hasClue).stream().filter(index -> !chosen.contains(index)).count();
+    }
+
+    private boolean hasClue(Entry entry) {
+        return clues.stream().anyMatch(clue -> clue.isIn(entry));
+    }
+
     List<Line> lines() {
+        return choose().stream().map(index -> labeled(entries.get(index))).toList();
+    }
+
+    private Set<Integer> choose() {
         List<Integer> turningPoints = nearest(indexes(entry -> entry.kind() == Kind.TURNING_POINT).stream(),
                 MAX_TURNING_POINTS);
         Set<Integer> chosen = new TreeSet<>(focused);
@@ -122,7 +136,7 @@ final class Highlights {
         if (focused.isEmpty()) {
             chosen.addAll(nearest(indexes(entry -> true).stream(), 2 * STEPS_BEFORE));
         }
-        return chosen.stream().map(index -> labeled(entries.get(index))).toList();
+        return chosen;
     }
 
     private Line labeled(Entry entry) {

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * full report.
  *
  * <p>Use {@code -Dseedlog.seed=17} or {@code -Dseedlog.seed=1..1000} to choose the seeds. Add
- * {@code -Dseedlog.faults=2,5} to run each seed once with only the faults that have these numbers.
+ * {@code -Dseedlog.faults=2,5} to inject only the faults that have these numbers. A failing seed then runs once more to
+ * record the report.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -94,7 +94,9 @@ final class StalledGroups {
                     .flatMap(Set::stream).map(TopicPartition::topic)
                     .distinct().sorted().flatMap(topic -> records.lag(group, topic).stream()).toList();
             if (lag.stream().anyMatch(range -> nowNanos.getAsLong() - records.arrivalNanos(range) >= MIN_STALL_NANOS)) {
-                lines.add("group " + group + " is behind:");
+                lines.add("group " + group + (offsets.getOrDefault(group, Map.of()).isEmpty()
+                        ? " is behind, unless it stores its offsets outside Kafka (it has committed none):"
+                        : " is behind:"));
                 owners.forEach((process, partitions) -> describeOwner(process, partitions, lag, lines));
                 lag.stream()
                         .filter(range -> owners.values().stream().noneMatch(each -> each.contains(range.partition())))

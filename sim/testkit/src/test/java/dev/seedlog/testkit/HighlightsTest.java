@@ -21,6 +21,7 @@ class HighlightsTest {
     @Test
     void aLongLoopOfRetriesLeavesSpaceForItsEnd() {
         assertEquals(List.of(RETRY, RETRY, SUCCESS), highlightsAfter(50));
+        assertEquals(48, new Highlights(journal, "price-15 is late").omittedCount());
     }
 
     @Test
