@@ -2,6 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.plan.FaultGenerator;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
@@ -75,5 +76,11 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
     /** A random duration between 1 ms and {@code maxMs}, mostly short. */
     static long duration(RandomSource random, int maxMs) {
         return MILLI * FaultGenerator.mostlyShortMs(random, maxMs);
+    }
+
+    /** Partitions a node from all other nodes, but not from clients. */
+    FaultOutcome isolate(SimNode node, long nanos) {
+        world.network().partitionFor(List.of(node), nodes.stream().filter(other -> other != node).toList(), nanos);
+        return episodes.begin(FaultKind.PARTITION, nanos, () -> {});
     }
 }

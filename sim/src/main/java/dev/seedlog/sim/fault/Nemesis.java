@@ -193,7 +193,8 @@ public final class Nemesis {
             case CLOCK_FORWARD -> clocks.forward(machine, random);
             case CLOCK_BACK -> clocks.back(machine, random);
             case CLOG -> network.clog(machine, nanos, random);
-            case PARTITION -> network.partition(machine, nanos, random);
+            case PARTITION -> fault.variant() == 0 && site.nodes().size() > 1 ? site.isolate(machine, nanos)
+                    : network.partition(machine, nanos, random);
             case ONE_WAY_PARTITION -> network.partitionOneWay(machine, nanos, random);
             case RESET -> network.reset(machine, random);
             case HALF_OPEN -> network.halfOpen(machine, random);

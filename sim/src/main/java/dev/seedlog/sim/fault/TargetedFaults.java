@@ -102,9 +102,7 @@ final class TargetedFaults {
 
     /** Partitions a node from all other nodes, but not from clients, for a time. */
     FaultOutcome isolate(int id, long nanos) {
-        SimNode node = server(id).node();
-        network().partitionFor(List.of(node), site.nodes().stream().filter(other -> other != node).toList(), nanos);
-        return site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
+        return site.isolate(server(id).node(), nanos);
     }
 
     /** Resets the connections of a node with others. Bytes on their way are lost. */

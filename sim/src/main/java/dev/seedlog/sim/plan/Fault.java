@@ -62,7 +62,7 @@ public sealed interface Fault {
      * @param durationMs how long the fault lasts, or the process stays down; 0 if the kind has no duration
      * @param timing {@link Timing#IMMEDIATE}, unless the kind is a kill or a power cut
      * @param variant the seed of all other details, such as the peers in a network partition or the bit that flips; 0
-     *     if the kind has none
+     *     if the kind has none. A partition with variant 0 cuts the links to all other nodes, but not to clients
      */
     record Scheduled(FaultKind kind, Target target, int atMs, int durationMs, Timing timing, int variant)
             implements Fault {

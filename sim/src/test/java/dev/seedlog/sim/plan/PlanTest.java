@@ -10,8 +10,10 @@ import dev.seedlog.histories.Extras;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.plan.Fault.Scheduled;
 import dev.seedlog.sim.plan.Fault.Timing;
+import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
+import dev.seedlog.sim.report.Totals.Count;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.ClientPrograms;
@@ -106,5 +108,12 @@ class PlanTest {
             started.values().removeIf(program -> !(program instanceof KillableProgram));
             assertEquals(started.keySet(), new TreeSet<>(plan.killableClientIds()));
         }
+    }
+
+    @Test
+    void aPartitionWithoutAVariantIsolatesTheNodeFromAllOtherNodes() {
+        Plan plan = PlanFile.parse("{:faults [\"partition the active controller at 5s for 10s\"]}").plan();
+
+        assertTrue(SeedRun.run(plan).totals().get(Count.ELECTIONS) > 1);
     }
 }
