@@ -150,7 +150,11 @@ final class ProgressCheck {
         LongStream listed =
                 partition.starts.stream().filter(start -> start.offset() >= 0 && follows(start.call(), reset))
                         .mapToLong(Start::offset);
+        // As in Kafka, acknowledging a record below the start offset succeeds. A late acknowledgement of a delivery
+        // from before the reset therefore says nothing about the new start offset.
         LongStream acknowledged = partition.records.entrySet().stream()
+                .filter(record -> record.getValue().deliveries().stream()
+                        .anyMatch(delivery -> follows(delivery.call(), reset)))
                 .filter(record -> record.getValue().acks().stream()
                         .anyMatch(ack -> ack.type().finishes() && follows(ack.call(), reset)))
                 .limit(1).mapToLong(Map.Entry::getKey);

@@ -277,6 +277,12 @@ class ShareCheckerTest {
     }
 
     @Test
+    void aLateAcknowledgementDoesNotRevealTheStartOffsetAfterAReset() {
+        finds("", fetch("a", 0, 1), reset("nil"), start(2, 0), ack("a", 0, "accept"));
+        finds("share-lost", reset("nil"), finish(0), start(2, 0));
+    }
+
+    @Test
     void deletedAndCompactedRecordsNeedNoDelivery() {
         finds("", "7 delete-records {:key 0, :start 1} -> {:key 0, :start 1}", finish(1), start(2, 0));
         cleanup = "delete";
