@@ -344,6 +344,7 @@ enum CheckBug {
         Plan plan = PlanGenerator.generate(seed);
         return switch (this) {
             case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
+            case STRANGERS_COMMIT -> SingleFaultBug.STRANGERS_COMMIT.needsFault(seed);
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);

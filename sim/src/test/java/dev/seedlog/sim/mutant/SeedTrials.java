@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,15 +42,17 @@ final class SeedTrials {
     /** Each kind of fault is necessary: it alone shows a bug that seeds without faults do not show. */
     static Stream<Trial> ofFaults() {
         Stream<Trial> shown = Stream.of(FaultBug.values()).map(pair -> new Trial("faults", pair.bug().name(),
-                pair.kind().id(), () -> find(pair.bug().bug(), pair.kind().id(), seed -> true, MAX_SEEDS_OF_A_FAULT,
-                        kinds -> true).toString()));
+                pair.kind().id(), () -> find(pair.bug().bug(), pair.kind().id(), pair.bug()::needsFault,
+                        MAX_SEEDS_OF_A_FAULT, kinds -> true).toString()));
         Stream<Trial> hidden = Stream.of(SingleFaultBug.values()).map(bug -> new Trial("faults", bug.name(),
                 VerdictOfSeed.NONE, () -> {
                     BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
-                    Found.first(seed -> world.apply(VerdictOfSeed.NONE, seed), CALM_SEEDS).ifPresent(found -> {
+                    LongFunction<String> calm =
+                            seed -> bug.needsFault(seed) ? world.apply(VerdictOfSeed.NONE, seed) : "";
+                    Found.first(calm, CALM_SEEDS).ifPresent(found -> {
                         throw new AssertionError("it shows without faults: " + found);
                     });
-                    return "hidden in " + CALM_SEEDS + " seeds without faults";
+                    return "hidden without faults";
                 }));
         return Stream.concat(shown, hidden);
     }

@@ -1,6 +1,8 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.log.recovery.PlantedRecoveryBugs;
+import dev.seedlog.sim.plan.OptionalClient;
+import dev.seedlog.sim.plan.PlanGenerator;
 
 /** Bugs that are found with a single kind of fault, and not without faults. */
 enum SingleFaultBug {
@@ -88,5 +90,14 @@ enum SingleFaultBug {
 
     Bug bug() {
         return bug;
+    }
+
+    /** Whether only a fault can expose the bug in a seed. Some seeds have a client that sends invalid requests. */
+    boolean needsFault(long seed) {
+        return switch (this) {
+            case STRANGERS_COMMIT -> !OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.HOSTILE);
+            case CHECKSUM_UNCHECKED -> !OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.FUZZER);
+            default -> true;
+        };
     }
 }
