@@ -149,7 +149,8 @@ final class CommittedRecords implements ReplicaWatch.Observer {
     Map<String, Map<TopicPartition, Long>> offsets() {
         Map<String, Map<TopicPartition, Long>> groups = new TreeMap<>();
         for (GroupRecord record : ofGroups()) {
-            if (record.key() instanceof OffsetCommitKey key) {
+            // The coordinator writes keys with an empty topic name for its own bookkeeping.
+            if (record.key() instanceof OffsetCommitKey key && !key.topic().isEmpty()) {
                 groups.computeIfAbsent(key.group(), unseen -> new HashMap<>()).put(
                         new TopicPartition(key.topic(), key.partition()),
                         record.value() instanceof OffsetCommitValue value ? value.offset() : 0L);
