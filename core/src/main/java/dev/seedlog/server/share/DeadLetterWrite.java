@@ -302,10 +302,15 @@ final class DeadLetterWrite {
         }, rejection -> onError(ErrorCode.NETWORK_EXCEPTION));
     }
 
+    /** Creating the topic fails with INVALID_REPLICATION_FACTOR while a necessary broker is shutting down. */
+    private static boolean isTransient(ErrorCode error) {
+        return error.isRetriable() || error == ErrorCode.INVALID_REPLICATION_FACTOR;
+    }
+
     private void onError(ErrorCode error) {
         if (isCancelled) {
             release();
-        } else if (!error.isRetriable()) {
+        } else if (!isTransient(error)) {
             giveUp("the write failed with " + error);
         } else {
             context.metrics().deadLettersWritten(0);

@@ -46,6 +46,24 @@ class DeadLetterTest {
         assertEquals(2, q.leader().metric(METRIC + "TotalProduceRequestsPerSec"));
     }
 
+    /** Seed 9350012: a controlled shutdown left too few brokers for a new topic. */
+    @Test
+    void recordsWaitWhileTooFewBrokersAreAvailableToCreateTheTopic() {
+        q = WorkQueue.cluster(1, "errors.deadletterqueue.auto.create.topics.enable", "true",
+                "default.replication.factor", "2").create(TopicSpec.named(WorkQueue.TOPIC).replicas(1)).startAt(0)
+                .configure("errors.deadletterqueue.topic.name", LETTERS).produce(1);
+        Worker a = q.worker("a");
+        assertEquals("0", a.fetch());
+        a.beginFetch(batch(0, 0, REJECT));
+        q.pass(5_000);
+
+        q.cluster.createTopic(TopicSpec.named(LETTERS).replicas(1)
+                .config("errors.deadletterqueue.group.enable", "true"));
+
+        q.awaitOffsets("1 lag 0");
+        assertEquals(1, letters().size());
+    }
+
     /** Seed 771234: the oracle must not rely on its delayed replica comparison, which stops after a difference. */
     @Test
     void theOracleSeesADeadLetterAsSoonAsItIsCommitted() {
