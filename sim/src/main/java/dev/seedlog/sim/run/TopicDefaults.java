@@ -8,6 +8,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.RoleSettings;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
+import dev.seedlog.sim.workload.fuzz.FuzzProgram;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.sim.workload.history.Scope;
@@ -28,7 +29,10 @@ record TopicDefaults(Plan plan, Recorder recorder) {
 
     private void check(TopicImage topic, RoleSettings roles) {
         int replicas = requireNonNull(topic.partition(0)).replicas().size();
-        if (topic.name().startsWith(TopicUserProgram.PREFIX)) {
+        // The fuzzer's Metadata requests can also create topics automatically.
+        boolean isAutoCreatedByFuzzer = topic.name().startsWith(FuzzProgram.TOPIC_PREFIX)
+                && replicas != plan.topology().replicas();
+        if (topic.name().startsWith(TopicUserProgram.PREFIX) || isAutoCreatedByFuzzer) {
             recorder.reached(RunSituation.DEFAULTS_APPLIED);
             check(topic, "partitions", topic.partitionCount(), roles.partitions());
             check(topic, "replicas", replicas, roles.replicas());

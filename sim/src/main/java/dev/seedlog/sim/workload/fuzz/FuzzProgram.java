@@ -35,6 +35,8 @@ public final class FuzzProgram implements NodeProgram {
 
     /** The name of the client and its user. */
     public static final String NAME = "fuzzer";
+    /** The prefix of the topics that this client creates, explicitly or automatically. */
+    public static final String TOPIC_PREFIX = FuzzClient.PREFIX;
     /** The setting that marks a run with this client. */
     public static final String CONNECTION_LIMIT = "max.connections.per.ip";
 
