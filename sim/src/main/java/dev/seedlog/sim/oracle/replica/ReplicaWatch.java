@@ -232,7 +232,9 @@ public final class ReplicaWatch implements LogObserver {
         Map<Integer, Long> latestOffsets = new HashMap<>();
         current.records().forEach((offset, record) -> latestOffsets.put(record.key(), offset));
         boolean isCompacted = ruleOf(event.topicId(), event.partition()).isCompacted();
-        long startOffset = Math.max(current.firstOffset(), deletableBelow(event.topicId(), event.partition()));
+        // The leader's first segment may still contain records below the log start offset.
+        long startOffset = Math.max(current.firstOffset(), Math.max(log(event.topicId(), event.partition()).startOffset,
+                deletableBelow(event.topicId(), event.partition())));
         ReplicaLog.read(server.node().disk(), event.path(), 0).records().tailMap(startOffset).forEach((offset, own) -> {
             boolean isSuperseded = own.kind().isMarker() || latestOffsets.getOrDefault(own.key(), -1L) > offset;
             if (!own.equals(current.records().get(offset)) && !(isCompacted && isSuperseded)) {
