@@ -92,11 +92,19 @@ public final class TieredLog {
         return both;
     }
 
-    /** The end of a leader epoch in both tiers. */
+    /** The end of a leader epoch in both tiers; only an upper bound unless {@link #isEpochEndKnown}. */
     public EpochEnd endOffsetFor(int leaderEpoch) {
+        return (isLocal(leaderEpoch) ? local.leaderEpochs() : epochs()).endOf(leaderEpoch, local.logEndOffset());
+    }
+
+    /** Returns false if the leader epoch may end among the uploaded records, and the manifest is not loaded. */
+    public boolean isEpochEndKnown(int leaderEpoch) {
+        return leaderEpoch < 0 || isStartKnown() || isLocal(leaderEpoch);
+    }
+
+    private boolean isLocal(int leaderEpoch) {
         EpochEntry earliest = local.leaderEpochs().earliest();
-        boolean isLocal = earliest != null && leaderEpoch >= earliest.epoch();
-        return (isLocal ? local.leaderEpochs() : epochs()).endOf(leaderEpoch, local.logEndOffset());
+        return earliest != null && leaderEpoch >= earliest.epoch();
     }
 
     /** Whether producer state must still be loaded, because the local log has no records and no producer snapshot. */

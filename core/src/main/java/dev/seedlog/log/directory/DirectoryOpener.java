@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectoryOpener {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(LogDirectory.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(DirectoryOpener.class);
 
     private final ShardEnv env;
     private final String path;

@@ -211,6 +211,16 @@ public final class PartitionReader {
             // manifest is loaded.
             return;
         }
+        if (!reader.isFollower() && wanted.fetchOffset() >= log.logStartOffset()
+                && !tiers.isEpochEndKnown(wanted.lastFetchedEpoch())) {
+            // Only the manifest shows where the consumer diverged, and only the leader loads the manifest.
+            if (found.served() instanceof PartitionLeader) {
+                found.fail(ErrorCode.OFFSET_NOT_AVAILABLE);
+            } else if (wanted.fetchOffset() > log.logStartOffset()) {
+                found.fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            }
+            return;
+        }
         EpochEnd end = reader.isFollower() ? log.endOffsetFor(wanted.lastFetchedEpoch())
                 : tiers.endOffsetFor(wanted.lastFetchedEpoch());
         if (end.endOffset() < 0 || wanted.fetchOffset() < tiers.startOffset()) {

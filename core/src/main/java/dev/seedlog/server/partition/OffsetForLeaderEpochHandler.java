@@ -34,7 +34,7 @@ public final class OffsetForLeaderEpochHandler {
                     topic.topic());
             List<OffsetForLeaderEpochResponse.EpochEndOffset> partitions = new ArrayList<>();
             for (OffsetForLeaderEpochRequest.OffsetForLeaderPartition partition : topic.partitions()) {
-                partitions.add(find(grant, topic.topic(), partition));
+                partitions.add(find(grant, topic.topic(), partition, request.replicaId() >= 0));
             }
             topics.add(OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult.builder().topic(topic.topic())
                     .partitions(partitions).build());
@@ -42,10 +42,15 @@ public final class OffsetForLeaderEpochHandler {
         context.respond(OffsetForLeaderEpochResponse.builder().topics(topics).build());
     }
 
-    private OffsetForLeaderEpochResponse.EpochEndOffset find(
-            @Nullable Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
+    private OffsetForLeaderEpochResponse.EpochEndOffset find(@Nullable Grant grant, String topic,
+            OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked, boolean isFollower) {
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
         ErrorCode error = result.errorAt(asked.currentLeaderEpoch());
+        if (error == ErrorCode.NONE && !isFollower
+                && !result.requireLeader().log().tiers().isEpochEndKnown(asked.leaderEpoch())) {
+            // An end offset that is too high would make a diverged consumer skip records.
+            error = ErrorCode.OFFSET_NOT_AVAILABLE;
+        }
         EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
                 : result.requireLeader().log().tiers().endOffsetFor(asked.leaderEpoch());
         return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())

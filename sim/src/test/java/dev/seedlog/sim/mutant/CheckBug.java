@@ -140,7 +140,7 @@ enum CheckBug {
             Bug.in("log.segment.Segment", "maxTimestampOffset/0", PlantedBugs.OneMore.class)),
     /** OffsetForLeaderEpoch returns an end offset that is one too high. */
     EPOCH_END_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
-            Bug.in("server.partition.OffsetForLeaderEpochHandler", "find/3", PlantedBugs.EpochEndTooLate.class)),
+            Bug.in("server.partition.OffsetForLeaderEpochHandler", "find/4", PlantedBugs.EpochEndTooLate.class)),
     /** A fetch immediately gets an empty response, and is immediately sent again. */
     NEVER_WAITS("hot-loop", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.PendingFetch", "isEnough/1", PlantedBugs.Always.class)),

@@ -259,20 +259,47 @@ class KnownTieringBugsTest {
     @Test
     void aConsumerLearnsOfADivergenceAmongTheUploadedRecords() {
         try (var t = TieredTopic.on(2)) {
-            t.cluster.allowDataLoss();
-            t.produce(5).cluster.node(2).stop();
-            int lostEpoch = t.manifest().leaderEpoch();
-            t.fail(StoreFault.OUTAGE);
-            t.produce(30).leader().stop();
-            t.store.clearFaults();
-            t.cluster.node(2).start().awaitServing();
-            assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
-            t.produce(30).awaitLocalStart(30);
+            int lostEpoch = divergeAtOffsetFive(t);
 
             for (long position : List.of(8L, 30L, 33L)) {
                 assertEquals(5, t.fetchAfter(lostEpoch, position).divergingEpoch().endOffset());
             }
         }
+    }
+
+    /** Seed 9350908: the leader reported the local log start offset instead, and the consumer skipped records. */
+    @Test
+    void aDivergenceAmongTheUploadedRecordsIsNotReportedBeforeTheManifestIsLoaded() {
+        try (var t = TieredTopic.on(2)) {
+            int lostEpoch = divergeAtOffsetFive(t);
+            t.cluster.node(1).start().awaitServing();
+            t.awaitLocalStart(30).runFor(3_000);
+            t.fail(StoreFault.OUTAGE);
+            t.leader().stop();
+            t.awaitLeading().expectReadsFrom(30);
+
+            short retriable = ErrorCode.OFFSET_NOT_AVAILABLE.code();
+            assertEquals(retriable, t.fetchAfter(lostEpoch, 30).errorCode());
+            assertEquals(retriable, t.fetchAfter(lostEpoch, 33).errorCode());
+            assertEquals(retriable, t.endOffsetFor(lostEpoch).errorCode());
+
+            t.store.clearFaults();
+            t.cluster.awaitUntil(() -> t.endOffsetFor(lostEpoch).endOffset() == 5);
+        }
+    }
+
+    /** Replaces the records from offset 5 in an unclean election, and returns the leader epoch of the lost records. */
+    private static int divergeAtOffsetFive(TieredTopic t) {
+        t.cluster.allowDataLoss();
+        t.produce(5).cluster.node(2).stop();
+        int lostEpoch = t.manifest().leaderEpoch();
+        t.fail(StoreFault.OUTAGE);
+        t.produce(30).leader().stop();
+        t.store.clearFaults();
+        t.cluster.node(2).start().awaitServing();
+        assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+        t.produce(30).awaitLocalStart(30);
+        return lostEpoch;
     }
 
     @Test

@@ -39,6 +39,8 @@ import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
+import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
+import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
@@ -234,6 +236,16 @@ final class TieredTopic implements AutoCloseable {
     /** Fetches from the leader as a consumer whose last record has this leader epoch. */
     FetchResponse.PartitionData fetchAfter(int lastEpoch, long offset) {
         return send(leader(), fetchRequest(offset, lastEpoch, 0));
+    }
+
+    /** Sends the leader the OffsetForLeaderEpoch request with which a consumer validates its position. */
+    OffsetForLeaderEpochResponse.EpochEndOffset endOffsetFor(int leaderEpoch) {
+        var partition = OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder().leaderEpoch(leaderEpoch).build();
+        var topic = OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder().topic(NAME)
+                .partitions(List.of(partition)).build();
+        var request = OffsetForLeaderEpochRequest.builder().replicaId(-1).topics(List.of(topic)).build();
+        return leader().call(Api.OFFSET_FOR_LEADER_EPOCH, 4, request, OffsetForLeaderEpochResponse::read).topics()
+                .get(0).partitions().get(0);
     }
 
     private static FetchResponse.PartitionData send(SimulatedNode broker, FetchRequest request) {
