@@ -24,6 +24,18 @@ public final class GeneratedFaults {
         return enough && plan.has(kind);
     }
 
+    /** Whether the fault budget lets a broker lose acknowledged records, which the cluster must survive. */
+    public static boolean mayLoseRecordsWithinBudget(long seed) {
+        Plan plan = PlanGenerator.generate(seed);
+        return !plan.settings().beyondBudget() && !plan.topology().isMixed()
+                && Integer.parseInt(plan.topology().replication().getOrDefault("min.insync.replicas", "1")) > 1;
+    }
+
+    /** Whether a power failure is enough to lose such records. */
+    public static boolean mayLoseUnflushedRecords(long seed) {
+        return mayLoseRecordsWithinBudget(seed) && !PlanGenerator.generate(seed).settings().flushedAcks();
+    }
+
     /** Whether a follower may lose acknowledged records, within the fault budget, while it joins the ISR. */
     public static boolean mayLoseRecordsDuringIsrExpansion(long seed) {
         Plan plan = PlanGenerator.generate(seed);

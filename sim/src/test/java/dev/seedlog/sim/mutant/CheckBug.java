@@ -69,8 +69,6 @@ enum CheckBug {
     /** A topic configuration is acknowledged but not applied. */
     SETTING_FORGOTTEN("nonlinearizable", VerdictOfSeed.NONE,
             Bug.in("controller.config.AlterConfigsHandler", "withClearedElr/0", PlantedBugs.NoneOfThem.class)),
-    /** Any client may commit offsets for a group with members. */
-    STRANGERS_COMMIT("nonmonotonic-commit", "client-pause", SingleFaultBug.STRANGERS_COMMIT.bug()),
     /** One of two members gets partitions that the other one has, too. */
     ONE_OF_TWO_GETS_ALL("group-overlap", VerdictOfSeed.NONE,
             Bug.in("client.group.ClientRangeAssignor", "assign/2", PlantedClientBugs.LastOfTwoGetsAll.class)),
@@ -130,8 +128,8 @@ enum CheckBug {
     /** The time index returns an entry that is up to a second too late. */
     LOOKED_UP_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
             Bug.in("log.segment.TimeIndex", "slotBefore/1", PlantedBugs.SecondLater.class)),
-    /** A leader returns its log end offset for an epoch that it does not have (KIP-279). */
-    UNKNOWN_EPOCH_SHARED("divergent-replica", VerdictOfSeed.ALL, ClusterBug.UNKNOWN_EPOCH_SHARED.bug()),
+    /** A segment's indexes keep their entries when the log is truncated. */
+    INDEXES_NOT_TRUNCATED("divergent-replica", VerdictOfSeed.ALL, Mutant.INDEXES_NOT_TRUNCATED.bug()),
     /** A quorum leader resigns although a majority fetches from it. */
     MAJORITY_OVERLOOKED("repeated-elections", VerdictOfSeed.ALL,
             Bug.in("raft.Leading", "updateCheckQuorum/2", PlantedBugs.Nothing.class)),
@@ -343,8 +341,8 @@ enum CheckBug {
     boolean mayShow(long seed) {
         Plan plan = PlanGenerator.generate(seed);
         return switch (this) {
-            case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
-            case STRANGERS_COMMIT -> SingleFaultBug.STRANGERS_COMMIT.needsFault(seed);
+            case INDEXES_NOT_TRUNCATED -> plan.topology().replicas() > 1;
+            case FETCHED_EPOCH_UNTOLD -> plan.settings().beyondBudget();
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);

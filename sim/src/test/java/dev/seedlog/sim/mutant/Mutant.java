@@ -99,10 +99,10 @@ enum Mutant {
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
     /** A broker that lost its disk stays eligible to lead. */
     LOST_DISK_OVERLOOKED(ClusterBug.LOST_DISK_OVERLOOKED.bug(),
-            Trait.losing(FaultKind.FAILOVER_CHAIN, 600)),
+            Trait.losing(GeneratedFaults::mayLoseRecordsWithinBudget, 600)),
     /** A broker that lost unflushed records in a power failure is treated as if it had only been killed. */
     LOSS_NOT_BELIEVED(Bug.in("controller.node.BrokerRegistrationHandler", "hasLostNothing/2",
-            PlantedClusterBugs.LossNotBelieved.class), Trait.losing(FaultKind.FAILOVER_CHAIN, 600)),
+            PlantedClusterBugs.LossNotBelieved.class), Trait.losing(GeneratedFaults::mayLoseUnflushedRecords, 600)),
     /** A leader returns its log end offset for an epoch that it does not have (KIP-279). */
     UNKNOWN_EPOCH_SHARED(ClusterBug.UNKNOWN_EPOCH_SHARED.bug(),
             Trait.losing(FaultKind.ISOLATED_LEADER, 300)),
@@ -164,6 +164,10 @@ enum Mutant {
 
         /** Replicas differ, which their checks or consumers detect, or they never converge. */
         private static Trait losing(FaultKind shownBy, int maxSeeds, String... others) {
+            return losing(seed -> GeneratedFaults.mayHit(shownBy, seed), maxSeeds, others);
+        }
+
+        private static Trait losing(LongPredicate shownBy, int maxSeeds, String... others) {
             List<String> symptoms = new ArrayList<>(List.of("replicas-differ", "lost-write", "inconsistent-offsets",
                     "lost-commit", "no-progress", "offset-out-of-range", "hot-loop"));
             symptoms.addAll(List.of(others));

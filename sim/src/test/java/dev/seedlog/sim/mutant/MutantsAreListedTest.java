@@ -34,7 +34,7 @@ class MutantsAreListedTest {
             Pattern.compile("^\\| `([\\w-]+)` \\| `([A-Z_]+)` \\| `([a-z-]+)` \\| [A-Z].* \\|$");
     private static final Pattern COMPANY = Pattern.compile(
             "^\\| `([\\w-]+)` \\| `([A-Z_]+)` \\| `([a-z-]+)` \\| `[\\w-]+`.* \\| [A-Z].* \\|$");
-    private static final Pattern WITHOUT = Pattern.compile("^\\| `((?:[a-z]|G\\d)[\\w-]*)` \\| ([A-Z]).* \\|$");
+    private static final Pattern WITHOUT = Pattern.compile("^\\| `((?:[a-z]|G[\\d-])[\\w-]*)` \\| ([A-Z]).* \\|$");
     private static final Pattern REPORTED =
             Pattern.compile(
                     "(?:broken|aborted|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");

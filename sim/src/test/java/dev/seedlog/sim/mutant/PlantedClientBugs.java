@@ -4,6 +4,8 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.fetch.FetchListener;
 import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.histories.Mop;
+import dev.seedlog.histories.OpValue;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
@@ -141,6 +143,24 @@ final class PlantedClientBugs {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(@Advice.Argument(0) RecordBatch batch) {
             return batch.isControl();
+        }
+    }
+
+    /** A read that does not follow an append of the same transaction omits the list's last element. */
+    static final class StaleListReads {
+        private StaleListReads() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) OpValue transaction) {
+            List<Mop> steps = new ArrayList<>(((OpValue.Mops) transaction).steps());
+            for (int i = 0; i < steps.size(); i++) {
+                if (steps.get(i) instanceof Mop.ReadList read && read.values() != null && !read.values().isEmpty()
+                        && (i == 0 || steps.get(i - 1) instanceof Mop.ReadList)) {
+                    steps.set(i, new Mop.ReadList(read.key(), read.values().subList(0, read.values().size() - 1)));
+                }
+            }
+            transaction = new OpValue.Mops(steps);
         }
     }
 }

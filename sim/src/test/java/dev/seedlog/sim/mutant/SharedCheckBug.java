@@ -31,6 +31,8 @@ enum SharedCheckBug {
     /** A lagging follower gets the record after the one that it fetches. */
     LAGGARD_MISSES_ONE("replica-gap", VerdictOfSeed.ALL,
             Bug.in("replica.leader.PartitionLeader", "readForFollower/3", PlantedClusterBugs.LaggardMissesOne.class)),
+    /** Any client may commit offsets for a group with members. */
+    STRANGERS_COMMIT("nonmonotonic-commit", "client-pause", SingleFaultBug.STRANGERS_COMMIT.bug()),
     /** The offsets of committed transactions are dropped. */
     COMMITTED_OFFSETS_DROPPED("consumed-twice", "client-kill",
             Bug.in("group.machine.GroupStateMachine", "transactionEnded/2",
@@ -53,13 +55,14 @@ enum SharedCheckBug {
             Bug.in("client.fetch.AbortedRecords", "contains/1", PlantedClientBugs.MarkersIgnored.class)),
     /** The same, so that one transaction misses an append. */
     APPEND_MISSED("G-single-item", VerdictOfSeed.NONE, ABORTED_WITHOUT_END.bug()),
-    /** The same, so that two transactions miss an append, and others are between them. */
-    TWO_APPENDS_MISSED("G-nonadjacent-item", VerdictOfSeed.NONE, ABORTED_WITHOUT_END.bug()),
+    /** A transaction misses the last append to each list that it only reads. */
+    STALE_LIST_READ("G1b", VerdictOfSeed.NONE,
+            Bug.in("sim.workload.txn.ListProgram$Shard", "steps/1", PlantedClientBugs.StaleListReads.class)),
     /** The same, so that two transactions miss each other's append. */
-    EACH_OTHER_MISSED("G2-item", VerdictOfSeed.NONE, ABORTED_WITHOUT_END.bug());
+    EACH_OTHER_MISSED("G2-item", VerdictOfSeed.NONE, STALE_LIST_READ.bug());
 
     private static final Set<String> OF_LISTS = Set.of(ListAnomaly.G0, ListAnomaly.G1C, ListAnomaly.G_SINGLE,
-            ListAnomaly.G_NONADJACENT, ListAnomaly.G2);
+            ListAnomaly.G1B, ListAnomaly.G2);
 
     private final String check;
     private final String faults;

@@ -41,8 +41,8 @@ enum SingleFaultBug {
     TIRED_OF_CONNECTING(Bug.in("client.ClientChannel", "connect/0", PlantedBugs.TiredOfConnecting.class)),
     /** A frame is processed without its last bytes if they arrive in very small pieces. */
     TINY_PIECE_ENDS_FRAME(Bug.in("wire.frame.FrameAssembler", "onBytes/3", PlantedBugs.TinyPieceEndsFrame.class)),
-    /** A read that fails again counts as successful. */
-    READ_ERROR_SWALLOWED(Bug.in("log.file.BadSectors", "tryRead/5", PlantedBugs.Always.class)),
+    /** A failed read is treated as the end of the file. */
+    READ_ERROR_SWALLOWED(Bug.in("log.file.BadSectors", "readAgain/5", PlantedBugs.Nothing.class)),
     /** A failed write counts as successful. */
     WRITE_ERROR_SWALLOWED(Bug.in("log.segment.Segment", "write/3", PlantedBugs.WrittenAllTheSame.class)),
     /** A write to a full disk counts as successful. */
