@@ -85,8 +85,13 @@ def create_topics(listener):
 
 def measure(pid, metrics_port):
     """The metrics of the node after full collections. The serial collector frees all memory only in every fourth."""
+    scrape_metrics(metrics_port)  # The node keeps the last scrape's reports, so every measurement must include them.
     jcmd = os.path.join(os.path.dirname(os.readlink('/proc/%s/exe' % pid)), 'jcmd')
     subprocess.run([jcmd, pid, '-f', '/dev/stdin'], input=b'GC.run\n' * 4, stdout=subprocess.DEVNULL, check=True)
+    return scrape_metrics(metrics_port)
+
+
+def scrape_metrics(metrics_port):
     scrape = http.client.HTTPConnection('localhost', metrics_port, timeout=30)
     scrape.request('GET', '/metrics')
     values = dict(line.rsplit(' ', 1) for line in scrape.getresponse().read().decode().splitlines() if line)

@@ -1,7 +1,6 @@
 package dev.seedlog.metric;
 
 import java.util.function.LongSupplier;
-import org.HdrHistogram.Histogram;
 import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +66,7 @@ public final class MetricHistogram {
 
     MetricValue.Distribution value() {
         rotate();
-        Histogram recent = new Histogram(PRECISION_DIGITS);
+        IntCountsHistogram recent = new IntCountsHistogram(PRECISION_DIGITS);
         recent.add(current);
         if (previous != null) {
             recent.add(previous);

@@ -1,6 +1,6 @@
 package dev.seedlog.metric;
 
-import org.HdrHistogram.Histogram;
+import org.HdrHistogram.IntCountsHistogram;
 
 /** The value of a metric in a report. Values from different shards can be merged into a node-wide value. */
 public sealed interface MetricValue {
@@ -94,7 +94,7 @@ public sealed interface MetricValue {
      * @param recent the values of the last one to two minutes
      */
     record Distribution(double unit, long count, double sum, double sumOfSquares, long smallest, long largest,
-            Histogram recent) implements MetricValue {
+            IntCountsHistogram recent) implements MetricValue {
 
         private static final double PERCENT = 100;
 
@@ -104,7 +104,7 @@ public sealed interface MetricValue {
             if (count == 0 || more.count == 0) {
                 return count == 0 ? more : this;
             }
-            Histogram both = recent.copy();
+            IntCountsHistogram both = recent.copy();
             both.add(more.recent);
             return new Distribution(unit, count + more.count, sum + more.sum, sumOfSquares + more.sumOfSquares,
                     Math.min(smallest, more.smallest), Math.max(largest, more.largest), both);
