@@ -37,7 +37,8 @@ trials() {
     local seed
     seed=$(awk -F '\t' -v trial="$*" '$1 == trial { print $2 }' "$REMEMBERED")
     run_sim_program "$TRIAL_MINUTES" -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
-        "-Dseedlog.mutants.from=$from" "-Dseedlog.mutants.remembered=${seed:-0}" dev.seedlog.sim.mutant.Trials "$@"
+        "-Dseedlog.mutants.from=$from" "-Dseedlog.mutants.remembered=${seed:-0}" \
+        "-Dseedlog.mutants.passed=$PWD/$logs/passed" dev.seedlog.sim.mutant.Trials "$@"
 }
 
 # decide PART BUG FINDER: runs one trial, and prints its line
@@ -63,7 +64,8 @@ remember_seeds() {
     mv "$logs/merged.tsv" "$REMEMBERED"
 }
 
-mkdir -p "$logs"
+rm -rf "$logs/passed"
+mkdir -p "$logs/passed"
 build_sim_tests "$logs/build.log"
 all=$(trials)
 for name in "$@"; do

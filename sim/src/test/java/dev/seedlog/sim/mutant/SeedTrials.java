@@ -2,6 +2,9 @@ package dev.seedlog.sim.mutant;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -62,7 +65,7 @@ final class SeedTrials {
      * of a search in vain shows whether the bug was harmless, or had other symptoms.
      */
     private static Found find(Bug bug, String faults, LongPredicate mayShow, int maxSeeds,
-            Predicate<List<String>> counts) {
+            Predicate<List<String>> counts) throws IOException {
         BiFunction<String, Long, String> world = MutantWorld.with(bug);
         Found found = Found.within(maxSeeds, seed -> {
             String verdict = mayShow.test(seed) ? world.apply(faults, seed) : "";
@@ -71,8 +74,21 @@ final class SeedTrials {
             }
             return counts.test(List.of(verdict.substring(verdict.indexOf(':') + 1).trim().split(", "))) ? verdict : "";
         });
-        String withoutBug = new VerdictOfSeed().apply(faults, found.seed());
-        assertTrue(withoutBug.isEmpty(), "seed " + found.seed() + " also fails without the bug: " + withoutBug);
+        requirePassesWithoutBug(faults, found.seed());
         return found;
+    }
+
+    /** Many trials use the same seed. A marker file tells the later trials of a run that the seed has passed. */
+    private static void requirePassesWithoutBug(String faults, long seed) throws IOException {
+        String directory = System.getProperty("seedlog.mutants.passed");
+        Path marker = directory == null ? null : Path.of(directory, faults + "-" + seed);
+        if (marker != null && Files.exists(marker)) {
+            return;
+        }
+        String verdict = new VerdictOfSeed().apply(faults, seed);
+        assertTrue(verdict.isEmpty(), "seed " + seed + " also fails without the bug: " + verdict);
+        if (marker != null) {
+            Files.writeString(marker, "");
+        }
     }
 }
