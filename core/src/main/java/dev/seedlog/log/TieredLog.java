@@ -92,7 +92,10 @@ public final class TieredLog {
         return both;
     }
 
-    /** The end of a leader epoch in both tiers; only an upper bound unless {@link #isEpochEndKnown}. */
+    /**
+     * The end of a leader epoch in both tiers. The result is only an upper bound if {@link #isEpochEndKnown} is false,
+     * or if the object store has lost later records, whose epochs are then unknown.
+     */
     public EpochEnd endOffsetFor(int leaderEpoch) {
         return (isLocal(leaderEpoch) ? local.leaderEpochs() : epochs()).endOf(leaderEpoch, local.logEndOffset());
     }

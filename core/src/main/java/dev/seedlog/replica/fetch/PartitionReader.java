@@ -182,8 +182,9 @@ public final class PartitionReader {
                 checkEmptyLog(found, served, wanted);
             }
             // After a truncation, the leader must return the error itself. A follower would only redirect the consumer
-            // back.
-            if (leader != null && found.isReadable()) {
+            // back. A follower also cannot validate an epoch for which the leader still needs the manifest.
+            if (leader != null && found.isReadable()
+                    && leader.log().tiers().isEpochEndKnown(wanted.lastFetchedEpoch())) {
                 found.prefer(selector.select(leader, reader, wanted.fetchOffset()));
             }
         }
@@ -213,7 +214,8 @@ public final class PartitionReader {
         }
         if (!reader.isFollower() && wanted.fetchOffset() >= log.logStartOffset()
                 && !tiers.isEpochEndKnown(wanted.lastFetchedEpoch())) {
-            // Only the manifest shows where the consumer diverged, and only the leader loads the manifest.
+            // Only the manifest shows where the consumer diverged, and only the leader loads the manifest. A follower
+            // accepts a position at its log start offset, which the leader validated before it redirected the consumer.
             if (found.served() instanceof PartitionLeader) {
                 found.fail(ErrorCode.OFFSET_NOT_AVAILABLE);
             } else if (wanted.fetchOffset() > log.logStartOffset()) {

@@ -164,8 +164,8 @@ public enum ErrorCode {
             "The compression type is unknown, or not supported by this request version."),
     /** The broker epoch is stale. */
     STALE_BROKER_EPOCH(77, false, "The broker epoch is stale."),
-    /** The new leader does not know its high watermark yet. */
-    OFFSET_NOT_AVAILABLE(78, true, "The new leader does not know its high watermark yet."),
+    /** The new leader does not know the requested offset yet. */
+    OFFSET_NOT_AVAILABLE(78, true, "The new leader does not know the requested offset yet."),
     /** Join again with the member id given here. */
     MEMBER_ID_REQUIRED(79, false, "Join again with the member id given here."),
     /** The preferred leader cannot lead at the moment. */

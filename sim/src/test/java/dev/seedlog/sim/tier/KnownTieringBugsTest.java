@@ -288,6 +288,31 @@ class KnownTieringBugsTest {
         }
     }
 
+    @Test
+    void aConsumerIsNotRedirectedToAFollowerBeforeItsEpochIsValidated() {
+        String selector = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+        try (var t = TieredTopic.cluster(2, "replica.selector.class", selector).create(new int[] {1, 2})) {
+            // Without an object store, the follower keeps all its segments.
+            t.cluster.node(2).config("broker.rack", "b").config("remote.log.storage.system.enable", "false").restart();
+            int oldEpoch = t.produce(5).manifest().leaderEpoch();
+            reelectFirstBroker(t);
+            t.produce(30).awaitLocalStart(30, 1);
+            assertEquals(2, t.fetchAfter("b", oldEpoch, 5).preferredReadReplica());
+
+            t.fail(StoreFault.OUTAGE);
+            reelectFirstBroker(t);
+            assertEquals(-1, t.fetchAfter("b", oldEpoch, 5).preferredReadReplica());
+            t.cluster.node(2).config("remote.log.storage.system.enable", null).restart();
+        }
+    }
+
+    private static void reelectFirstBroker(TieredTopic t) {
+        t.runFor(3_000);
+        t.cluster.node(1).restart().awaitServing();
+        t.cluster.awaitUntil(() -> t.cluster.call(PlacementCalls.electPreferred(PARTITION)).isOk());
+        t.awaitLeading().runFor(3_000);
+    }
+
     /** Replaces the records from offset 5 in an unclean election, and returns the leader epoch of the lost records. */
     private static int divergeAtOffsetFive(TieredTopic t) {
         t.cluster.allowDataLoss();

@@ -235,7 +235,12 @@ final class TieredTopic implements AutoCloseable {
 
     /** Fetches from the leader as a consumer whose last record has this leader epoch. */
     FetchResponse.PartitionData fetchAfter(int lastEpoch, long offset) {
-        return send(leader(), fetchRequest(offset, lastEpoch, 0));
+        return fetchAfter("", lastEpoch, offset);
+    }
+
+    /** The same for a consumer in a rack. */
+    FetchResponse.PartitionData fetchAfter(String rack, int lastEpoch, long offset) {
+        return send(leader(), fetchRequest(offset, lastEpoch, 0).toBuilder().rackId(rack).build());
     }
 
     /** Sends the leader the OffsetForLeaderEpoch request with which a consumer validates its position. */
