@@ -8,6 +8,7 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.metadata.change.MetadataChange;
+import dev.seedlog.txn.TransactionState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
 
 /** The kinds of events that occur constantly in a healthy cluster. Reports show these events only near a violation. */
 enum Routine {
-    TRANSACTIONS(RecordEvent.OfTransaction.class::isInstance, 6, 8),
+    TRANSACTIONS(event -> event instanceof RecordEvent.OfTransaction && !isAbort(event), 6, 8),
+    /** Counted separately, so that later commits do not displace an abort that explains the violation. */
+    ABORTS(Routine::isAbort, 2, 3),
     COMMITS(RecordEvent.OffsetCommitted.class::isInstance, 3, 3),
     MEMBER_EPOCHS(RecordEvent.MemberEpoch.class::isInstance, 0, 0),
     COMPACTIONS(LogEvent.Compacted.class::isInstance, 1, 1),
@@ -62,6 +65,10 @@ enum Routine {
         Set<String> nodes = new HashSet<>();
         own.stream().filter(each -> covers(each.event(), offset) && nodes.add(each.node())).forEach(near::add);
         all.removeIf(each -> test.test(each.event()) && !near.contains(each));
+    }
+
+    private static boolean isAbort(Event event) {
+        return event instanceof RecordEvent.Transition change && change.state() == TransactionState.PREPARE_ABORT;
     }
 
     private static boolean covers(Event event, long offset) {
