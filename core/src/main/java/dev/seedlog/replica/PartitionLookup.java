@@ -8,6 +8,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
@@ -177,9 +178,11 @@ public final class PartitionLookup {
         if (failure instanceof LogDirectoryOffline || failure instanceof DiskException) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
-        if (failure instanceof CorruptFileException) {
+        if (failure instanceof CorruptFileException corrupt) {
             corruptReads.add(clock().nanoTime(), "Failed to read a log: " + failure.getMessage(), "");
-            return ErrorCode.CORRUPT_MESSAGE;
+            // The scrubber rebuilds a transaction index. Consumers retry a storage error, but throw on CORRUPT_MESSAGE.
+            return corrupt.path().endsWith(LogFileNames.TXN_INDEX) ? ErrorCode.KAFKA_STORAGE_ERROR
+                    : ErrorCode.CORRUPT_MESSAGE;
         }
         throw failure;
     }

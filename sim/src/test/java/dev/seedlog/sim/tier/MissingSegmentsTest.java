@@ -232,4 +232,18 @@ class MissingSegmentsTest {
         assertEquals(ErrorCode.NONE.code(), t.fetch(leader, 10).errorCode());
         assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), t.fetch(leader, 5).errorCode());
     }
+
+    /** Seed 14 with Kafka's Java consumer, which threw an exception although no record was corrupt. */
+    @Test
+    void theLastReplicaReturnsARetriableErrorUntilItHasRebuiltItsTransactionIndex() {
+        write();
+        SimulatedNode leader = t.leader();
+        List<SimulatedNode> followers = Stream.of(1, 2, 3).map(t.cluster::node).filter(each -> each != leader).toList();
+        followers.forEach(SimulatedNode::stop);
+        leader.disk().media().rot(LogFileNames.file(directory, 20, LogFileNames.TXN_INDEX), 9, 1);
+
+        assertEquals(ErrorCode.KAFKA_STORAGE_ERROR.code(), t.fetch(leader, 5).errorCode());
+        t.cluster.awaitUntil(() -> t.fetch(leader, 5).errorCode() == ErrorCode.NONE.code());
+        assertEquals(5, t.fetch(leader, 5).abortedTransactions().get(0).firstOffset());
+    }
 }
