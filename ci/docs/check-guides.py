@@ -51,6 +51,8 @@ def examples(document):
         if language == 'sh':
             found.append((text, []))
         elif language in ('text', 'story'):
+            if not found:
+                sys.exit(f'{document}: a `{language}` block is expected output, but no `sh` block precedes it')
             found[-1][1].extend((line, pattern_of(line, language)) for line in text.splitlines() if line.strip())
     return found
 
@@ -106,7 +108,8 @@ def main(arguments):
             sys.exit(f'port {PORT} is taken; the examples would change the cluster that listens there')
     named = [Path(each) for each in arguments if each != '--verbose']
     documents = named or [ROOT / 'README.md', *sorted((ROOT / 'specs/guides').glob('*.md'))]
-    results = [check(document, '--verbose' in arguments) for document in documents if examples(document)]
+    runnable = [document for document in documents if examples(document)]
+    results = [check(document, '--verbose' in arguments) for document in runnable]
     return 0 if all(results) else 1
 
 
