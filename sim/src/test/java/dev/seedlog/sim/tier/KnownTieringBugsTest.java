@@ -289,6 +289,19 @@ class KnownTieringBugsTest {
     }
 
     @Test
+    void aFollowerSendsAConsumerBackToTheLeaderIfItCannotValidateTheEpoch() {
+        try (var t = TieredTopic.on(2)) {
+            int lostEpoch = divergeAtOffsetFive(t);
+            var follower = t.cluster.node(1);
+            follower.start().awaitServing();
+            t.awaitLocalStart(30).runFor(3_000);
+
+            assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER.code(), t.fetchAfter(follower, lostEpoch, 33).errorCode());
+            assertEquals(ErrorCode.NONE.code(), t.fetchAfter(follower, t.manifest().leaderEpoch(), 33).errorCode());
+        }
+    }
+
+    @Test
     void aConsumerIsNotRedirectedToAFollowerBeforeItsEpochIsValidated() {
         String selector = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
         try (var t = TieredTopic.cluster(2, "replica.selector.class", selector).create(new int[] {1, 2})) {

@@ -243,6 +243,11 @@ final class TieredTopic implements AutoCloseable {
         return send(leader(), fetchRequest(offset, lastEpoch, 0).toBuilder().rackId(rack).build());
     }
 
+    /** The same for a consumer that fetches from the given replica. */
+    FetchResponse.PartitionData fetchAfter(SimulatedNode broker, int lastEpoch, long offset) {
+        return send(broker, fetchRequest(offset, lastEpoch, 0));
+    }
+
     /** Sends the leader the OffsetForLeaderEpoch request with which a consumer validates its position. */
     OffsetForLeaderEpochResponse.EpochEndOffset endOffsetFor(int leaderEpoch) {
         var partition = OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder().leaderEpoch(leaderEpoch).build();
