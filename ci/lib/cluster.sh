@@ -39,7 +39,7 @@ cluster_start() {
     echo $! >"$folder/pid"
     disown
     # FailoverCheck enforces the limit for each node. This wait also includes compilation and formatting.
-    NODE_READY_SECONDS=$((3 * NODE_READY_SECONDS)) node_await_ready "$folder" 0
+    NODE_READY_SECONDS=$((3 * NODE_READY_SECONDS)) node_await_ready "$folder" 0 ready
     # shellcheck disable=SC2034
     bootstrap=$(sed -n 's/^ready //p' "$folder/out")
 }

@@ -142,12 +142,12 @@ node_run_kafka() {
     echo $! >"$folder/pid"
 }
 
-# node_await_ready FOLDER LINES: waits until the node reports that it is ready, after the first LINES lines of its
-# output
+# node_await_ready FOLDER LINES [TEXT]: waits until the node prints TEXT after the first LINES lines of its output. The
+# default is the broker's startup message.
 node_await_ready() {
     local folder=$1 lines=$2 deadline=$((SECONDS + NODE_READY_SECONDS)) text=ready
     [[ ${SEEDLOG_CI_TARGET:-seedlog} != kafka ]] || text='Kafka Server started'
-    until grep -qF "$text" < <(tail -n "+$((lines + 1))" "$folder/out"); do
+    until grep -qF "${3:-$text}" < <(tail -n "+$((lines + 1))" "$folder/out"); do
         node_alive "$folder" || node_fail "$folder" "the node ended before it was ready"
         ((SECONDS < deadline)) || node_fail "$folder" "the node was not ready within $NODE_READY_SECONDS s"
         sleep 0.05
