@@ -43,8 +43,9 @@ ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-a
 OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consumer-group-pipeline-on-3-nodes
     consumer-group-migration-on-3-nodes streams-group-on-3-nodes kafka-group-tools)
 OF_SHARE_GROUPS=(share-group-on-3-nodes share-group-librdkafka-on-3-nodes kafka-share-tools-on-3-nodes)
-# These run only by name, because they download or write a lot.
-ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes spark-on-3-nodes tiering-on-3-nodes size-on-3-nodes)
+# These run only by name, because they download or write a lot, or reproduce a client bug.
+ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes spark-on-3-nodes tiering-on-3-nodes size-on-3-nodes
+    position-race-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 CONDA_CONFLUENT_KAFKA=2.14.0
@@ -161,6 +162,8 @@ run_class() {
 run_kafka-clients-4() { run_class kafka-clients-4 JavaClient; }
 
 run_kafka-clients-3() { run_class kafka-clients-3 JavaClient; }
+
+run_position-race() { run_class kafka-clients-4 PositionRace; }
 
 run_streams() { run_class kafka-streams StreamsClient "$@"; }
 
@@ -396,7 +399,10 @@ run_one_on_cluster() {
     cluster_start "$node" "${nodes%%-*}" "$layout"
     configure_client
     "run_$client"
-    [[ -z $node ]] || cluster_request "$node" stop
+    # Kafka's last node cannot finish a controlled shutdown once the other controllers have stopped.
+    local shutdown=stop
+    [[ ${SEEDLOG_CI_TARGET:-seedlog} != kafka ]] || shutdown="kill"
+    [[ -z $node ]] || cluster_request "$node" "$shutdown"
 }
 
 # Runs one client with its own node, in a separate process (--one CLIENT FOLDER), so that a failure only ends this

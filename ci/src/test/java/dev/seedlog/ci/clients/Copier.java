@@ -83,7 +83,7 @@ final class Copier implements Runnable {
             createProducer();
             consumer.subscribe(List.of(from));
             while (!ended.get()) {
-                ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+                ConsumerRecords<String, String> records = poll(consumer);
                 if (!records.isEmpty() && !copy(consumer, records)) {
                     goBack(consumer);
                 }
@@ -94,6 +94,18 @@ final class Copier implements Runnable {
             if (producer != null) {
                 producer.close(Duration.ofSeconds(5));
             }
+        }
+    }
+
+    /** Polls, and works around the client bug that {@link PositionRace} reproduces. */
+    private ConsumerRecords<String, String> poll(KafkaConsumer<String, String> consumer) {
+        try {
+            return consumer.poll(Duration.ofMillis(100));
+        } catch (IllegalStateException e) {
+            PositionRace.rethrowIfUnrelated(e, protocol);
+            System.out.println("seeking to the committed offsets after a known client bug: " + e);
+            goBack(consumer);
+            return ConsumerRecords.empty();
         }
     }
 
