@@ -123,16 +123,16 @@ class SeedRunTest {
         return bytes.toByteArray();
     }
 
+    /** {@code ci/full seeds} also requires every kind of fault and operation to occur, which takes more seeds. */
     @Test
     @Tag("slow")
-    void aSmallRangeOfSeedsHasNoViolation() {
-        SeedRange range = new SeedRange(1, SEEDS, 1, false);
+    void aTypicalSeedHasEnoughOperationsAndFaults() {
+        SeedRange range = new SeedRange(1, 10, 1, false);
         range.run(SeedRun::run, result -> assertEquals(List.of(), result.violations(), "seed " + result.seed()));
         assertEquals(0, range.exitStatus());
         assertTrue(range.medianVirtualNanos() >= 60_000_000_000L, range.medianVirtualNanos() + " ns");
         assertTrue(range.medianOperations() >= 300, range.medianOperations() + " operations");
         assertTrue(range.medianFaults() >= 3, range.medianFaults() + " faults");
-        assertEquals(List.of(), range.totals().zeros());
     }
 
     @Test
