@@ -196,8 +196,11 @@ class KafkaTransactionsTest extends RealSingleNodeTest {
                     new ConsumerGroupMetadata("first"));
             producer.commitTransaction();
         }
-        assertEquals(7, admin.listConsumerGroupOffsets("first").partitionsToOffsetAndMetadata()
-                .get(30, TimeUnit.SECONDS).get(new TopicPartition("in", 0)).offset());
+        // The commit returns before its markers are written. Unlike the admin client, a consumer waits for them.
+        try (KafkaConsumer<String, String> consumer = consumer("first")) {
+            TopicPartition partition = new TopicPartition("in", 0);
+            assertEquals(7, consumer.committed(Set.of(partition)).get(partition).offset());
+        }
     }
 
     @Test
