@@ -26,6 +26,7 @@ final class Copier implements Runnable {
 
     static final String GROUP = "java-copiers";
     private static final int ABORTED_OF = 7;
+    private static final int MAX_POSITION_RACES = 3;
 
     private final Node node;
     private final String id;
@@ -34,6 +35,7 @@ final class Copier implements Runnable {
     private final String protocol;
     private final AtomicBoolean ended = new AtomicBoolean();
     private KafkaProducer<String, String> producer;
+    private int positionRaces;
     private volatile int committed;
     private volatile int aborted;
     private volatile Throwable failure;
@@ -103,6 +105,7 @@ final class Copier implements Runnable {
             return consumer.poll(Duration.ofMillis(100));
         } catch (IllegalStateException e) {
             PositionRace.rethrowIfUnrelated(e, protocol);
+            Check.that(++positionRaces <= MAX_POSITION_RACES, "too frequent for the known client bug: " + e);
             System.out.println("seeking to the committed offsets after a known client bug: " + e);
             goBack(consumer);
             return ConsumerRecords.empty();

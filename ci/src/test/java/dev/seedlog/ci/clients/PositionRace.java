@@ -50,17 +50,19 @@ public final class PositionRace {
             var consumers = CompletableFuture.allOf(Stream.of("classic", "consumer", "consumer", "consumer")
                     .map(protocol -> CompletableFuture.runAsync(() -> consume(cluster, protocol), threads))
                     .toArray(CompletableFuture[]::new));
+            long elections = 0;
             for (int round = 0; !consumers.isDone(); round++) {
-                electFirstReplica(admin, round % 2 == 0 ? List.of(1, 2, 3) : List.of(2, 1, 3));
+                elections += electFirstReplica(admin, round % 2 == 0 ? List.of(1, 2, 3) : List.of(2, 1, 3));
                 Thread.sleep(ELECTION_INTERVAL_MS);
             }
             consumers.get();
+            Check.that(elections > PARTITIONS, "only " + elections + " leader elections succeeded");
         } finally {
             threads.shutdownNow();
         }
     }
 
-    /** Rethrows an exception from {@code poll} unless this race caused it. */
+    /** Rethrows an exception from {@code poll} unless it has this race's message and group protocol. */
     static void rethrowIfUnrelated(IllegalStateException failure, String protocol) {
         if (!protocol.equals("consumer")
                 || !"Cannot set a new position without a valid current position".equals(failure.getMessage())) {
@@ -78,13 +80,15 @@ public final class PositionRace {
         }
     }
 
-    private static void electFirstReplica(Admin admin, List<Integer> replicas) throws Exception {
+    /** Returns the number of partitions whose leader changed. */
+    private static long electFirstReplica(Admin admin, List<Integer> replicas) throws Exception {
         Map<TopicPartition, Optional<NewPartitionReassignment>> assignments = new HashMap<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
             assignments.put(new TopicPartition(TOPIC, partition), Optional.of(new NewPartitionReassignment(replicas)));
         }
         admin.alterPartitionReassignments(assignments).all().get();
-        admin.electLeaders(ElectionType.PREFERRED, assignments.keySet()).partitions().get();
+        return admin.electLeaders(ElectionType.PREFERRED, assignments.keySet()).partitions().get().values().stream()
+                .filter(Optional::isEmpty).count();
     }
 
     private static void consume(Node cluster, String protocol) {

@@ -123,7 +123,7 @@ class SeedRunTest {
         return bytes.toByteArray();
     }
 
-    /** {@code ci/full seeds} also requires every kind of fault and operation to occur, which takes more seeds. */
+    /** Guards against trivial runs. Checking that every kind of fault occurs takes more seeds: see ci/full seeds. */
     @Test
     @Tag("slow")
     void aTypicalSeedHasEnoughOperationsAndFaults() {
