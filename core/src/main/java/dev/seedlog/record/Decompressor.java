@@ -57,7 +57,10 @@ abstract class Decompressor {
     void close() {
     }
 
-    /** The exception for a malformed stream. */
+    /**
+     * The exception for a malformed stream. Producers receive the reason, so it is part of a simulation's trace. Do not
+     * pass a library's message if that message can depend on the locale, the JDK or the host's zlib.
+     */
     protected static BadBatchException malformed(String codec, String why) {
         return new BadBatchException(BatchError.INVALID, "the " + codec + " stream is malformed: " + why);
     }

@@ -70,7 +70,7 @@ final class GzipDecompressor extends Decompressor {
             }
             return produced;
         } catch (DataFormatException e) {
-            throw malformed("gzip", String.valueOf(e.getMessage()));
+            throw malformed("gzip", "its compressed data is corrupt");
         }
     }
 

@@ -97,7 +97,7 @@ final class Lz4Decompressor extends Decompressor {
         try {
             return decompressor.decompress(bytes, from, lengthBytes, block.atLeast(headroom), 0, headroom);
         } catch (LZ4Exception | IndexOutOfBoundsException e) {
-            throw malformed("lz4", String.valueOf(e.getMessage()));
+            throw malformed("lz4", "a block is corrupt");
         }
     }
 

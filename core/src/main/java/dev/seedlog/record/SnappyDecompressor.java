@@ -99,7 +99,7 @@ final class SnappyDecompressor extends Decompressor {
             memory.requireBlock(size);
             return Snappy.uncompress(source.array(), source.arrayOffset(), lengthBytes, block.atLeast(size), 0);
         } catch (IOException e) {
-            throw malformed("snappy", String.valueOf(e.getMessage()));
+            throw malformed("snappy", "a block is corrupt");
         }
     }
 

@@ -130,6 +130,15 @@ class DecompressionTest {
         assertTrue(Allocations.ofThisThread() - before < MEBIBYTE);
     }
 
+    /** snappy-java formats the declared size in the default locale, which changed the trace hash of seed 8. */
+    @Test
+    void theErrorForACorruptSnappyBlockOmitsTheLibraryMessage() {
+        byte[] oversized = {(byte) 0x80, (byte) 0xC2, (byte) 0xD7, 0x2F, 0, 0};
+        RecordBatch batch = TestBatches.wrap(withRecords(Compression.SNAPPY, oversized, 1));
+        assertEquals("the snappy stream is malformed: a block is corrupt",
+                assertThrows(BadBatchException.class, () -> TestBatches.read(batch)).getMessage());
+    }
+
     @ParameterizedTest
     @EnumSource(Compression.class)
     void aRecordThatClaimsTwoGigabytesAllocatesNothing(Compression compression) {
