@@ -154,7 +154,7 @@ public final class PartitionReader {
                 target.partition());
         Replica replica = result.replica();
         ErrorCode error = result.error();
-        FollowerReadView follower = replica == null || !reader.mayReadFollowers() ? null : replica.follower();
+        FollowerReadView follower = replica == null ? null : selector.readableFollower(replica, reader);
         if (error != ErrorCode.NONE && follower == null) {
             return new FetchedPartition(partition, error);
         }

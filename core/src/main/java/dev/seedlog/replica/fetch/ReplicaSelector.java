@@ -8,6 +8,8 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.ReadableFollower;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,15 @@ public final class ReplicaSelector {
         }
         probes.hit("fetch.follower.preferred");
         return best.brokerId();
+    }
+
+    /**
+     * This broker's follower replica, if the reader may fetch from it. A follower outside the ISR serves no consumers,
+     * because its log may have diverged below its high watermark, for example after a restore from backup.
+     */
+    @Nullable FollowerReadView readableFollower(Replica replica, FetchReader reader) {
+        FollowerReadView follower = reader.mayReadFollowers() ? replica.follower() : null;
+        return follower != null && replica.metadata().isr().containsInt(brokerId) ? follower : null;
     }
 
     /** Counts a consumer's fetch from a follower. */

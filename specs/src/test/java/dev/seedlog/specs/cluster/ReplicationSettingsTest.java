@@ -231,6 +231,38 @@ class ReplicationSettingsTest {
         }
     }
 
+    /** The high watermark checkpoint is outside the partition directory, so it is newer than the restored log. */
+    @Test
+    void aRestoredFollowerDoesNotServeRecordsThatWereNeverCommitted() {
+        try (SimulatedCluster cluster = withRacks("org.apache.kafka.common.replica.RackAwareReplicaSelector")) {
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            topic.produceAll(1, 3);
+            cluster.node(1).isolateFromBrokers();
+            assertEquals(ErrorCode.NONE, topic.produce(1, (short) 1));
+            cluster.node(1).stop();
+            Runnable restore = cluster.node(1).disk().backUp("/data/orders-0");
+            cluster.awaitLeader("orders", 0, 2);
+            cluster.heal();
+            cluster.node(1).start().awaitServing();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            cluster.runFor(Duration.ofSeconds(1));
+            topic.produceAll(cluster.leaderOf("orders", 0).id(), 3);
+
+            cluster.node(1).stop();
+            restore.run();
+            cluster.node(1).isolateFromBrokers();
+            cluster.node(1).start().awaitServing();
+            cluster.runFor(Duration.ofSeconds(1));
+            FetchResponse.PartitionData restored = fetchFromOtherRack(cluster, 1, topic, 3, 0);
+            assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER.code(), restored.errorCode(), restored::toString);
+
+            cluster.heal();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            cluster.runFor(Duration.ofSeconds(1));
+            assertEquals(6, fetchFromOtherRack(cluster, 1, topic, 3, 0).highWatermark());
+        }
+    }
+
     private static SimulatedCluster withRacks(String selector) {
         return ClusterDriver.simulated(2).roles("broker", "broker", "controller").config("broker.rack", "rack{id}")
                 .config("replica.selector.class", selector).start();
