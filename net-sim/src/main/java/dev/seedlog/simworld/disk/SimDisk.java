@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimDisk {
 
+    /** The effect that {@link HostEvent.FileChanged} reports when a backup replaces a directory. */
+    public static final String RESTORED = "is restored from a backup";
+
     /** The longest delay of a slow disk. A longer one is a blocked disk. */
     private static final long LONGEST_DELAY_NANOS = 10_000_000_000L;
 
@@ -187,7 +190,7 @@ public final class SimDisk {
     public Runnable backUp(String directory) {
         SimDirectory backup = copyOf(directory(directory));
         return () -> {
-            report(directory, "is restored from a backup");
+            report(directory, RESTORED);
             note(Trace.Kind.DISK_FAULT, -1, 2);
             SimDirectory parent = parent(directory);
             parent.change(new SimDirectory.Operation(++operations), SimPaths.lastName(directory), copyOf(backup));

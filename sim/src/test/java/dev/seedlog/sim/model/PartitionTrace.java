@@ -69,11 +69,18 @@ final class PartitionTrace {
         private TraceStep openCrash;
         private boolean hasShorterLog;
         private boolean wasRemoved;
+        /** Whether the log has ever become shorter, so that a backup need not be a prefix of the current log. */
+        private boolean hasDiscardedRecords;
         /** Commits in an unfinished event loop iteration. Nobody learns of them if the process dies first. */
         private final List<TraceStep> unsentCommits = new ArrayList<>();
 
         Member(int id) {
             this.id = id;
+        }
+
+        void setEndOffset(long offset) {
+            hasDiscardedRecords |= offset < endOffset;
+            endOffset = offset;
         }
     }
 
@@ -174,6 +181,13 @@ final class PartitionTrace {
         openChange = null;
     }
 
+    /** The specification models a restore from backup as the loss of a suffix of the log. */
+    void onRestored(int broker) {
+        if (member(broker).hasDiscardedRecords) {
+            end("a restored backup that may contain discarded records");
+        }
+    }
+
     void onProcessEnded(int broker) {
         Member member = member(broker);
         steps.removeAll(member.unsentCommits);
@@ -199,7 +213,7 @@ final class PartitionTrace {
         boolean isCandidate = current.isInSyncOrEligible(broker);
         boolean causedChange = openChange != null && (isCandidate
                 ? beforeOpenChange.leader() == broker && current.leader() != broker && current.isr().containsInt(broker)
-                        && member.epoch < current.leaderEpoch()
+                        && member.epoch < current.leaderEpoch() && beforeOpenChange.isr().containsAll(current.isr())
                 : beforeOpenChange.isInSyncOrEligible(broker)
                         && beforeOpenChange.replicas().equals(current.replicas())
                         && (!beforeOpenChange.hasLeader() || beforeOpenChange.leader() == broker
@@ -218,7 +232,7 @@ final class PartitionTrace {
             member.openCrash = reportsLoss ? null : crash;
             member.hasShorterLog = endOffset < member.endOffset;
         }
-        member.endOffset = endOffset;
+        member.setEndOffset(endOffset);
         if (!current.replicas().containsInt(broker)) {
             deleteLog(member);
         }
@@ -251,7 +265,7 @@ final class PartitionTrace {
         if (event instanceof ReplicaEvent.BecameLeader leader) {
             if (!member.wasRemoved && leader.log().endOffset() < member.endOffset) {
                 // Nothing excuses a leader whose log has silently become shorter, so let TLC reject the next step.
-                member.endOffset = leader.log().endOffset();
+                member.setEndOffset(leader.log().endOffset());
                 add(step(Action.LOSE_DATA, member, member.endOffset));
             }
             open(member, leader.log());
@@ -298,7 +312,7 @@ final class PartitionTrace {
     }
 
     private void deleteLog(Member member) {
-        member.endOffset = 0;
+        member.setEndOffset(0);
         member.wasRemoved = false;
         add(step(Action.DELETE_LOG, member, 0));
     }
@@ -338,7 +352,7 @@ final class PartitionTrace {
             member.unsentCommits.add(commit);
             afterTurn.accept(member.unsentCommits::clear);
         }
-        member.endOffset = endOffset;
+        member.setEndOffset(endOffset);
         member.highWatermark = highWatermark;
     }
 

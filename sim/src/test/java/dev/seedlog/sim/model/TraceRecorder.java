@@ -20,6 +20,7 @@ import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
+import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.simworld.engine.HostEvent;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import dev.seedlog.wire.metadata.PartitionRecord;
@@ -66,9 +67,8 @@ final class TraceRecorder implements RunObserver {
         cluster.observe(replay);
         cluster.world().observe((node, event) -> cluster.servers().named(node).ifPresent(on -> onEvent(on, event)));
         cluster.world().probes().observeOffsets((node, directory, endOffset, highWatermark) -> {
-            TopicPartition partition = LogFileNames.partitionOf(directory.substring(directory.lastIndexOf('/') + 1));
             int broker = cluster.servers().on(node).orElseThrow().id();
-            traceOf(partition, broker).ifPresent(
+            traceOf(partitionOf(directory), broker).ifPresent(
                     trace -> trace.onOffsets(broker, endOffset, highWatermark, cluster.world().probes()::afterTurn));
         });
     }
@@ -83,7 +83,16 @@ final class TraceRecorder implements RunObserver {
             traceOf(ofPartition.partition(), broker).ifPresent(trace -> trace.onEvent(broker, event));
         } else if (event instanceof HostEvent.End) {
             all.stream().filter(trace -> trace.involves(broker)).forEach(trace -> trace.onProcessEnded(broker));
+        } else if (event instanceof HostEvent.FileChanged changed && changed.effect().equals(SimDisk.RESTORED)) {
+            TopicPartition restored = partitionOf(changed.path());
+            (restored == null ? byName.keySet() : List.of(restored))
+                    .forEach(partition -> traceOf(partition, broker).ifPresent(trace -> trace.onRestored(broker)));
         }
+    }
+
+    /** Returns null if the path is not a partition directory. */
+    private static TopicPartition partitionOf(String path) {
+        return LogFileNames.partitionOf(path.substring(path.lastIndexOf('/') + 1));
     }
 
     private void onBatch(MetadataImage before, List<MetadataRecord> records, MetadataImage after) {
