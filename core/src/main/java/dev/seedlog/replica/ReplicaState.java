@@ -53,7 +53,7 @@ public enum ReplicaState {
         OFFLINE,
         /** Serves nothing. Clients get NOT_LEADER_OR_FOLLOWER. */
         NONE,
-        /** Serves consumers, and replicates the log if the partition has a leader. */
+        /** Replicates the log if the partition has a leader, and serves consumers while in the ISR. */
         FOLLOWER,
         /** Like NONE, but starts to lead without another metadata change once it is ready. */
         ELECTED,

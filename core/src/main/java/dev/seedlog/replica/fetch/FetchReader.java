@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, @Nullable Place place,
         ClientInfo client) {
 
+    /** The replica id with which a Fetch or ListOffsets request inspects any replica's own log. */
+    public static final int DEBUGGING_REPLICA_ID = -2;
+
     private static final byte READ_COMMITTED = 1;
 
     private static final short FIRST_VERSION_WITH_RACK = 11;

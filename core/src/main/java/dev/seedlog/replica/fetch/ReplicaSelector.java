@@ -69,11 +69,15 @@ public final class ReplicaSelector {
 
     /**
      * This broker's follower replica, if the reader may fetch from it. A follower outside the ISR serves no consumers,
-     * because its log may have diverged below its high watermark, for example after a restore from backup.
+     * because its log may have diverged below its high watermark, for example after a restore from backup. Unclean
+     * recovery must still be able to inspect that log.
      */
     @Nullable FollowerReadView readableFollower(Replica replica, FetchReader reader) {
         FollowerReadView follower = reader.mayReadFollowers() ? replica.follower() : null;
-        return follower != null && replica.metadata().isr().containsInt(brokerId) ? follower : null;
+        if (follower == null || reader.brokerId() == FetchReader.DEBUGGING_REPLICA_ID) {
+            return follower;
+        }
+        return replica.metadata().isr().containsInt(brokerId) ? follower : null;
     }
 
     /** Counts a consumer's fetch from a follower. */

@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 /**
  * Serves consumer fetches from a follower replica, for one leader epoch (KIP-392).
  *
- * <p>Consumers read up to the high watermark from the leader's last response. That offset never exceeds the leader's
- * current high watermark, so consumers see only committed records.
+ * <p>Consumers read up to the high watermark from the leader's last response, or from the checkpoint after a restart.
+ * The records below that offset are only known to be committed if the follower is in the ISR, which
+ * {@code ReplicaSelector} checks.
  */
 public final class FollowerReadView extends ServedPartition {
 

@@ -21,6 +21,7 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.OffsetSearch;
 import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.fetch.FetchReader;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
@@ -56,8 +57,6 @@ public final class ListOffsetsHandler {
     public static final long LATEST = -1;
     /** The timestamp that asks for the record with the highest one. */
     public static final long MAX_TIMESTAMP = -3;
-    /** The replica id with which a tool asks any replica about its own log, including uncommitted records. */
-    public static final int DEBUGGING_REPLICA_ID = -2;
 
     static final long EARLIEST = -2;
     static final long EARLIEST_LOCAL = -4;
@@ -235,7 +234,8 @@ public final class ListOffsetsHandler {
                 return respond(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
             }
             PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
-            ListedLog own = request.replicaId() == DEBUGGING_REPLICA_ID ? ListedLog.of(result.replica()) : null;
+            ListedLog own = request.replicaId() == FetchReader.DEBUGGING_REPLICA_ID
+                    ? ListedLog.of(result.replica()) : null;
             ErrorCode error = own == null ? result.errorAt(asked.currentLeaderEpoch())
                     : PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), own.leaderEpoch());
             if (error != ErrorCode.NONE) {
