@@ -211,13 +211,7 @@ final class PartitionTrace {
             return;
         }
         boolean isCandidate = current.isInSyncOrEligible(broker);
-        boolean causedChange = openChange != null && (isCandidate
-                ? beforeOpenChange.leader() == broker && current.leader() != broker && current.isr().containsInt(broker)
-                        && member.epoch < current.leaderEpoch() && beforeOpenChange.isr().containsAll(current.isr())
-                : beforeOpenChange.isInSyncOrEligible(broker)
-                        && beforeOpenChange.replicas().equals(current.replicas())
-                        && (!beforeOpenChange.hasLeader() || beforeOpenChange.leader() == broker
-                                || beforeOpenChange.isr().containsAll(current.isr())));
+        boolean causedChange = openChange != null && couldRegistrationCause(member, beforeOpenChange);
         boolean reportsLoss = !isCandidate || !settings.hasElr && current.isr().size() == 1;
         if (endReason != null) {
             return;
@@ -236,6 +230,24 @@ final class PartitionTrace {
         if (!current.replicas().containsInt(broker)) {
             deleteLog(member);
         }
+    }
+
+    /**
+     * Whether the member's registration could have caused the latest change. A registration never changes the
+     * assignment, and changes only the leader if no data was lost. TLC validates any other change as a separate step.
+     */
+    private boolean couldRegistrationCause(Member member, PartitionImage before) {
+        if (!before.replicas().equals(current.replicas())
+                || !before.assignment().adding().equals(current.assignment().adding())
+                || !before.assignment().removing().equals(current.assignment().removing())) {
+            return false;
+        }
+        if (current.isInSyncOrEligible(member.id)) {
+            return before.leader() == member.id && current.leader() != member.id
+                    && member.epoch < current.leaderEpoch() && before.isr().equals(current.isr());
+        }
+        return before.isInSyncOrEligible(member.id)
+                && (!before.hasLeader() || before.leader() == member.id || before.isr().containsAll(current.isr()));
     }
 
     /**
