@@ -42,6 +42,10 @@ final class ProcessShards {
         shards.forEach(SimShard::requestTurn);
     }
 
+    void slowDown(int loop, long nanos) {
+        shards.get(loop).slowDown(nanos);
+    }
+
     void resume() {
         if (process.paused()) {
             process.resume();

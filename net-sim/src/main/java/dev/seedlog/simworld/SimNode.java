@@ -169,6 +169,18 @@ public final class SimNode {
         }
     }
 
+    /**
+     * Makes one event loop of the running process fall behind, as competition for the CPU does.
+     *
+     * @param loop the number of a shard, or the shard count for the control loop
+     * @param nanos the additional duration of each later iteration; 0 restores the normal speed
+     */
+    public void slowDown(int loop, long nanos) {
+        if (running()) {
+            shards.slowDown(loop, nanos);
+        }
+    }
+
     /** Pauses the process, as a garbage collection does. Input is queued and timers are late. */
     public void pause() {
         if (running()) {

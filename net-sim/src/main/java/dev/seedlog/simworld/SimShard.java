@@ -52,6 +52,7 @@ final class SimShard implements NodeControl {
     private boolean failing;
     private boolean releaseHeld;
     private long busyUntil;
+    private long extraTurnNanos;
     private long nextTurnAt = Long.MAX_VALUE;
     private long turnVersion;
     private long timerWakeAt = Long.MAX_VALUE;
@@ -93,6 +94,10 @@ final class SimShard implements NodeControl {
     /** Schedules another turn, also if one is running. */
     void requestTurn() {
         networkInput.add(() -> {});
+    }
+
+    void slowDown(long nanos) {
+        extraTurnNanos = nanos;
     }
 
     void askToStop() {
@@ -169,7 +174,7 @@ final class SimShard implements NodeControl {
         SimOptions.EventLoopOptions options = context.options().eventLoop();
         long duration =
                 RandomValues.between(random, options.minIterationNanos(), options.maxIterationNanos())
-                        + clock.workedNanos();
+                        + clock.workedNanos() + extraTurnNanos;
         process.turnRan(!disk.journal().isEmpty(), duration);
         if (leavesNothing()) {
             inTurn = false;

@@ -73,9 +73,14 @@ final class TenantCluster {
     private SimulatedNode leader;
 
     TenantCluster() {
+        this(Map.of());
+    }
+
+    TenantCluster(Map<String, String> brokerSettings) {
         SimulatedCluster.Builder builder = ClusterDriver.simulated(1).controllers(1).brokers(2)
                 .brokerConfig("seedlog.shards", String.valueOf(SHARDS)).brokerConfig("log.dirs", "/a,/b");
         SETTINGS.lines().map(line -> line.split("=")).forEach(pair -> builder.config(pair[0], pair[1]));
+        brokerSettings.forEach(builder::brokerConfig);
         driver = builder.build();
         driver.world().removeObservers();
         driver.oracle().rate().allow(BACKGROUND_EVENTS_PER_SECOND);
@@ -100,7 +105,7 @@ final class TenantCluster {
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,TENANTS:SASL_PLAINTEXT")
                 .config("listener.name.tenants.sasl.enabled.mechanisms", "PLAIN")
                 .config("listener.name.tenants.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain"
-                        + ".PlainLoginModule required user_admin=x user_mallory=x user_alice=x;");
+                        + ".PlainLoginModule required user_admin=x user_mallory=x user_alice=x user_nobody=x;");
     }
 
     private Tenant addTenant(String user, int partitions) {
@@ -136,9 +141,20 @@ final class TenantCluster {
         return image == null ? Uuid.ZERO : image.id();
     }
 
+    SimulatedNode leader() {
+        return leader;
+    }
+
+    HostPort saslAddress() {
+        return new HostPort(leader.host(), SASL_PORT);
+    }
+
+    static SaslCredentials credentials(String user) {
+        return new SaslCredentials(SaslMechanism.PLAIN, user, "x", new SeededRandom(1));
+    }
+
     WireClient connect(String user) {
-        return driver.connect(new HostPort(leader.host(), SASL_PORT),
-                new SaslCredentials(SaslMechanism.PLAIN, user, "x", new SeededRandom(1)));
+        return driver.connect(saslAddress(), credentials(user));
     }
 
     /** Restarts the controller and kills the leader. The other broker then leads, while the old leader recovers. */
