@@ -10,6 +10,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SaslAuthenticationContext;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.plain.PlainAuthenticateCallback;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
@@ -92,7 +94,11 @@ public final class ExamplePlugins {
         @Override
         public KafkaPrincipal build(AuthenticationContext context) {
             if (context instanceof SaslAuthenticationContext sasl) {
-                return new KafkaPrincipal("User", sasl.server().getAuthorizationID().toLowerCase(Locale.ROOT));
+                SaslServer server = sasl.server();
+                String user = server.getMechanismName().equals("OAUTHBEARER")
+                        ? ((OAuthBearerToken) server.getNegotiatedProperty("OAUTHBEARER.token")).principalName()
+                        : server.getAuthorizationID();
+                return new KafkaPrincipal("User", user.toLowerCase(Locale.ROOT));
             }
             try {
                 return new KafkaPrincipal("Host",

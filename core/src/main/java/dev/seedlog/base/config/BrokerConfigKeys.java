@@ -205,6 +205,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS =
             key("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms");
     public static final ConfigKey SASL_OAUTHBEARER_JWKS_ENDPOINT_URL = key("sasl.oauthbearer.jwks.endpoint.url");
+    public static final ConfigKey SASL_OAUTHBEARER_SCOPE_CLAIM_NAME = key("sasl.oauthbearer.scope.claim.name");
     public static final ConfigKey SASL_OAUTHBEARER_SUB_CLAIM_NAME = key("sasl.oauthbearer.sub.claim.name");
     public static final ConfigKey SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_ID =
             key("sasl.oauthbearer.client.credentials.client.id");

@@ -11,8 +11,10 @@ public interface PrincipalPlugin extends Plugin {
      * @param mechanism the name of the mechanism
      * @param authorizationId the user name, or the full Kerberos principal name
      * @param session the exchange, if a plugin ran it
+     * @param token the OAuth token, if core verified it
      */
-    record SaslResult(String mechanism, String authorizationId, SaslPlugin.@Nullable Session session) {
+    record SaslResult(String mechanism, String authorizationId, SaslPlugin.@Nullable Session session,
+            @Nullable VerifiedToken token) {
     }
 
     /**

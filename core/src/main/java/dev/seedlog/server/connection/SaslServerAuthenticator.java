@@ -274,7 +274,8 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
                 send(response);
             } else if (identity.hasPrincipalBuilder()) {
                 identity.buildPrincipal(new PrincipalPlugin.SaslResult(mechanism.mechanismName(), user,
-                        requireExchange().pluginSession()), built -> complete(built, response), this::onFailure);
+                        requireExchange().pluginSession(), requireExchange().verifiedToken()),
+                        built -> complete(built, response), this::onFailure);
             } else {
                 complete(new Principal(Principal.ANONYMOUS.type(), user), response);
             }

@@ -2,6 +2,7 @@ package dev.seedlog.server.sasl;
 
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.SaslPlugin;
+import dev.seedlog.env.plugin.VerifiedToken;
 import org.jspecify.annotations.Nullable;
 
 /** The server side of one SASL authentication attempt, using a single mechanism. */
@@ -44,6 +45,11 @@ public interface SaslExchange {
 
     /** The plugin's view of this exchange, for a principal builder; null if core runs the mechanism. */
     default SaslPlugin.@Nullable Session pluginSession() {
+        return null;
+    }
+
+    /** The OAuth token that core has verified, for a principal builder; null for other exchanges. */
+    default @Nullable VerifiedToken verifiedToken() {
         return null;
     }
 

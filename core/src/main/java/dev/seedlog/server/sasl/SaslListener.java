@@ -36,8 +36,7 @@ public final class SaslListener {
     }
 
     private @Nullable TokenVerifier verifierOf(SaslConfig sasl) {
-        return sasl.tokens() == null || sasl.plugins().containsKey(SaslMechanism.OAUTHBEARER) ? null
-                : new TokenVerifier(env, sasl.tokens());
+        return sasl.tokens() == null ? null : new TokenVerifier(env, sasl.tokens());
     }
 
     /** Applies a new configuration to all future authentications, including on existing connections. */

@@ -2,6 +2,7 @@ package dev.seedlog.server.sasl;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.plugin.VerifiedToken;
 import dev.seedlog.wire.sasl.SaslException;
 import dev.seedlog.wire.sasl.ScramMessage;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ final class TokenExchange implements BuiltInExchange {
     private static final String SCHEME = "bearer ";
 
     private final TokenVerifier verifier;
-    private TokenVerifier.@Nullable Token token;
+    private @Nullable VerifiedToken token;
     private @Nullable SaslException failure;
 
     TokenExchange(TokenVerifier verifier) {
@@ -66,6 +67,11 @@ final class TokenExchange implements BuiltInExchange {
     @Override
     public @Nullable String user() {
         return token == null ? null : token.user();
+    }
+
+    @Override
+    public @Nullable VerifiedToken verifiedToken() {
+        return token;
     }
 
     @Override

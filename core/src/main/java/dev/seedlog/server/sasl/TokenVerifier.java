@@ -4,8 +4,10 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.security.TokenConfig;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.plugin.VerifiedToken;
 import dev.seedlog.wire.sasl.SaslException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.JwtClaims;
@@ -42,15 +44,6 @@ final class TokenVerifier {
         this.clock = env.clock();
     }
 
-    /**
-     * The verified content of a token.
-     *
-     * @param user the name of the user
-     * @param expiresAtMillis when the token expires
-     */
-    record Token(String user, long expiresAtMillis) {
-    }
-
     /** Whether tokens can be verified yet. */
     boolean isReady() {
         return keys.areKnown();
@@ -66,7 +59,7 @@ final class TokenVerifier {
      *
      * @throws SaslException if it is not valid now
      */
-    Token verify(String text) throws SaslException {
+    VerifiedToken verify(String text) throws SaslException {
         if (text.length() > LONGEST_TOKEN) {
             throw new SaslException("the token has " + text.length() + " characters, more than " + LONGEST_TOKEN);
         }
@@ -92,14 +85,26 @@ final class TokenVerifier {
         try {
             JwtClaims claims = consumer.build().processToClaims(text);
             // sasl.oauthbearer.sub.claim.name names the claim with the user.
-            String user = claims.getClaimValue(config.userClaim(), String.class);
+            String user = claims.getClaimValue(config.claimNames().user(), String.class);
             if (user == null || user.isBlank()) {
-                throw new SaslException("the token has no claim " + config.userClaim());
+                throw new SaslException("the token has no claim " + config.claimNames().user());
             }
-            return new Token(user, Nanos.toMillis(Nanos.ofSeconds(claims.getExpirationTime().getValue())));
+            return new VerifiedToken(text, user, scopes(claims), toMillis(claims.getIssuedAt()),
+                    toMillis(claims.getExpirationTime()));
         } catch (InvalidJwtException | MalformedClaimException e) {
             throw new SaslException("the token is invalid: " + reason(e));
         }
+    }
+
+    /** As in Kafka, sasl.oauthbearer.scope.claim.name names a list of scopes, or a string that is a single scope. */
+    private List<String> scopes(JwtClaims claims) {
+        Object claim = claims.getClaimValue(config.claimNames().scope());
+        Stream<?> scopes = claim instanceof List<?> list ? list.stream() : Stream.ofNullable(claim);
+        return scopes.filter(String.class::isInstance).map(scope -> scope.toString().trim()).toList();
+    }
+
+    private static long toMillis(NumericDate time) {
+        return Nanos.toMillis(Nanos.ofSeconds(time.getValue()));
     }
 
     /**

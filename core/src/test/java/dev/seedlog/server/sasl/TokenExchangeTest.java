@@ -31,6 +31,7 @@ import dev.seedlog.wire.sasl.SaslException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -140,6 +141,25 @@ class TokenExchangeTest {
         TokenExchange exchange = new TokenExchange(verifier);
         exchange.respondTo(message(token));
         return exchange.user();
+    }
+
+    @Test
+    void aPrincipalBuilderGetsOnlyVerifiedTokens() throws SaslException {
+        SaslListener listener = new SaslListener(config("principal.builder.class", "org.example.Names",
+                "sasl.oauthbearer.scope.claim.name", "scp"), null, env(), new SeededRandom(1));
+        assertEquals(Map.of(), listener.config().plugins());
+        documents.respond(keys(key));
+        JwtClaims claims = claims();
+        claims.setStringListClaim("scp", "read", "write");
+
+        TokenExchange forged = (TokenExchange) listener.start(SaslMechanism.OAUTHBEARER, "host", true);
+        forged.respondTo(message(sign(claims, otherKey)));
+        assertNull(forged.verifiedToken());
+
+        TokenExchange valid = (TokenExchange) listener.start(SaslMechanism.OAUTHBEARER, "host", true);
+        valid.respondTo(message(sign(claims, key)));
+        assertEquals(sign(claims, key), valid.verifiedToken().value());
+        assertEquals(List.of("read", "write"), valid.verifiedToken().scopes());
     }
 
     @Test

@@ -1,9 +1,7 @@
 package dev.seedlog.simworld.plugin;
 
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.security.PluginConfig;
-import dev.seedlog.base.config.security.PluginConfigKeys;
 import dev.seedlog.env.plugin.Plugin;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.PolicyPlugin;
@@ -45,10 +43,6 @@ public final class SimulatedPlugins {
             if (!CLASS_NAME.equals(config.settings().getString(key)) || config.mechanism() != null) {
                 throw config.settings().invalid(key, "simulated nodes cannot load plugins; use an embedded cluster");
             }
-        }
-        if (config.mechanism() == SaslMechanism.OAUTHBEARER) {
-            throw config.settings().invalid(PluginConfigKeys.PRINCIPAL_BUILDER,
-                    "simulated nodes cannot combine a principal builder with OAUTHBEARER; use an embedded cluster");
         }
         return switch (config.kind()) {
             case SASL_SERVER -> (SaslPlugin) host -> new TicketAcceptor();

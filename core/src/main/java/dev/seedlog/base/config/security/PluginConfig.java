@@ -78,10 +78,7 @@ public record PluginConfig(Kind kind, String listener, @Nullable SaslMechanism m
             throw plugin.settings.invalid(plugin.customClassKeys().get(0),
                     "GSSAPI does not support custom callback handlers");
         }
-        // Principal builders read a token's claims from Kafka's own SASL server.
-        boolean builderNeedsToken = side == Kind.SASL_SERVER && mechanism == SaslMechanism.OAUTHBEARER
-                && principalBuilder(config, listener) != null;
-        return mechanism == SaslMechanism.GSSAPI || builderNeedsToken ? plugin : plugin.ifCustom();
+        return mechanism == SaslMechanism.GSSAPI ? plugin : plugin.ifCustom();
     }
 
     private @Nullable PluginConfig ifCustom() {

@@ -63,7 +63,7 @@ public final class SaslConfig {
             users = Collections.unmodifiableMap(modules.merged(mechanism).users());
         } else if (mechanism == SaslMechanism.GSSAPI) {
             kerberosNames = new KerberosNameRules(own);
-        } else if (mechanism == SaslMechanism.OAUTHBEARER && (plugin == null || !plugin.hasCustomClass())) {
+        } else if (mechanism == SaslMechanism.OAUTHBEARER && plugin == null) {
             tokens = TokenConfig.of(own, modules.merged(mechanism), listener);
         }
     }

@@ -23,11 +23,20 @@ import org.jspecify.annotations.Nullable;
  *     if the list is empty; null accepts any audience, which requires
  *     {@code sasl.oauthbearer.allow.unverified.audience}
  * @param clockSkewSeconds {@code sasl.oauthbearer.clock.skew.seconds}
- * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
+ * @param claimNames the claims that describe the user
  */
 public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackoffMs, long retryBackoffMaxMs,
         @Nullable String issuer, @Nullable List<String> audience,
-        int clockSkewSeconds, String userClaim) {
+        int clockSkewSeconds, ClaimNames claimNames) {
+
+    /**
+     * The names of the claims that describe the user.
+     *
+     * @param user {@code sasl.oauthbearer.sub.claim.name}
+     * @param scope {@code sasl.oauthbearer.scope.claim.name}
+     */
+    public record ClaimNames(String user, String scope) {
+    }
 
     /** Copies the audience. */
     public TokenConfig {
@@ -58,7 +67,8 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                 expectedIssuer(config, listener),
                 allowsAnyAudience ? null : audience,
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
-                config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
+                new ClaimNames(config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME),
+                        config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SCOPE_CLAIM_NAME)));
     }
 
     /** An identity provider may sign the tokens of all its customers with the same keys. */

@@ -56,6 +56,20 @@ class SaslConfigTest {
         assertTrue(problem().contains("'GSSAPI' for configuration sasl.enabled.mechanisms"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"principal.builder.class", "create.topic.policy.class.name",
+        "alter.config.policy.class.name", "sasl.login.callback.handler.class", "sasl.client.callback.handler.class",
+        "listener.name.sasl_plaintext.scram-sha-256.sasl.server.callback.handler.class",
+        "listener.name.plaintext.oauthbearer.sasl.server.callback.handler.class"})
+    void anUnrelatedPluginDoesNotVerifyCredentials(String key) {
+        SaslConfig sasl = node(key, "org.example.Plugin", "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512,OAUTHBEARER",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config", PLAIN + "user_a=1;",
+                "sasl.oauthbearer.jwks.endpoint.url", "file:/keys", "sasl.oauthbearer.expected.issuer", "ours")
+                .sasl().listener("SASL_PLAINTEXT");
+        assertEquals(Map.of(), sasl.plugins());
+        assertEquals("ours", sasl.tokens().issuer());
+    }
+
     @Test
     void aListenerHasUsersForEachMechanism() {
         SaslConfig sasl = node("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512", "sasl.jaas.config",

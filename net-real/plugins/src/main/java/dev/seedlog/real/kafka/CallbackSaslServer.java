@@ -17,7 +17,6 @@ import javax.security.sasl.SaslServerFactory;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
-import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
@@ -33,9 +32,8 @@ final class CallbackSaslServer implements SaslPlugin {
     CallbackSaslServer(PluginConfig config) {
         name = config.name();
         mechanism = requireNonNull(config.mechanism());
-        // Only OAUTHBEARER runs here without a custom handler, for the benefit of a principal builder.
-        handlers = new PluginInstances<>(() -> PluginClasses.callbackHandler(config,
-                PluginConfigKeys.SERVER_CALLBACK_HANDLER, OAuthBearerValidatorCallbackHandler::new));
+        handlers = new PluginInstances<>(
+                () -> PluginClasses.callbackHandler(config, PluginConfigKeys.SERVER_CALLBACK_HANDLER));
     }
 
     @Override

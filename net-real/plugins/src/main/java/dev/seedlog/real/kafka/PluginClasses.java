@@ -38,8 +38,16 @@ final class PluginClasses {
     /** Creates and configures the custom callback handler that {@code key} names, or else a standard handler. */
     static AuthenticateCallbackHandler callbackHandler(PluginConfig config, ConfigKey key,
             Supplier<AuthenticateCallbackHandler> standard) {
-        AuthenticateCallbackHandler handler = !config.customClassKeys().contains(key) ? standard.get()
-                : create(config.settings().getRequiredString(key), AuthenticateCallbackHandler.class);
+        return config.customClassKeys().contains(key) ? callbackHandler(config, key)
+                : configure(standard.get(), config);
+    }
+
+    /** Creates and configures the custom callback handler that {@code key} names. */
+    static AuthenticateCallbackHandler callbackHandler(PluginConfig config, ConfigKey key) {
+        return configure(create(config.settings().getRequiredString(key), AuthenticateCallbackHandler.class), config);
+    }
+
+    private static AuthenticateCallbackHandler configure(AuthenticateCallbackHandler handler, PluginConfig config) {
         handler.configure(PluginSettings.parsed(config), requireNonNull(config.mechanism()).mechanismName(),
                 PluginSettings.modules(config).entries());
         return handler;

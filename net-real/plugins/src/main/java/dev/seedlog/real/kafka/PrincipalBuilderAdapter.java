@@ -4,12 +4,14 @@ import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.PluginConfigKeys;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.PrincipalPlugin;
+import dev.seedlog.env.plugin.VerifiedToken;
 import dev.seedlog.real.plugin.SaslServerSession;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLSession;
 import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.Configurable;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.security.auth.PlaintextAuthenticationContext;
 import org.apache.kafka.common.security.auth.SaslAuthenticationContext;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
+import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link KafkaPrincipalBuilder}. As in Kafka, connections never share an instance. */
@@ -98,7 +102,12 @@ final class PrincipalBuilderAdapter implements PrincipalPlugin {
 
         @Override
         public @Nullable Object getNegotiatedProperty(String property) {
-            return null;
+            VerifiedToken token = result.token();
+            return token == null ? null : switch (property) {
+                case "OAUTHBEARER.token" -> new BearerToken(token);
+                case SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY -> token.expiresAtMillis();
+                default -> null;
+            };
         }
 
         @Override
@@ -119,6 +128,34 @@ final class PrincipalBuilderAdapter implements PrincipalPlugin {
         @Override
         public void dispose() {
             // There is nothing to release.
+        }
+    }
+
+    /** Presents a token that Seedlog has verified (KIP-255). */
+    private record BearerToken(VerifiedToken token) implements OAuthBearerToken {
+        @Override
+        public String value() {
+            return token.value();
+        }
+
+        @Override
+        public Set<String> scope() {
+            return Set.copyOf(token.scopes());
+        }
+
+        @Override
+        public long lifetimeMs() {
+            return token.expiresAtMillis();
+        }
+
+        @Override
+        public String principalName() {
+            return token.user();
+        }
+
+        @Override
+        public Long startTimeMs() {
+            return token.issuedAtMillis();
         }
     }
 }
