@@ -12,9 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param address the address of the client
  * @param listenerName the listener that the client is connected to
  * @param tokenId the id of the delegation token that the client used to authenticate to this node, if any
+ * @param isPlaintext whether the client is connected to this node with neither TLS nor SASL
  */
 public record ClientInfo(@Nullable Principal principal, HostPort address, String listenerName,
-        @Nullable String tokenId) {
+        @Nullable String tokenId, boolean isPlaintext) {
+
+    /** A client that authenticated with SASL, or whose request another node has forwarded. */
+    public ClientInfo(@Nullable Principal principal, HostPort address, String listenerName, @Nullable String tokenId) {
+        this(principal, address, listenerName, tokenId, false);
+    }
 
     /** A client that did not authenticate to this node with a delegation token. */
     public ClientInfo(@Nullable Principal principal, HostPort address, String listenerName) {
@@ -29,5 +35,10 @@ public record ClientInfo(@Nullable Principal principal, HostPort address, String
     /** The principal of an authenticated client. Until then, only the requests needed to authenticate are served. */
     public Principal requirePrincipal() {
         return requireNonNull(principal());
+    }
+
+    /** As in Kafka, a PLAINTEXT client gets no delegation tokens, even if a principal builder gives it a name. */
+    public boolean mayHaveDelegationTokens() {
+        return !isPlaintext && requirePrincipal().mayHaveDelegationTokens();
     }
 }

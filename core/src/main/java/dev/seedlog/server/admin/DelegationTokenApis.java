@@ -35,7 +35,7 @@ final class DelegationTokenApis {
     private <Q extends WireMessage> void handle(ControllerCall<Q, ?> call, ApiRow<Q> row) {
         RequestHandler<Q> decided = new ControllerCallHandler<>(call, controller);
         row.handledBy((context, request) -> {
-            if (context.client().requirePrincipal().mayHaveDelegationTokens()) {
+            if (context.client().mayHaveDelegationTokens()) {
                 decided.handle(context, request);
             } else {
                 context.respond(call.failed(request, context.version(),

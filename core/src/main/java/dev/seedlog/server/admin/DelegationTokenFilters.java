@@ -22,7 +22,7 @@ public final class DelegationTokenFilters {
                 Principal owner = name == null || name.isEmpty() ? client
                         : new Principal(String.valueOf(request.ownerPrincipalType()), name);
                 boolean isForClient = owner.inAcls().equals(client.inAcls());
-                if (isForClient || !client.mayHaveDelegationTokens()
+                if (isForClient || !context.client().mayHaveDelegationTokens()
                         || access.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.inAcls())) {
                     next.handle(context, request);
                 } else {

@@ -38,7 +38,7 @@ final class DescribeDelegationTokenHandler {
     }
 
     void handle(RequestContext context, DescribeDelegationTokenRequest request) {
-        if (!context.client().requirePrincipal().mayHaveDelegationTokens()) {
+        if (!context.client().mayHaveDelegationTokens()) {
             context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
         } else if (key == null) {
             context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));

@@ -124,7 +124,7 @@ final class ConnectionIdentity {
 
     private void identified(Principal principal) {
         state = State.AWAITING_REQUEST;
-        client = new ClientInfo(principal, client.address(), client.listenerName());
+        client = new ClientInfo(principal, client.address(), client.listenerName(), null, !hasTls());
         if (hasTls()) {
             owner.metrics().authentications().succeeded();
         }

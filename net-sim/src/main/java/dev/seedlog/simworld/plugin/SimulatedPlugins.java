@@ -1,5 +1,6 @@
 package dev.seedlog.simworld.plugin;
 
+import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.env.plugin.Plugin;
@@ -26,6 +27,8 @@ public final class SimulatedPlugins {
     public static final String FORBIDDEN = "forbidden";
     /** The principal builder removes this prefix from user names. */
     public static final String ALIAS_PREFIX = "alias-";
+    /** The setting with the user name that the principal builder gives to clients without SASL. */
+    public static final String USER_WITHOUT_SASL = "simulated.user.without.sasl";
 
     private static final String TICKET = "ticket of ";
     private static final byte[] CONFIRMATION = {1};
@@ -44,12 +47,14 @@ public final class SimulatedPlugins {
                 throw config.settings().invalid(key, "simulated nodes cannot load plugins; use an embedded cluster");
             }
         }
+        String userWithoutSasl =
+                config.settings().unknownEntry(USER_WITHOUT_SASL).map(ConfigEntry::value).orElse("ANONYMOUS");
         return switch (config.kind()) {
             case SASL_SERVER -> (SaslPlugin) host -> new TicketAcceptor();
             case SASL_CLIENT -> ticketHolder(config.modules().get(0).options().getOrDefault("principal", ""));
             case PRINCIPAL_BUILDER -> (PrincipalPlugin) (address, tls, sasl) -> "User:"
-                    + (sasl == null ? "ANONYMOUS" : allowed(sasl.authorizationId()).replace(ALIAS_PREFIX, "")
-                            .replace("@" + REALM, ""));
+                    + (sasl == null ? userWithoutSasl
+                            : allowed(sasl.authorizationId()).replace(ALIAS_PREFIX, "").replace("@" + REALM, ""));
             case CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY -> (PolicyPlugin) SimulatedPlugins::validate;
         };
     }

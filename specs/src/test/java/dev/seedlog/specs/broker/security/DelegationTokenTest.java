@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.simworld.plugin.SimulatedPlugins;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
@@ -142,6 +144,17 @@ class DelegationTokenTest extends SingleNodeTest {
 
     private static void assertError(ErrorCode expected, short code) {
         assertEquals(expected, ErrorCode.forCode(code));
+    }
+
+    @Test
+    void aPrincipalBuilderDoesNotGiveTokensToPlaintextClients() {
+        restartWith("principal.builder.class", SimulatedPlugins.CLASS_NAME, SimulatedPlugins.USER_WITHOUT_SASL,
+                "alice");
+        BufferSlice hmac = create(authenticate("alice")).hmac();
+        WireClient plaintext = cluster.connect(new HostPort(node.host(), 9094));
+        List.of(create(plaintext, null, -1).errorCode(), describe(plaintext).errorCode(),
+                renew(plaintext, hmac, -1).errorCode(), expire(plaintext, hmac, -1).errorCode())
+                .forEach(code -> assertError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, code));
     }
 
     @Test
