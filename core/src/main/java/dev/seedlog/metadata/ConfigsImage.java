@@ -34,7 +34,7 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
     /** Whether a topic with these values of its own is tiered. */
     public static boolean isTiered(Map<String, String> values) {
         String value = values.get(TopicConfigKeys.REMOTE_STORAGE_ENABLE.name());
-        return value != null && value.strip().equalsIgnoreCase("true");
+        return value != null && value.trim().equalsIgnoreCase("true");
     }
 
     /** These configurations with another value; null deletes it. */

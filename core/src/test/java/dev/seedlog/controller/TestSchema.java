@@ -32,6 +32,11 @@ final class TestSchema implements ConfigSchema {
     }
 
     @Override
+    public Map<String, String> normalize(byte resourceType, Map<String, String> values) {
+        return values;
+    }
+
+    @Override
     public boolean isList(byte resourceType, String key) {
         return key.equals("cleanup.policy");
     }

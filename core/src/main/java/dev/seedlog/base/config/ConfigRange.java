@@ -23,7 +23,7 @@ public final class ConfigRange {
 
     private static final String EITHER = " or ";
     private static final Pattern REPLICA = Pattern.compile("[0-9]+:[0-9]+");
-    private static final Pattern OFFSET = Pattern.compile("\\p{javaWhitespace}*+[0-9]{1,18}+\\p{javaWhitespace}*+");
+    private static final Pattern OFFSET = Pattern.compile("\\s*+[0-9]{1,18}+\\s*+");
 
     private final boolean mayBeEmpty;
     private final boolean anyCase;

@@ -2,7 +2,6 @@ package dev.seedlog.base.config;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** The types of configuration values. As in Kafka, values are trimmed and lists are comma-separated. */
@@ -27,6 +26,9 @@ public enum ConfigType {
     CLASS(8, "the name of a class"),
     /** Text that must not be shown. */
     PASSWORD(9, "a password");
+
+    /** Kafka removes only these characters around a comma, but uses {@link String#trim} around a value. */
+    private static final String LIST_WHITESPACE = " \t\n\u000b\f\r";
 
     private final byte id;
     private final String description;
@@ -58,7 +60,7 @@ public enum ConfigType {
      * @throws IllegalArgumentException if the text is not of this type
      */
     public Object parse(String text) {
-        String trimmed = text.strip();
+        String trimmed = text.trim();
         switch (this) {
             case BOOLEAN:
                 return parseBoolean(trimmed);
@@ -85,11 +87,10 @@ public enum ConfigType {
     }
 
     private static Boolean parseBoolean(String text) {
-        String lower = text.toLowerCase(Locale.ROOT);
-        if (!lower.equals("true") && !lower.equals("false")) {
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
             throw new IllegalArgumentException("neither true nor false");
         }
-        return lower.equals("true");
+        return text.equalsIgnoreCase("true");
     }
 
     private static Double parseDouble(String text) {
@@ -104,12 +105,24 @@ public enum ConfigType {
         Set<String> items = new LinkedHashSet<>();
         if (!text.isEmpty()) {
             for (String item : text.split(",", -1)) {
-                items.add(item.strip());
+                items.add(trimItem(item));
             }
         }
         if (items.contains("")) {
             throw new IllegalArgumentException("an item is empty");
         }
         return List.copyOf(items);
+    }
+
+    private static String trimItem(String item) {
+        int start = 0;
+        int end = item.length();
+        while (start < end && LIST_WHITESPACE.indexOf(item.charAt(start)) >= 0) {
+            start++;
+        }
+        while (start < end && LIST_WHITESPACE.indexOf(item.charAt(end - 1)) >= 0) {
+            end--;
+        }
+        return item.substring(start, end);
     }
 }

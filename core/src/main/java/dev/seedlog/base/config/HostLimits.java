@@ -18,14 +18,14 @@ public final class HostLimits {
      */
     public static Map<String, Integer> parse(String text) {
         Map<String, Integer> limits = new LinkedHashMap<>();
-        if (!text.isBlank()) {
-            for (String item : text.strip().split(",")) {
+        if (!text.trim().isEmpty()) {
+            for (String item : text.trim().split(",")) {
                 // An IPv6 address contains colons.
                 int colon = item.lastIndexOf(':');
-                String host = colon < 0 ? "" : item.substring(0, colon).strip();
-                int count = colon < 0 ? -1 : Integer.parseInt(item.substring(colon + 1).strip());
+                String host = colon < 0 ? "" : item.substring(0, colon).trim();
+                int count = colon < 0 ? -1 : Integer.parseInt(item.substring(colon + 1).trim());
                 if (host.isEmpty() || count < 0) {
-                    throw new IllegalArgumentException("'" + item.strip() + "' is not HOST:COUNT");
+                    throw new IllegalArgumentException("'" + item.trim() + "' is not HOST:COUNT");
                 }
                 limits.put(host, count);
             }

@@ -1,5 +1,6 @@
 package dev.seedlog.base.config;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,6 +47,9 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
         if (!listener.equals(lowerCase)) {
             return Optional.of("the listener name must be lowercase");
         }
+        if (mechanism != null && !mechanism.equals(mechanism.toLowerCase(Locale.ROOT))) {
+            return Optional.of("the SASL mechanism must be lowercase");
+        }
         if (mechanism != null && !hasEffect()) {
             return Optional.of("SASL mechanism '" + mechanism + "' does not support this setting; set " + PREFIX
                     + listener + "." + key);
@@ -70,13 +74,18 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
             return key.name().startsWith("ssl.") || key.name().startsWith("sasl.")
                     || OF_LISTENERS.contains(key.name());
         }
-        return SaslMechanism.find(mechanism.toUpperCase(Locale.ROOT)).isPresent()
+        return Arrays.stream(SaslMechanism.values()).anyMatch(known -> hasMechanism(known.mechanismName()))
                 && OF_MECHANISMS.stream().anyMatch(key.name()::startsWith);
     }
 
     /** Whether this overrides the key for the listener and the mechanism, which is null for the listener as such. */
     boolean isFor(String listenerName, @Nullable String mechanismName) {
         return listener.equals(listenerName.toLowerCase(Locale.ROOT))
-                && (mechanism == null ? mechanismName == null : mechanism.equalsIgnoreCase(mechanismName));
+                && (mechanismName == null ? mechanism == null : hasMechanism(mechanismName));
+    }
+
+    /** As in Kafka, only the lowercase name has an effect, so a policy needs to check only that spelling. */
+    private boolean hasMechanism(String mechanismName) {
+        return mechanismName.toLowerCase(Locale.ROOT).equals(mechanism);
     }
 }

@@ -121,15 +121,15 @@ public final class ListenerParser {
     private void readProtocols() {
         ConfigKey key = BrokerConfigKeys.LISTENER_SECURITY_PROTOCOL_MAP;
         for (String item : config.getRequiredString(key).split(",")) {
-            String[] parts = item.strip().split(":");
-            if (item.isBlank()) {
+            String[] parts = item.trim().split(":");
+            if (item.trim().isEmpty()) {
                 continue;
             }
             if (parts.length != 2) {
                 throw invalid(key, "'" + item + "' is not NAME:PROTOCOL");
             }
             try {
-                protocols.put(upper(parts[0].strip()), SecurityProtocol.valueOf(upper(parts[1].strip())));
+                protocols.put(upper(parts[0].trim()), SecurityProtocol.valueOf(upper(parts[1].trim())));
             } catch (IllegalArgumentException e) {
                 throw invalid(key, "there is no protocol '" + parts[1] + "'");
             }

@@ -20,7 +20,7 @@ public record OffsetReset(Strategy strategy, long durationMs) {
 
     /** Parses {@code latest}, {@code earliest} or {@code by_duration:PnDTnHnMn.nS}; null if it is none of them. */
     public static @Nullable OffsetReset parse(String value) {
-        String text = value.strip();
+        String text = value.trim();
         if (!text.startsWith(BY_DURATION)) {
             return text.equals("latest") ? new OffsetReset(Strategy.LATEST, 0)
                     : text.equals("earliest") ? new OffsetReset(Strategy.EARLIEST, 0) : null;

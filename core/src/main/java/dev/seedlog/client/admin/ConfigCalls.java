@@ -113,7 +113,7 @@ public final class ConfigCalls {
             }
             for (DescribeConfigsResourceResult config : result.configs()) {
                 try {
-                    values.put(result.resourceName(), Integer.valueOf(String.valueOf(config.value()).strip()));
+                    values.put(result.resourceName(), Integer.valueOf(String.valueOf(config.value()).trim()));
                 } catch (NumberFormatException e) {
                     throw nothing("DescribeConfigs", config.name() + " of " + result.resourceName());
                 }

@@ -116,7 +116,7 @@ final class Throttles {
     }
 
     private static Set<String> items(@Nullable String list) {
-        return Arrays.stream(requireNonNullElse(list, "").split(",", -1)).map(String::strip)
+        return Arrays.stream(requireNonNullElse(list, "").split(",", -1)).map(String::trim)
                 .filter(item -> !item.isEmpty()).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

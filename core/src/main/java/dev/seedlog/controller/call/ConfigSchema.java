@@ -5,6 +5,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -20,6 +21,12 @@ public interface ConfigSchema {
      * @throws dev.seedlog.machine.RejectedException if a key or a value is invalid
      */
     void validate(ConfigsImage configs, ConfigResource resource, TreePMap<String, String> after);
+
+    /**
+     * The values as they take effect, for a policy: " TRUE" becomes "true", and "-01" becomes "-1". Null values and the
+     * values of unknown keys are unchanged.
+     */
+    Map<String, String> normalize(byte resourceType, Map<String, String> values);
 
     /** Whether the key has a list, so that values can be appended. */
     boolean isList(byte resourceType, String key);

@@ -4,7 +4,6 @@ import dev.seedlog.env.plugin.PolicyPlugin;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,7 @@ public final class PolicyDecisions {
     /** Why {@code alter.config.policy.class.name} rejected new values; null if they are allowed or undecided. */
     public @Nullable Rejection check(ConfigResource resource, Map<String, String> values) {
         return check(updates, resource,
-                new PolicyPlugin.ConfigUpdate(resource.type(), resource.name(), Collections.unmodifiableMap(values)));
+                new PolicyPlugin.ConfigUpdate(resource.type(), resource.name(), values));
     }
 
     private @Nullable Rejection check(Map<ConfigResource, Entry> known, ConfigResource resource,

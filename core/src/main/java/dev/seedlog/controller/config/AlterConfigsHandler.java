@@ -146,7 +146,8 @@ public final class AlterConfigsHandler {
                     }
                 }
             });
-            Rejection violation = policies == null ? null : policies.check(resource, explicit);
+            Rejection violation =
+                    policies == null ? null : policies.check(resource, schema.normalize(resource.type(), explicit));
             if (violation != null) {
                 results.put(resource, violation);
                 return;

@@ -121,11 +121,12 @@ public final class CreateTopicsHandler {
     }
 
     /** As in Kafka, a new topic's configuration must also pass the configuration change policy. */
-    private @Nullable Rejection checkPolicies(CreatableTopic topic, Map<String, String> configs,
+    private @Nullable Rejection checkPolicies(CreatableTopic topic, Map<String, String> requested,
             Map<Integer, PartitionImage> partitions) {
         if (policies == null) {
             return null;
         }
+        Map<String, String> configs = schema.normalize(ConfigResource.TOPIC, requested);
         Rejection violation = configs.isEmpty() ? null : policies.check(ConfigResource.topic(topic.name()), configs);
         if (violation != null) {
             return violation;

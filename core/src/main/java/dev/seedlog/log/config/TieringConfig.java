@@ -30,6 +30,6 @@ public record TieringConfig(boolean isEnabled, boolean copies, long localRetenti
             }
         }
         int end = restoredOffsets.indexOf(',', start);
-        return Long.parseLong(restoredOffsets.substring(start, end < 0 ? restoredOffsets.length() : end).strip());
+        return Long.parseLong(restoredOffsets.substring(start, end < 0 ? restoredOffsets.length() : end).trim());
     }
 }

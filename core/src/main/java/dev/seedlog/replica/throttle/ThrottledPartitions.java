@@ -24,11 +24,11 @@ record ThrottledPartitions(boolean all, int[] numbers) {
         Matcher replica = REPLICA.matcher("");
         String broker = String.valueOf(brokerId);
         for (String item : list.split(",")) {
-            if (replica.reset(item.strip()).matches() && replica.group(2).equals(broker)) {
+            if (replica.reset(item.trim()).matches() && replica.group(2).equals(broker)) {
                 numbers.add(Integer.valueOf(replica.group(1)));
             }
         }
-        return new ThrottledPartitions(list.strip().equals(ALL),
+        return new ThrottledPartitions(list.trim().equals(ALL),
                 numbers.stream().mapToInt(Integer::intValue).toArray());
     }
 

@@ -64,9 +64,9 @@ public final class ConfigFilters {
         if (error != ErrorCode.NONE || type != ConfigResource.GROUP) {
             return error;
         }
-        // Configuration values are stripped when they are parsed. An empty name disables the dead-letter topic.
-        return deadLetterTopics.allMatch(topic -> topic == null || topic.isBlank()
-                || access.allows(AclOperation.WRITE, ResourceType.TOPIC, topic.strip())) ? ErrorCode.NONE
+        // Configuration values are trimmed when they are parsed. An empty name disables the dead-letter topic.
+        return deadLetterTopics.allMatch(topic -> topic == null || topic.trim().isEmpty()
+                || access.allows(AclOperation.WRITE, ResourceType.TOPIC, topic.trim())) ? ErrorCode.NONE
                         : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 }

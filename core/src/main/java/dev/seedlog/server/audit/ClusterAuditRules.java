@@ -118,11 +118,11 @@ final class ClusterAuditRules {
     /** The parsed value, so that padding such as leading zeros cannot push the value beyond the length limit. */
     private static String parsed(Optional<ConfigKey> key, String value) {
         try {
-            return key.map(known -> ConfigTexts.of(known.type().parse(value))).orElse(value.strip());
+            return key.map(known -> ConfigTexts.of(known.type().parse(value))).orElse(value.trim());
         } catch (IllegalArgumentException e) {
             // APPEND and SUBTRACT accept empty list items. Any other invalid value may be a misplaced secret.
             return key.orElseThrow().type() != ConfigType.LIST ? HIDDEN : Stream.of(value.split(","))
-                    .map(String::strip).distinct().collect(Collectors.joining(","));
+                    .map(String::trim).distinct().collect(Collectors.joining(","));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.server.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
@@ -16,6 +18,7 @@ import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +134,28 @@ public final class BrokerConfigSchema implements ConfigSchema {
             case ConfigResource.GROUP -> "group " + resource.name();
             default -> "client metrics " + resource.name();
         };
+    }
+
+    @Override
+    public Map<String, String> normalize(byte resourceType, Map<String, String> values) {
+        Map<String, String> normalized = new TreeMap<>(values);
+        values.forEach((name, value) -> {
+            Optional<ConfigKey> key =
+                    resourceType == ConfigResource.BROKER ? DynamicBrokerKeys.keyOf(name) : find(resourceType, name);
+            if (value != null && key.isPresent()) {
+                normalized.put(name, normalize(key.get(), value));
+            }
+        });
+        return Collections.unmodifiableMap(normalized);
+    }
+
+    private static String normalize(ConfigKey key, String value) {
+        try {
+            return requireNonNull(ConfigTexts.of(key.type().parse(value)));
+        } catch (IllegalArgumentException e) {
+            // A request may repeat an invalid value that is already stored. Such a value has no effect.
+            return value;
+        }
     }
 
     @Override

@@ -47,11 +47,11 @@ public final class ClientMatcher {
         ClientMatcher matcher = new ClientMatcher();
         for (String item : items) {
             String[] parts = item.split("=");
-            if (parts.length != 2 || !ATTRIBUTES.contains(parts[0].strip())) {
+            if (parts.length != 2 || !ATTRIBUTES.contains(parts[0].trim())) {
                 throw illegal(item);
             }
             try {
-                matcher.patterns.put(parts[0].strip(), ClientPattern.compile(parts[1].strip()));
+                matcher.patterns.put(parts[0].trim(), ClientPattern.compile(parts[1].trim()));
             } catch (IllegalArgumentException e) {
                 throw illegal(item + " (" + e.getMessage() + ")");
             }

@@ -5,12 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.pcollections.TreePMap;
 
 /**
@@ -51,17 +48,7 @@ public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMa
     private static Object value(String name, TreePMap<String, String> settings) {
         ConfigKey key = key(name);
         String text = settings.get(name);
-        return requireNonNull(text == null ? key.defaultValue()
-                : parse(key, key.type() == ConfigType.LIST ? withoutDuplicates(text) : text));
-    }
-
-    /** Duplicate items are accepted and ignored, unlike in the lists of other resources. */
-    private static String withoutDuplicates(String text) {
-        Set<String> items = new LinkedHashSet<>();
-        for (String item : text.split(",", -1)) {
-            items.add(item.strip());
-        }
-        return String.join(",", items);
+        return requireNonNull(text == null ? key.defaultValue() : parse(key, text));
     }
 
     /** A value out of its range has another error code than one of another type. */

@@ -4,6 +4,7 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigSynonym;
+import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.base.config.TopicConfigKeys;
@@ -115,11 +116,19 @@ public final class EffectiveTopicConfigs {
             ConfigKey topicKey = DYNAMIC.get(name);
             if (topicKey != null) {
                 // As in Kafka, any negative retention time of a broker means no limit.
-                boolean unlimited = topicKey.equals(TopicConfigKeys.RETENTION_MS) && value.strip().startsWith("-");
+                boolean unlimited = topicKey.equals(TopicConfigKeys.RETENTION_MS) && isNegative(value);
                 defaults.put(topicKey.name(), unlimited ? "-1" : value);
             }
         });
         return defaults;
+    }
+
+    private static boolean isNegative(String value) {
+        try {
+            return (Long) ConfigType.LONG.parse(value) < 0;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** No topic key has two dynamic broker keys, and their units are the same. */

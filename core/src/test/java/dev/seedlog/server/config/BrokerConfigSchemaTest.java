@@ -45,9 +45,12 @@ class BrokerConfigSchemaTest {
     }
 
     @Test
-    void aDeadLetterTopicNameThatKafkaWouldTrimIsRejected() {
-        assertThrows(RejectedException.class, () -> validate(ConfigResource.group("g"),
-                NOTHING.plus("errors.deadletterqueue.topic.name", "\1dlq.other"), NOTHING));
+    void valuesAreNormalizedForPolicies() {
+        assertEquals(Map.of("preallocate", "true", "retention.ms", "-1", "cleanup.policy", "compact,delete"),
+                schema.normalize(ConfigResource.TOPIC, Map.of("preallocate", "\1TRUE ", "retention.ms", "-0\u0661",
+                        "cleanup.policy", "compact , delete,compact")));
+        assertEquals(Map.of("listener.name.a.max.connections", "7", "plugin.setting", " 07"), schema.normalize(
+                ConfigResource.BROKER, Map.of("listener.name.a.max.connections", "+07", "plugin.setting", " 07")));
     }
 
     @Test

@@ -67,6 +67,12 @@ class InvalidTopicSettingsTest {
         assertEquals(7, log().segmentMs());
     }
 
+    @Test
+    void aRetentionOfMinusZeroIsNotUnlimited() {
+        set(ConfigResource.ALL_BROKERS, "log.retention.ms", "-0");
+        assertEquals(0, log().retentionMs());
+    }
+
     private void assertTopicIsCompacted() {
         assertTrue(log().compacts());
         assertFalse(log().deletes());

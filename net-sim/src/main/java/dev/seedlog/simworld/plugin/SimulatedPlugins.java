@@ -25,6 +25,8 @@ public final class SimulatedPlugins {
     public static final String REALM = "SIM";
     /** Every plugin rejects a user name, topic name or configuration value that contains this text. */
     public static final String FORBIDDEN = "forbidden";
+    /** The configuration change policy also rejects exactly this value. */
+    public static final String FORBIDDEN_NUMBER = "403403";
     /** The principal builder removes this prefix from user names. */
     public static final String ALIAS_PREFIX = "alias-";
     /** The setting with the user name that the principal builder gives to clients without SASL. */
@@ -83,7 +85,8 @@ public final class SimulatedPlugins {
     private static PolicyPlugin.Outcome validate(PolicyPlugin.Change change) {
         boolean isForbidden = change instanceof PolicyPlugin.TopicCreation topic ? topic.name().contains(FORBIDDEN)
                 : ((PolicyPlugin.ConfigUpdate) change).configs().values().stream()
-                        .anyMatch(value -> value != null && value.contains(FORBIDDEN));
+                        .anyMatch(
+                                value -> FORBIDDEN_NUMBER.equals(value) || value != null && value.contains(FORBIDDEN));
         return isForbidden ? new PolicyPlugin.Outcome(ErrorCode.POLICY_VIOLATION.code(), FORBIDDEN)
                 : PolicyPlugin.Outcome.ALLOWED;
     }

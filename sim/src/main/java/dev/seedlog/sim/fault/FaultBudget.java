@@ -205,7 +205,7 @@ public final class FaultBudget {
 
     private int minIsr(MetadataImage image, String topic) {
         String value = image.configs().value(ConfigResource.topic(topic), MIN_ISR);
-        return value == null ? defaultMinIsr : Integer.parseInt(value.strip());
+        return value == null ? defaultMinIsr : Integer.parseInt(value.trim());
     }
 
     /** Whether another replica has every record. One in a directory that is gone may still be in the ELR. */

@@ -173,7 +173,7 @@ class ForwardedAclsTest {
         restrict(allow(TOPIC, "dlq.mine", "client", WRITE), allow(TOPIC, "dlq.theirs", "other", WRITE));
         int denied = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();
         for (HostPort address : List.of(broker.address(), cluster.node(1).controllerAddress())) {
-            for (String topic : List.of("dlq.theirs", " dlq.theirs\t", "dlq.mine", "")) {
+            for (String topic : List.of("dlq.theirs", " dlq.theirs\t", "\1dlq.theirs", "\1dlq.mine", "dlq.mine", "")) {
                 int expected = topic.contains("theirs") ? denied : 0;
                 assertEquals(expected, alterDeadLetterTopic(address, 0, topic), topic);
                 assertEquals(expected, replaceDeadLetterTopic(address, topic), topic);

@@ -49,6 +49,6 @@ public final class CordonedLogDirs {
     }
 
     private static List<String> items(String value) {
-        return Arrays.stream(value.split(",")).map(String::strip).filter(path -> !path.isEmpty()).toList();
+        return Arrays.stream(value.split(",")).map(String::trim).filter(path -> !path.isEmpty()).toList();
     }
 }

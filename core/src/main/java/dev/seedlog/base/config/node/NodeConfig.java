@@ -468,12 +468,12 @@ public final class NodeConfig {
     public Set<String> superUsers() {
         Set<String> users = new LinkedHashSet<>();
         for (String user : config.getRequiredString(BrokerConfigKeys.SUPER_USERS).split(";")) {
-            if (!user.isBlank() && user.strip().indexOf(':') <= 0) {
+            if (!user.trim().isEmpty() && user.trim().indexOf(':') <= 0) {
                 throw config.invalid(BrokerConfigKeys.SUPER_USERS,
-                        "'" + user.strip() + "' must have the form User:admin; semicolons separate users");
+                        "'" + user.trim() + "' must have the form User:admin; semicolons separate users");
             }
-            if (!user.isBlank()) {
-                users.add(user.strip());
+            if (!user.trim().isEmpty()) {
+                users.add(user.trim());
             }
         }
         return Collections.unmodifiableSet(users);

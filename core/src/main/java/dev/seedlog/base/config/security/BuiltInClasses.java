@@ -62,6 +62,6 @@ public final class BuiltInClasses {
 
     private static boolean isPlugin(ConfigKey key, String value) {
         List<String> builtIn = BY_KEY.get(key.name());
-        return builtIn != null && !value.isBlank() && !builtIn.contains(value.strip());
+        return builtIn != null && !value.trim().isEmpty() && !builtIn.contains(value.trim());
     }
 }

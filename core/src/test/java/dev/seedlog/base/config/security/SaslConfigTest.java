@@ -70,6 +70,13 @@ class SaslConfigTest {
         assertEquals("ours", sasl.tokens().issuer());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PLAIN", "pla\u0131n"})
+    void aMechanismPrefixHasOnlyOneSpelling(String mechanism) {
+        assertTrue(problem("listener.name.sasl_plaintext." + mechanism + ".connections.max.reauth.ms", "1")
+                .contains("Invalid configuration name"));
+    }
+
     @Test
     void aListenerHasUsersForEachMechanism() {
         SaslConfig sasl = node("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512", "sasl.jaas.config",

@@ -53,7 +53,7 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
     /** The cluster rejects a value that is no number. Until then, it counts as no limit. */
     private static long number(@Nullable String value) {
         try {
-            return value == null ? -1 : Long.parseLong(value.strip());
+            return value == null ? -1 : Long.parseLong(value.trim());
         } catch (NumberFormatException e) {
             return -1;
         }

@@ -205,7 +205,7 @@ final class TierRestore extends ClientCommand {
                 ConfigCalls.describe(ConfigResource.topic(name), SimpleCall.ANY)).stream()
                 .filter(config -> config.source() == ConfigSource.TOPIC)
                 .forEach(config -> configs.put(config.name(), String.valueOf(config.value())));
-        return Optional.ofNullable(configs.get(RestorePlan.OFFSETS)).filter(offsets -> !offsets.isBlank())
+        return Optional.ofNullable(configs.get(RestorePlan.OFFSETS)).filter(offsets -> !offsets.trim().isEmpty())
                 .or(() -> writtenOffsets(topic, source, target)).flatMap(source::cutAt)
                 .map(cut -> new RestorePlan(cut, name, topic.partitions().get(0).replicaNodes().size(), configs,
                         new TreeMap<>()))

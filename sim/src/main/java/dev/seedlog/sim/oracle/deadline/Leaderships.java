@@ -171,7 +171,7 @@ final class Leaderships implements QuorumObserver {
         long min = Stream.of(ConfigResource.topic(leader.partition().topic()),
                 ConfigResource.broker(leader.server().id()), ConfigResource.ALL_BROKERS)
                 .flatMap(resource -> Stream.ofNullable(configs.value(resource, MIN_ISR)))
-                .map(text -> Long.parseLong(text.strip())).findFirst()
+                .map(text -> Long.parseLong(text.trim())).findFirst()
                 .orElseGet(() -> leader.setting(BrokerConfigKeys.MIN_INSYNC_REPLICAS));
         PartitionImage partition = requireNonNull(committed(leader.partition()));
         return partition.isr().size() >= Math.min(min, partition.replicas().size());

@@ -105,7 +105,7 @@ final class MemberDeadlines implements TimerWatch {
             String own =
                     leader.server().metadata().configs().value(ConfigResource.group(groupId), key.ofGroup().name());
             return own == null ? leader.setting(key.ofBroker())
-                    : Math.max(Long.parseLong(own.strip()), leader.setting(requireNonNull(key.min())));
+                    : Math.max(Long.parseLong(own.trim()), leader.setting(requireNonNull(key.min())));
         };
     }
 

@@ -58,6 +58,6 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
     static int minIsr(MetadataImage image, String topic) {
         return Stream.of(ConfigResource.topic(topic), ConfigResource.ALL_BROKERS)
                 .flatMap(resource -> Stream.ofNullable(image.configs().value(resource, "min.insync.replicas")))
-                .findFirst().map(String::strip).map(Integer::parseInt).orElse(1);
+                .findFirst().map(String::trim).map(Integer::parseInt).orElse(1);
     }
 }

@@ -65,6 +65,6 @@ public final class ReplicaRemovalWatch implements MetadataReplay.Observer {
     private static int minIsr(MetadataImage image, String topic) {
         String value = image.configs().value(ConfigResource.topic(topic), MIN_ISR);
         value = value == null ? image.configs().value(ConfigResource.ALL_BROKERS, MIN_ISR) : value;
-        return value == null ? 1 : Integer.parseInt(value.strip());
+        return value == null ? 1 : Integer.parseInt(value.trim());
     }
 }

@@ -47,7 +47,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
     }
 
     private static long number(String configValue) {
-        return Long.parseLong(configValue.strip());
+        return Long.parseLong(configValue.trim());
     }
 
     boolean compacts() {

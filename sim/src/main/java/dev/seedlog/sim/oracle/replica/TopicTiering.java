@@ -29,10 +29,10 @@ record TopicTiering(Map<String, String> config) {
     /** The offset at which the log of a restored partition starts; otherwise 0. */
     long restoredOffset(int partition) {
         return Stream.of(config.getOrDefault("seedlog.remote.restored.offsets", "").split(",")).skip(partition)
-                .limit(1).filter(text -> !text.isBlank()).mapToLong(text -> Long.parseLong(text.strip())).sum();
+                .limit(1).map(String::trim).filter(text -> !text.isEmpty()).mapToLong(Long::parseLong).sum();
     }
 
     private boolean isSet(String name) {
-        return Boolean.parseBoolean(config.getOrDefault(name, "").strip());
+        return Boolean.parseBoolean(config.getOrDefault(name, "").trim());
     }
 }

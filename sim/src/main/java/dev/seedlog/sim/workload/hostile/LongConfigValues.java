@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 /** Generates configuration values that are very long but still valid, such as a number with leading zeros. */
 public final class LongConfigValues {
 
-    private static final String EM_SPACE = "\u2003";
     private static final int SHORT_LENGTH = 10;
 
     private LongConfigValues() {
@@ -25,9 +24,9 @@ public final class LongConfigValues {
         return candidates.filter(text -> !text.equals(usual) && isValid(key, text)).findFirst().orElse(usual + padding);
     }
 
-    /** A short valid value in which each item follows whitespace that {@link String#trim} does not remove. */
-    public static String withUnicodeSpaces(ConfigKey key) {
-        return EM_SPACE + of(key, SHORT_LENGTH).strip().replace(",", "," + EM_SPACE) + EM_SPACE;
+    /** A short valid value with padding that {@link String#trim} removes, but {@link String#strip} does not. */
+    public static String withControlCharacters(ConfigKey key) {
+        return "\1" + of(key, SHORT_LENGTH).trim().replace(",", ",\f") + "\1";
     }
 
     private static String list(int length, IntFunction<String> item) {

@@ -47,6 +47,27 @@ class PolicyPluginsTest extends SingleNodeTest {
         assertEquals(validateOnly, cluster.metadata().topics().topic("orders") == null);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\1", "+", "0", "\u0660"})
+    void anotherSpellingDoesNotEvadeAPolicy(String prefix) {
+        String value = prefix + SimulatedPlugins.FORBIDDEN_NUMBER;
+        sendAlter(client, ConfigOperation.SET, "interval.ms", value);
+        assertEquals(VIOLATION, altered(client));
+
+        var config = CreateTopicsRequest.CreatableTopicConfig.builder().name("retention.ms").value(value).build();
+        var topic = CreateTopicsRequest.CreatableTopic.builder().name("orders").numPartitions(1)
+                .replicationFactor((short) 1).configs(List.of(config)).build();
+        client.send(Api.CREATE_TOPICS, 7,
+                CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(topic)).build());
+        assertEquals(VIOLATION, created(client).get(0).errorCode());
+    }
+
+    @Test
+    void aPolicySeesTheParsedResultOfAnAppend() {
+        sendAppend(client, SimulatedPlugins.FORBIDDEN_NUMBER + " , " + SimulatedPlugins.FORBIDDEN_NUMBER);
+        assertEquals(VIOLATION, altered(client));
+    }
+
     @Test
     void aPolicyThatHangsFailsOnlyItsOwnRequest() {
         WireClient slow = node.connect();
@@ -124,8 +145,12 @@ class PolicyPluginsTest extends SingleNodeTest {
     }
 
     private static void sendAppend(WireClient client, String value) {
-        var change = IncrementalAlterConfigsRequest.AlterableConfig.builder().name("metrics").value(value)
-                .configOperation((byte) ConfigOperation.APPEND.ordinal()).build();
+        sendAlter(client, ConfigOperation.APPEND, "metrics", value);
+    }
+
+    private static void sendAlter(WireClient client, ConfigOperation operation, String name, String value) {
+        var change = IncrementalAlterConfigsRequest.AlterableConfig.builder().name(name).value(value)
+                .configOperation((byte) operation.ordinal()).build();
         var resource = IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(SUBSCRIPTION.type())
                 .resourceName(SUBSCRIPTION.name()).configs(List.of(change)).build();
         client.send(Api.INCREMENTAL_ALTER_CONFIGS, 1,

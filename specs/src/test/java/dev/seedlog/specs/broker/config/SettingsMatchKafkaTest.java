@@ -10,6 +10,7 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.PropertiesParser;
 import dev.seedlog.base.config.node.NodeConfig;
@@ -25,6 +26,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kafka.server.KafkaConfig;
 import org.apache.kafka.common.Endpoint;
@@ -33,6 +35,7 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.jdk.javaapi.CollectionConverters;
@@ -54,6 +57,26 @@ class SettingsMatchKafkaTest {
     @Test
     void eachKeyWithKafkasDefaultWrittenOut() {
         assertEquals(Map.of(), differences(key -> key.hasDefault() ? textOf(key.defaultValue) : null));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"BOOLEAN;_TRUE_", "BOOLEAN;fal_e", "INT;_1", "SHORT;1_", "LONG;-_",
+        "DOUBLE;_1_", "STRING;_a_", "LIST;_a_,_b_"})
+    void eachCharacterIsParsedAsByKafka(ConfigType type, String template) {
+        for (char character = 0; character <= '\u3000'; character++) {
+            // Kafka rejects empty list items only after parsing.
+            String text = template.replace('_', character == ',' ? ' ' : character);
+            assertEquals(parsedOrNull(() -> ConfigDef.parseType("key", text, ConfigDef.Type.valueOf(type.name()))),
+                    parsedOrNull(() -> type.parse(text)), "character " + (int) character);
+        }
+    }
+
+    private static Object parsedOrNull(Supplier<Object> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException | org.apache.kafka.common.config.ConfigException e) {
+            return null;
+        }
     }
 
     @Test

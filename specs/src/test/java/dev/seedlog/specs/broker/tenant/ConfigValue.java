@@ -23,7 +23,7 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
 
     /** The direction in which a value is pushed. */
     enum Extreme {
-        LONGEST, SMALLEST, LARGEST, UNICODE_SPACES
+        LONGEST, SMALLEST, LARGEST, CONTROL_CHARACTERS
     }
 
     static List<SizedInput> all() {
@@ -31,7 +31,7 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
         for (ConfigDefinition table : List.of(ConfigDefinition.TOPIC, ConfigDefinition.GROUP)) {
             List<ConfigKey> withDefault = table.keys().stream().filter(key -> key.defaultText() != null).toList();
             all.add(new ConfigValue(withDefault, Extreme.LONGEST));
-            all.add(new ConfigValue(withDefault, Extreme.UNICODE_SPACES));
+            all.add(new ConfigValue(withDefault, Extreme.CONTROL_CHARACTERS));
             for (ConfigKey key : table.keys()) {
                 all.add(new ConfigValue(List.of(key), Extreme.LONGEST));
                 if (key.type().isNumber()) {
@@ -45,7 +45,7 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
 
     @Override
     public List<Long> sizes() {
-        if (extreme == Extreme.LONGEST || extreme == Extreme.UNICODE_SPACES) {
+        if (extreme == Extreme.LONGEST || extreme == Extreme.CONTROL_CHARACTERS) {
             return OversizedValues.STRING_BYTES;
         }
         // Broker settings limit the group configurations further than the key's own range does.
@@ -67,7 +67,7 @@ record ConfigValue(List<ConfigKey> keys, Extreme extreme) implements SizedInput 
         Map<String, String> values = new TreeMap<>();
         keys.forEach(key -> values.put(key.name(), switch (extreme) {
             case LONGEST -> LongConfigValues.of(key, (int) size);
-            case UNICODE_SPACES -> LongConfigValues.withUnicodeSpaces(key);
+            case CONTROL_CHARACTERS -> LongConfigValues.withControlCharacters(key);
             case SMALLEST, LARGEST -> String.valueOf(size);
         }));
         String name = tenant.newName();

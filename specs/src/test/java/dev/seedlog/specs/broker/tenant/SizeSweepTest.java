@@ -17,7 +17,7 @@ class SizeSweepTest {
     private static final List<SizedInput> INPUTS = SizeSweep.inputs();
 
     @ParameterizedTest
-    @ValueSource(strings = {"topic config all keys, longest", "topic config all keys, unicode spaces",
+    @ValueSource(strings = {"topic config all keys, longest", "topic config all keys, control characters",
         "OffsetCommit OffsetCommitRequest.groupId, many partitions", "JoinGroup JoinGroupRequest.protocolType"})
     void nodesStayWithinTheirLimits(String name) {
         SizedInput input = INPUTS.stream().filter(each -> each.toString().equals(name)).findFirst().orElseThrow();
