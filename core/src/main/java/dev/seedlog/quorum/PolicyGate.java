@@ -14,6 +14,8 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ final class PolicyGate implements ControllerGateway {
     private final ControllerGateway controller;
     private final @Nullable PluginCaller<PolicyPlugin> topicPolicy;
     private final @Nullable PluginCaller<PolicyPlugin> configPolicy;
+    private final Map<String, Integer> pendingByUser = new TreeMap<>();
     private int pendingRequests;
 
     PolicyGate(ShardEnv env, Config config, ControllerGateway controller) {
@@ -61,17 +64,34 @@ final class PolicyGate implements ControllerGateway {
             case ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS -> configPolicy != null;
             default -> false;
         };
+        String user = call.client() == null ? null : call.client().client().user();
         if (!hasPolicy) {
             controller.submit(call, version, request, timeoutMs, reply);
-        } else if (pendingRequests >= MAX_PENDING_REQUESTS && call.client() != null) {
+        } else if (user != null && !tryAdmit(user)) {
             reply.reject(notApplied("too many requests are waiting for a policy"));
         } else {
-            pendingRequests++;
-            Validation<Q, A> validation = new Validation<>(call, version, request, timeoutMs, reply);
+            Validation<Q, A> validation = new Validation<>(user, call, version, request, timeoutMs, reply);
             if (call.client() != null) {
                 call.client().whenAbandoned(validation::abandon);
             }
             validation.attempt();
+        }
+    }
+
+    /** A user can take at most half of the capacity that the other users have left. */
+    private boolean tryAdmit(String user) {
+        if (pendingByUser.getOrDefault(user, 0) >= MAX_PENDING_REQUESTS - pendingRequests) {
+            return false;
+        }
+        pendingRequests++;
+        pendingByUser.merge(user, 1, Integer::sum);
+        return true;
+    }
+
+    private void release(@Nullable String user) {
+        if (user != null) {
+            pendingRequests--;
+            pendingByUser.computeIfPresent(user, (name, count) -> count == 1 ? null : count - 1);
         }
     }
 
@@ -83,6 +103,8 @@ final class PolicyGate implements ControllerGateway {
     private final class Validation<Q extends WireMessage, A extends WireMessage> implements Reply<A> {
         private final PolicyDecisions decisions = new PolicyDecisions();
         private final long startNanos = env.clock().nanoTime();
+        /** Null for a node's own request. */
+        private final @Nullable String user;
         private final PolicyCall<Q, A> call;
         private final short version;
         private final Q request;
@@ -93,7 +115,9 @@ final class PolicyGate implements ControllerGateway {
         /** The current plugin call; null while the controller has the request. */
         private PluginCaller.@Nullable Pending pluginCall;
 
-        Validation(ControllerCall<Q, A> call, short version, Q request, long timeoutMs, Reply<A> reply) {
+        Validation(@Nullable String user, ControllerCall<Q, A> call, short version, Q request, long timeoutMs,
+                Reply<A> reply) {
+            this.user = user;
             this.call = new PolicyCall<>(call, decisions);
             this.version = version;
             this.request = request;
@@ -121,7 +145,7 @@ final class PolicyGate implements ControllerGateway {
         @Override
         public void respond(A response) {
             if (!decisions.hasUndecided()) {
-                pendingRequests--;
+                release(user);
                 reply.respond(response);
             } else if (++dryRuns > MAX_DRY_RUNS) {
                 reject(notApplied("the configuration kept changing while the policy was checked"));
@@ -134,7 +158,7 @@ final class PolicyGate implements ControllerGateway {
         @Override
         public void reject(Rejection rejection) {
             pluginCall = null;
-            pendingRequests--;
+            release(user);
             reply.reject(rejection);
         }
 

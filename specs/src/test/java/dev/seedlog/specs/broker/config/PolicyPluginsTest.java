@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.plugin.SimulatedPlugins;
+import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -18,6 +22,11 @@ import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
+import dev.seedlog.wire.message.SaslAuthenticateRequest;
+import dev.seedlog.wire.message.SaslAuthenticateResponse;
+import dev.seedlog.wire.message.SaslHandshakeRequest;
+import dev.seedlog.wire.message.SaslHandshakeResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -125,6 +134,38 @@ class PolicyPluginsTest extends SingleNodeTest {
             sendCreate(admin, false, "first", "second", "third");
             created(admin).forEach(topic -> assertEquals(0, topic.errorCode()));
         }
+    }
+
+    @Test
+    void oneUserCannotBlockTheRequestsOfOthers() {
+        SimulatedCluster.Builder builder = SingleNodeSaslListeners.addTo(ClusterDriver.simulated(1))
+                .config("sasl.enabled.mechanisms", "PLAIN")
+                .config("sasl.jaas.config", SaslMechanism.PLAIN.loginModule() + " required user_eve=x user_bob=x;");
+        configure(builder);
+        try (SimulatedCluster secured = builder.start()) {
+            SimulatedNode broker = secured.node(1);
+            List<WireClient> flood = Stream.generate(() -> connectAs(broker, "eve")).limit(256).toList();
+            secured.world().network().disruptDns(broker.machine(), Nanos.ofSeconds(2), false, Nanos.ofSeconds(1));
+            flood.forEach(eve -> sendCreate(eve, true, "flood"));
+            secured.runFor(Duration.ofSeconds(1));
+
+            WireClient bob = connectAs(broker, "bob");
+            sendCreate(bob, false, "orders");
+            assertEquals(0, created(bob).get(0).errorCode());
+            assertEquals(128, flood.stream().filter(eve -> created(eve).get(0).errorCode() == 0).count());
+            sendCreate(flood.get(0), true, "later");
+            assertEquals(0, created(flood.get(0)).get(0).errorCode());
+        }
+    }
+
+    private static WireClient connectAs(SimulatedNode broker, String user) {
+        WireClient client = broker.connect();
+        client.call(Api.SASL_HANDSHAKE, 1, SaslHandshakeRequest.builder().mechanism("PLAIN").build(),
+                SaslHandshakeResponse::read);
+        BufferSlice message = BufferSlice.of(("\0" + user + "\0x").getBytes(StandardCharsets.UTF_8));
+        client.call(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder().authBytes(message).build(),
+                SaslAuthenticateResponse::read);
+        return client;
     }
 
     private void withSlowPolicy(int lookupSeconds, Runnable send) {
