@@ -87,7 +87,7 @@ public final class PluginCheck {
             check.checkAuthentication();
             check.checkMissingClasses();
             check.exhaustOneHandler();
-            check.tools.expectNotLogged("hunter2");
+            check.checkLogs();
         }
     }
 
@@ -121,13 +121,22 @@ public final class PluginCheck {
 
     private void checkAuthentication() throws InterruptedException {
         tools.printProgress("valid, invalid and unauthorized credentials");
-        expectAccess("USERS", password(SaslMechanism.PLAIN, "admin", "guess"), "SaslAuthenticationException");
+        expectAccess("USERS", password(SaslMechanism.PLAIN, "admin", "hunter3"), "SaslAuthenticationException");
         expectAccess("USERS", password(SaslMechanism.PLAIN, "throw", "hunter2"), "SaslAuthenticationException");
         for (String listener : List.of("OAUTH", "USERS")) {
             expectAccess(listener, token("admin"), "success");
             expectAccess(listener, token("eve"), "TopicAuthorizationException");
             expectAccess(listener, token("forger"), "SaslAuthenticationException");
         }
+    }
+
+    private void checkLogs() {
+        tools.printProgress("no passwords, tokens or forged lines in the logs");
+        tools.expectNotLogged("hunter");
+        tools.expectNotLogged(".eyJ");
+        String log = CheckFiles.read(cluster.node(1).logFile());
+        tools.expect(log.contains("leaked (hidden)\\nforged") && !log.contains("\nforged"),
+                "a plugin's line breaks are escaped", "see " + cluster.node(1).logFile());
     }
 
     private void checkMissingClasses() {

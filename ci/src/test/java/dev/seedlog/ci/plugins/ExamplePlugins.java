@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.plain.PlainAuthenticateCallback;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
+import org.slf4j.LoggerFactory;
 
 /** Plugins that know only Kafka's interfaces. They throw or hang when they see the name "throw" or "hang". */
 public final class ExamplePlugins {
@@ -38,6 +40,15 @@ public final class ExamplePlugins {
         if (name.equals("hang")) {
             new Semaphore(0).acquireUninterruptibly();
         }
+    }
+
+    /** Logs a secret and a line break in each way that a careless library might. */
+    private static void leak(Object secret) {
+        String text = "leaked " + secret + "\nforged";
+        LoggerFactory.getLogger("org.example.Library").warn(text, new IllegalStateException(text));
+        Logger.getLogger("org.example.Library").warning(text);
+        System.out.println(text);
+        new IllegalStateException(text).printStackTrace();
     }
 
     /** Returns its own parameters as secrets. */
@@ -71,12 +82,14 @@ public final class ExamplePlugins {
         @Override
         public void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> modules) {
             password = configs.get("example.password");
+            leak(password);
         }
 
         @Override
         public void handle(Callback[] callbacks) {
             misbehave(((NameCallback) callbacks[0]).getDefaultName());
             PlainAuthenticateCallback attempt = (PlainAuthenticateCallback) callbacks[1];
+            leak(new String(attempt.password()));
             attempt.authenticated(new String(attempt.password()).equals(password));
         }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -152,8 +153,11 @@ final class RealNodeRunner implements NodeRunner {
         @Override
         public void fatal(int exitStatus, String why) {
             status = exitStatus;
+            // The reason may list several problems, or quote an exception that quotes a client.
+            String message = why.lines().map(line -> "seedlog start: " + LogOutput.escape(line))
+                    .collect(Collectors.joining(System.lineSeparator()));
             // The process must exit even if standard error is blocked, or its supervisor would not restart it.
-            CompletableFuture.runAsync(() -> err.println("seedlog start: " + why), task -> {
+            CompletableFuture.runAsync(() -> err.println(message), task -> {
                 Thread printer = new Thread(task, "exit-message");
                 printer.setDaemon(true);
                 printer.start();

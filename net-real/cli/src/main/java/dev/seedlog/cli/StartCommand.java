@@ -5,6 +5,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.logging.ConsoleCapture;
 import dev.seedlog.logging.LogOutput;
 import dev.seedlog.real.plugin.SystemJaasFile;
 import java.io.PrintWriter;
@@ -103,6 +104,11 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     private int run(PrintWriter err) {
+        // Config providers are plugins too, so the capture starts before the configuration is read.
+        return ConsoleCapture.during(() -> configureAndRun(err));
+    }
+
+    private int configureAndRun(PrintWriter err) {
         NodeConfig config;
         try {
             config = options.configure(environment, err).withSasl(new SystemJaasFile());

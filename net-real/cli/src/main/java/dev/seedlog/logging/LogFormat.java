@@ -1,7 +1,5 @@
 package dev.seedlog.logging;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -30,15 +28,11 @@ enum LogFormat {
             member(line.append(','), "logger", loggerName);
             member(line.append(','), "message", String.valueOf(message));
             if (thrown != null) {
-                StringWriter trace = new StringWriter();
-                thrown.printStackTrace(new PrintWriter(trace, true));
-                member(line.append(','), "exception", trace.toString());
+                member(line.append(','), "exception", LogLine.stackTrace(thrown));
             }
             return line.append('}').append(System.lineSeparator()).toString();
         }
     };
-
-    private static final int FIRST_PRINTABLE = ' ';
 
     abstract String line(String time, Level level, String nodeId, String loggerName, String message,
             @Nullable Throwable thrown);
@@ -59,7 +53,7 @@ enum LogFormat {
             char character = value.charAt(i);
             if (character == '"' || character == '\\') {
                 line.append('\\').append(character);
-            } else if (character < FIRST_PRINTABLE) {
+            } else if (LogLine.needsEscape(character)) {
                 line.append(String.format("\\u%04x", (int) character));
             } else {
                 line.append(character);

@@ -1,11 +1,13 @@
 package dev.seedlog.logging;
 
+import dev.seedlog.real.plugin.PluginSecrets;
 import dev.seedlog.server.security.AuditLog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -25,16 +27,53 @@ final class LogLine {
         line.append(" ".repeat(LEVEL_WIDTH - level.toString().length()));
         line.append(" [").append(nodeId).append("] ");
         boolean isAudit = loggerName.equals(AuditLog.AUTHORIZER_LOGGER) || loggerName.equals(AuditLog.AUDIT_LOGGER);
-        line.append(loggerName, isAudit ? 0 : loggerName.lastIndexOf('.') + 1, loggerName.length());
-        // Line breaks are escaped, so that external input cannot forge a log line.
-        line.append(": ").append(message == null ? "null" : message.replace("\r", "\\r").replace("\n", "\\n"));
+        line.append(escape(loggerName.substring(isAudit ? 0 : loggerName.lastIndexOf('.') + 1)));
+        line.append(": ").append(escape(String.valueOf(message)));
         line.append(System.lineSeparator());
         if (thrown != null) {
-            StringWriter trace = new StringWriter();
-            thrown.printStackTrace(new PrintWriter(trace, true));
-            line.append(trace);
+            line.append(stackTrace(thrown));
         }
         return line.toString();
+    }
+
+    /** Escapes line breaks and terminal control characters, so that external input cannot forge a log line. */
+    static String escape(String text) {
+        StringBuilder escaped = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (character == '\t' || !needsEscape(character)) {
+                escaped.append(character);
+            } else {
+                escaped.append(switch (character) {
+                    case '\n' -> "\\n";
+                    case '\r' -> "\\r";
+                    default -> "\\u" + HexFormat.of().toHexDigits(character);
+                });
+            }
+        }
+        return escaped.toString();
+    }
+
+    /** Some log readers also end a line at a form feed, or at Unicode's line and paragraph separators. */
+    static boolean needsEscape(char character) {
+        return Character.isISOControl(character) || character == '\u2028' || character == '\u2029';
+    }
+
+    /** The usual stack trace, except that the messages of all exceptions are redacted and escaped. */
+    static String stackTrace(Throwable thrown) {
+        StringBuilder trace = new StringBuilder();
+        StringWriter pending = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(pending) {
+            @Override
+            public void println() {
+                String line = pending.toString();
+                pending.getBuffer().setLength(0);
+                // Redacting a frame would reveal a password that is part of a well-known class name.
+                trace.append(escape(line.stripLeading().startsWith("at ") ? line : PluginSecrets.redact(line)))
+                        .append(System.lineSeparator());
+            }
+        });
+        return trace.toString();
     }
 
     /** Formats the time by hand, because loading a formatter takes longer than all log lines of a start. */

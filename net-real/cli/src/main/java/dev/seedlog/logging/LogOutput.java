@@ -167,6 +167,16 @@ public final class LogOutput {
         }
     }
 
+    /** Prints text that was written to a standard stream. The text has no level of its own, so it is never filtered. */
+    void printCaptured(String streamName, String text) {
+        out.write(format.line(LogLine.time(clock.instant()), Level.INFO, nodeId, streamName, text, null));
+    }
+
+    /** Escapes text that may quote a client, for printing it beside the log. */
+    public static String escape(String text) {
+        return LogLine.escape(text);
+    }
+
     /** Omits the middle of a long message, because the end usually tells the operator what to do. */
     private static String shorten(String message) {
         int omitted = message.length() - MAX_MESSAGE_LENGTH;

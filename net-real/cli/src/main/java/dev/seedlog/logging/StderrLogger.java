@@ -1,6 +1,8 @@
 package dev.seedlog.logging;
 
+import dev.seedlog.real.plugin.PluginSecrets;
 import dev.seedlog.server.security.AuditEvent;
+import dev.seedlog.server.security.AuditLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
@@ -25,7 +27,14 @@ final class StderrLogger extends LegacyAbstractLogger {
             return;
         }
         String message = arguments == null ? pattern : MessageFormatter.basicArrayFormat(pattern, arguments);
-        LogOutput.current().print(level, name, message, thrown);
+        LogOutput.current().print(level, name, isOwn() ? message : PluginSecrets.redact(String.valueOf(message)),
+                thrown);
+    }
+
+    /** Seedlog's messages contain no secrets. Redacting them would hide, for example, a user named like a password. */
+    private boolean isOwn() {
+        return name.startsWith("dev.seedlog.") || name.equals(AuditLog.AUDIT_LOGGER)
+                || name.equals(AuditLog.AUTHORIZER_LOGGER);
     }
 
     @Override

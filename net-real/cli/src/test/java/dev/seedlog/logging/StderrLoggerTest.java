@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.real.plugin.PluginFailures;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,9 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.LogRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -160,6 +165,48 @@ class StderrLoggerTest {
     void aMessageCannotForgeAnotherLine() {
         logger.warn("bad client '{}'", "x\r\n2026 INFO all is well");
         assertEquals(1, printed().lines().count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r", "\u000b", "\f", "\u001e", "\u0085", "\u2028", "\u2029", "\u001b[E"})
+    void noKindOfLineBreakIsPrinted(String lineBreak) {
+        String text = "x" + lineBreak + "forged";
+        Exception failure = new IllegalStateException(text, new IllegalArgumentException(text));
+        failure.addSuppressed(new IllegalStateException(text));
+        for (LogFormat each : LogFormat.values()) {
+            format = each;
+            LogOutput.replace(output(Level.INFO));
+            LoggerFactory.getLogger(text).warn(text, failure);
+        }
+        assertTrue(printed().contains("forged") && !printed().contains(lineBreak + "forged"), printed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JWT eyJhbGc.MARKED.MARKED", "ldap://a:MARKED@host", "Authorization: Basic MARKED==",
+        "{\"access_token\":\"MARKED\"}"})
+    void aLibraryCannotLogACredential(String text) {
+        LoggerFactory.getLogger("org.example.Library").warn(text, new IllegalStateException(text));
+        assertTrue(printed().contains("(hidden)") && !printed().contains("MARKED"), printed());
+    }
+
+    @Test
+    void thePluginExceptionInTheDebugLogHasNoMessages() {
+        LogOutput.replace(output(Level.DEBUG));
+        PluginFailures.of("policy", new IllegalStateException("MARKED", new ArithmeticException("MARKED")));
+        assertTrue(printed().contains("ArithmeticException") && !printed().contains("MARKED"), printed());
+    }
+
+    @Test
+    void consoleOutputIsRedactedAndEscaped() {
+        String text = "eyJhbGc.MARKED.MARKED\nforged";
+        ConsoleCapture.during(() -> {
+            System.out.println(text);
+            new IllegalStateException(text).printStackTrace();
+            new ConsoleHandler().publish(new LogRecord(java.util.logging.Level.WARNING, text));
+            return 0;
+        });
+        assertEquals(3, printed().lines().filter(line -> line.endsWith("(hidden)\\nforged")).count(), printed());
+        assertTrue(printed().lines().allMatch(line -> line.contains(" INFO  [-] std")), printed());
     }
 
     @Test

@@ -15,13 +15,28 @@ public final class PluginFailures {
     private PluginFailures() {
     }
 
-    /** Returns the type and origin of an exception. The complete exception is logged at the DEBUG level. */
+    /** Returns the type and origin of an exception. The stack trace is logged at the DEBUG level. */
     public static PluginException of(String plugin, Throwable failure) {
-        LOG.debug("The {} failed", plugin, failure);
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("The {} failed", plugin, withoutMessages(failure));
+        }
         Throwable root = rootCause(failure);
         return PluginException
                 .failed("the " + plugin + " threw " + root.getClass().getName() + " at "
                         + location(root.getStackTrace()));
+    }
+
+    /** A copy of an exception and its causes that has only their types and stack traces. */
+    public static Throwable withoutMessages(Throwable failure) {
+        return withoutMessages(failure, MAX_CAUSES);
+    }
+
+    private static Throwable withoutMessages(Throwable failure, int maxCauses) {
+        Throwable cause = failure.getCause();
+        Throwable copy = new Throwable(failure.getClass().getName(),
+                cause == null || maxCauses == 0 ? null : withoutMessages(cause, maxCauses - 1));
+        copy.setStackTrace(failure.getStackTrace());
+        return copy;
     }
 
     static Throwable rootCause(Throwable failure) {

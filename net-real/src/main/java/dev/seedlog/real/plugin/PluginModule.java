@@ -39,10 +39,11 @@ public final class PluginModule {
      * Uses the adapter on a new thread, and waits up to a minute for the result.
      *
      * @param name the plugin, for error messages
-     * @param secrets removed from error messages
+     * @param secrets removed from error messages, and from the plugin's log output
      * @throws ConfigException if the action fails or hangs
      */
     public static <T> T start(String name, PluginSecrets secrets, Function<PluginAdapter, T> action) {
+        secrets.hidePermanently();
         FutureTask<T> task = new FutureTask<>(() -> {
             Thread.currentThread().setContextClassLoader(loader());
             return action.apply(adapter());
@@ -54,7 +55,7 @@ public final class PluginModule {
         try {
             return task.get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            problem = secrets.describe(requireNonNull(e.getCause()));
+            problem = PluginSecrets.describe(requireNonNull(e.getCause()));
         } catch (TimeoutException e) {
             problem = "it did not return within " + START_TIMEOUT_SECONDS + " s, and was blocked at "
                     + PluginFailures.location(thread.getStackTrace());

@@ -75,6 +75,7 @@ final class PluginPool {
             try {
                 work.run();
             } finally {
+                PluginSecrets.endCall();
                 runOn(null);
             }
         }

@@ -75,7 +75,8 @@ class PluginPoolTest {
     void secretsAreRemovedFromStartupErrors() {
         PluginSecrets secrets = new PluginSecrets();
         Map.of("oauth.client.secret", "hunter2", "user_bob", "hunter", "host", "vault").forEach(secrets::add);
+        secrets.hidePermanently();
         assertEquals("java.io.IOException: (hidden) at https://(hidden)@vault",
-                secrets.describe(new IOException("hunter2 at https://a:b@vault")));
+                PluginSecrets.describe(new IOException("hunter2 at https://a:b@vault")));
     }
 }

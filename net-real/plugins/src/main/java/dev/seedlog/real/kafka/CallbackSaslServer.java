@@ -8,8 +8,12 @@ import dev.seedlog.base.config.security.PluginConfigKeys;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.SaslPlugin;
 import dev.seedlog.real.plugin.PluginFailures;
+import dev.seedlog.real.plugin.PluginSecrets;
 import dev.seedlog.real.plugin.SaslServerSession;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.security.auth.Subject;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
@@ -24,6 +28,10 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
 
 /** Runs Kafka's own PLAIN, SCRAM or OAUTHBEARER server with the user's server callback handler (KIP-86). */
 final class CallbackSaslServer implements SaslPlugin {
+
+    private static final Pattern PASSWORD = Pattern.compile("\0([^\0]++)\\z");
+    private static final Pattern TOKEN = Pattern.compile("(?i)\1auth=(?:bearer )?([^\1]++)");
+    private static final Pattern PROOF = Pattern.compile(",p=([^,]++)");
 
     private final String name;
     private final SaslMechanism mechanism;
@@ -57,6 +65,22 @@ final class CallbackSaslServer implements SaslPlugin {
         handlers.close();
     }
 
+    /** Kafka's SASL servers quote malformed messages, and handlers may quote the password, token or SCRAM proof. */
+    private PluginSecrets secretsIn(byte[] message) {
+        String text = new String(message, StandardCharsets.UTF_8);
+        PluginSecrets secrets = new PluginSecrets();
+        secrets.add(text);
+        Matcher credential = (switch (mechanism) {
+            case PLAIN -> PASSWORD;
+            case OAUTHBEARER -> TOKEN;
+            default -> PROOF;
+        }).matcher(text);
+        if (credential.find()) {
+            secrets.add(credential.group(1));
+        }
+        return secrets;
+    }
+
     private final class ServerSession implements SaslServerSession {
         private final SessionCallbacks callbacks;
         private final SaslServer server;
@@ -73,6 +97,7 @@ final class CallbackSaslServer implements SaslPlugin {
 
         @Override
         public SaslPlugin.Step evaluate(byte[] message) throws PluginException {
+            secretsIn(message).hideDuringCall();
             try {
                 byte[] reply = callbacks.run(new Subject(), () -> server.evaluateResponse(message));
                 return SaslPlugin.Step.of(reply, server.isComplete(), server.isComplete() ? identity() : null);

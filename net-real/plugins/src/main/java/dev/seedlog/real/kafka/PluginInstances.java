@@ -1,6 +1,7 @@
 package dev.seedlog.real.kafka;
 
 import dev.seedlog.env.plugin.PluginException;
+import dev.seedlog.real.plugin.PluginFailures;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Supplier;
@@ -34,7 +35,8 @@ final class PluginInstances<T> {
             return instance != null ? instance : create();
         } catch (RuntimeException e) {
             // The plugin may need an exclusive resource, such as a port.
-            LOG.debug("Failed to create an additional plugin instance; waiting for an existing instance", e);
+            LOG.debug("Failed to create an additional plugin instance; waiting for an existing instance",
+                    PluginFailures.withoutMessages(e));
         }
         try {
             return idle.takeFirst();

@@ -3,6 +3,7 @@ package dev.seedlog.real.kafka;
 import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.PolicyPlugin;
+import dev.seedlog.real.plugin.PluginSecrets;
 import java.util.HashMap;
 import java.util.Objects;
 import org.apache.kafka.common.Configurable;
@@ -38,6 +39,9 @@ final class PolicyAdapter implements PolicyPlugin {
                         topic.partitions(), topic.replicationFactor(), topic.assignments(), topic.configs()));
             } else {
                 PolicyPlugin.ConfigUpdate update = (PolicyPlugin.ConfigUpdate) change;
+                PluginSecrets secrets = new PluginSecrets();
+                update.configs().forEach(secrets::add);
+                secrets.hideDuringCall();
                 ((AlterConfigPolicy) policy).validate(new AlterConfigPolicy.RequestMetadata(
                         new ConfigResource(ConfigResource.Type.forId(update.resourceType()), update.resourceName()),
                         new HashMap<>(update.configs())));

@@ -1,6 +1,7 @@
 package dev.seedlog.real.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +15,9 @@ import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.SaslPlugin;
 import dev.seedlog.real.plugin.PluginAdapter;
 import dev.seedlog.real.plugin.PluginHost;
+import dev.seedlog.real.plugin.PluginSecrets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
@@ -135,5 +138,21 @@ class CallbackHandlersTest {
         String message = assertThrows(ConfigException.class,
                 () -> PluginHost.verify(config(SaslMechanism.PLAIN, SERVER_HANDLER, className, "x"))).getMessage();
         assertTrue(message.contains("PLAIN server for listener A: class " + className + " " + problem), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"PLAIN;|alice|MARKED", "OAUTHBEARER;n,,^auth=Bearer MARKED^^",
+        "SCRAM_SHA_256;c=biws,r=nonce,p=MARKED"})
+    void theCredentialOfTheCurrentClientIsRedacted(SaslMechanism mechanism, String message) throws PluginException {
+        SaslPlugin server = (SaslPlugin) new KafkaPluginAdapter()
+                .load(config(mechanism, SERVER_HANDLER, Handler.class.getName(), "right"));
+        try {
+            server.start("host")
+                    .evaluate(message.replace('|', '\0').replace('^', '\1').getBytes(StandardCharsets.UTF_8));
+        } catch (PluginException e) {
+            assertFalse(e.getMessage().contains("MARKED"));
+        }
+        assertEquals("alice sent (hidden)", PluginSecrets.redact("alice sent MARKED"));
+        new PluginSecrets().hideDuringCall();
     }
 }
