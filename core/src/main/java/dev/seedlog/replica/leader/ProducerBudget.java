@@ -11,16 +11,20 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Limits the number of producer ids that a shard's logs track (KIP-936). At the limit, a partition that uses more than
- * an equal fraction of the budget rejects new producer ids until old ids expire, while other partitions still admit
- * producers. Every new partition would add another fraction, so the fractions shrink as the total exceeds the limit.
- * At 150% of the limit, a partition admits only its first few producers. The limit never applies to known producers,
- * replication or recovery.
+ * its max-min fair portion of the budget rejects new producer ids until old ids expire, while other partitions still
+ * admit producers. Smaller partitions count only with the ids that they have, so idle partitions do not reduce the
+ * portion.
+ *
+ * <p>Producers are never evicted, so every newly filled partition would add another portion. The portions therefore
+ * shrink as the total exceeds the limit, and at 150% of the limit, a partition admits only its first few producers. The
+ * limit never applies to known producers, replication or recovery.
  */
 public final class ProducerBudget {
     /** The heap that a producer takes in a partition, with its last five batches. */
@@ -28,6 +32,8 @@ public final class ProducerBudget {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
+    /** A flood outdates a count quickly, so the logs are also counted this many times while the budget fills. */
+    private static final int COUNTS_PER_BUDGET = 64;
     /** The replica limit bounds the memory of these producers. */
     private static final int FIRST_PRODUCERS = 8;
 
@@ -38,7 +44,7 @@ public final class ProducerBudget {
     private long nextCountNanos = Long.MIN_VALUE;
     /** The number of producers at the last count, plus the producers admitted since. */
     private long producers;
-    private int logCount;
+    private ProducerCounts counts = new ProducerCounts(LongStream.empty());
     private long rejections;
 
     /** Creates the budget with this shard's portion of {@code seedlog.producer.state.max.bytes}. */
@@ -55,7 +61,7 @@ public final class ProducerBudget {
     /** The rejection of a producer that a log does not know; null if it is admitted. */
     @Nullable AppendOutcome rejectionOfNewProducer(PartitionLog log) {
         countIfStale();
-        if (admits(log.producers().sizeWithQueued(), producers, logCount, maxProducers)) {
+        if (admits(log.producers().sizeWithQueued(), producers, counts, maxProducers)) {
             producers++;
             return null;
         }
@@ -68,16 +74,15 @@ public final class ProducerBudget {
     }
 
     /** Whether a log with {@code ofLog} producers may add another producer, if all logs together have {@code total}. */
-    static boolean admits(long ofLog, long total, int logCount, long max) {
+    static boolean admits(long ofLog, long total, ProducerCounts counts, long max) {
         long divided = ofLog < FIRST_PRODUCERS ? max : max - 2 * (total - max);
-        return total < max || ofLog * logCount < divided;
+        return total < max || total - counts.excessOver(ofLog) < divided;
     }
 
     private void countIfStale() {
-        if (clock.nanoTime() >= nextCountNanos) {
-            List<ProducerStateManager> all = logs.get();
-            producers = all.stream().mapToLong(ProducerStateManager::sizeWithQueued).sum();
-            logCount = Math.max(1, all.size());
+        if (clock.nanoTime() >= nextCountNanos || producers - counts.total() > maxProducers / COUNTS_PER_BUDGET) {
+            counts = new ProducerCounts(logs.get().stream().mapToLong(ProducerStateManager::sizeWithQueued));
+            producers = counts.total();
             nextCountNanos = clock.nanoTime() + COUNT_INTERVAL_NANOS;
         }
     }

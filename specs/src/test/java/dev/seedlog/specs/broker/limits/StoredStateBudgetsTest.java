@@ -295,6 +295,16 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         assertEquals(NONE, produce("other", producers, 0));
     }
 
+    @Test
+    void idlePartitionsDoNotReduceAnotherPartitionsProducerIds() {
+        createTopic("idle", 15);
+        createTopic("flooded", 1);
+        createTopic("other", 1);
+        int budget = fill(ErrorCode.THROTTLING_QUOTA_EXCEEDED, number -> produce("flooded", number, 0));
+        int admitted = fill(ErrorCode.THROTTLING_QUOTA_EXCEEDED, number -> produce("other", number, 0));
+        assertEquals(budget / 4.0, admitted, 1);
+    }
+
     /** Appends a batch to each partition in one request, and returns the number of all segments. */
     private double segmentsAfterProduce(int partitions, long timestampMs) {
         List<ProduceRequest.PartitionProduceData> batches = new ArrayList<>();
