@@ -64,10 +64,10 @@ public final class Envelope {
     /**
      * The client of an encoded request.
      *
-     * @param listener the listener on which the request arrived
+     * @param sender the node that sent the envelope
      * @throws WireFormatException if its principal or address is malformed
      */
-    public static ClientInfo clientOf(EnvelopeRequest envelope, String listener) {
+    public static ClientInfo clientOf(EnvelopeRequest envelope, ClientInfo sender) {
         WireReader in = new WireReader().wrap(envelope.requestPrincipal() == null ? BufferSlice.EMPTY
                 : envelope.requestPrincipal());
         short version = in.readInt16("DefaultPrincipalData.version");
@@ -77,7 +77,7 @@ public final class Envelope {
             throw in.malformed("EnvelopeRequest.clientHostAddress", "it is not a valid address");
         }
         return new ClientInfo(new Principal(principal.type(), principal.name(), principal.tokenAuthenticated()),
-                new HostPort(host, 0), listener);
+                new HostPort(host, 0), sender.listenerName(), null, sender.requirePrincipal(), false);
     }
 
     private static BufferSlice encode(Consumer<WireWriter> content) {

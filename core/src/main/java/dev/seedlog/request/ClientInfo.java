@@ -12,19 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param address the address of the client
  * @param listenerName the listener that the client is connected to
  * @param tokenId the id of the delegation token that the client used to authenticate to this node, if any
+ * @param forwarder the authenticated principal that sent the request in an Envelope, or null for a direct request
  * @param isPlaintext whether the client is connected to this node with neither TLS nor SASL
  */
 public record ClientInfo(@Nullable Principal principal, HostPort address, String listenerName,
-        @Nullable String tokenId, boolean isPlaintext) {
+        @Nullable String tokenId, @Nullable Principal forwarder, boolean isPlaintext) {
 
-    /** A client that authenticated with SASL, or whose request another node has forwarded. */
-    public ClientInfo(@Nullable Principal principal, HostPort address, String listenerName, @Nullable String tokenId) {
-        this(principal, address, listenerName, tokenId, false);
-    }
-
-    /** A client that did not authenticate to this node with a delegation token. */
+    /** A directly connected client that did not authenticate with a delegation token. */
     public ClientInfo(@Nullable Principal principal, HostPort address, String listenerName) {
-        this(principal, address, listenerName, null);
+        this(principal, address, listenerName, null, null, false);
     }
 
     /** The name under which the client's use of the node is added up: its principal, or else its address. */

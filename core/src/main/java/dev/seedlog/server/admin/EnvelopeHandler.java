@@ -61,7 +61,7 @@ public final class EnvelopeHandler {
             return;
         }
         try {
-            client = Envelope.clientOf(envelope, context.connection().listenerName());
+            client = Envelope.clientOf(envelope, context.client());
         } catch (WireFormatException e) {
             context.respond(EnvelopeResponse.ofError(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
             return;

@@ -87,11 +87,10 @@ final class TopicAuditRules {
                         .forEach(each -> result.accept(each.name(), each)));
     }
 
-    /** Audits forced aborts (KIP-664). Only the client id distinguishes a coordinator from a super user. */
+    /** Audits forced aborts (KIP-664). The audit stage does not apply this rule to a coordinator's markers. */
     static AuditRule<WriteTxnMarkersRequest, WriteTxnMarkersResponse> writeTxnMarkers() {
-        return new AuditRule<>((request, access) -> access.clientId().startsWith("broker-") && access.isNode()
-                ? Stream.empty()
-                : request.markers().stream().flatMap(marker -> marker.topics().stream()
+        return new AuditRule<>((request, access) -> request.markers().stream()
+                .flatMap(marker -> marker.topics().stream()
                         .map(each -> topic(each.name(), () -> partitions("producerId=" + marker.producerId()
                                 + " commit=" + marker.transactionResult(), each.partitionIndexes())))),
                 (response, result) -> response.markers().stream().flatMap(marker -> marker.topics().stream())

@@ -124,7 +124,7 @@ final class ConnectionIdentity {
 
     private void identified(Principal principal) {
         state = State.AWAITING_REQUEST;
-        client = new ClientInfo(principal, client.address(), client.listenerName(), null, !hasTls());
+        client = new ClientInfo(principal, client.address(), client.listenerName(), null, null, !hasTls());
         if (hasTls()) {
             owner.metrics().authentications().succeeded();
         }
@@ -149,7 +149,7 @@ final class ConnectionIdentity {
 
     /** Called when SASL authentication succeeds. {@code tokenId} is null unless the client used a delegation token. */
     void authenticated(Principal principal, @Nullable String tokenId) {
-        client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
+        client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId, null, false);
         owner.allowLargeRequests();
         host.introduced(owner);
     }

@@ -8,6 +8,7 @@ import dev.seedlog.server.audit.AuditRules;
 import dev.seedlog.server.audit.PendingAudit;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.ClientAccess;
+import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,13 @@ record AuditStage(AuditLog log, Authorizer authorizer, MetadataView metadata) im
             @Nullable RequestHandler<Q> next) {
         AuditRule<?, ?> rule = AuditRules.of(api.api());
         return rule == null || next == null ? next : (context, request) -> {
-            PendingAudit.begin(log, rule, context, new ClientAccess(authorizer, metadata, context), request);
+            ClientAccess access = new ClientAccess(authorizer, metadata, context);
+            // Only the client id distinguishes a transaction coordinator from a super user.
+            if (api.api() == Api.WRITE_TXN_MARKERS && access.clientId().startsWith("broker-") && access.isNode()) {
+                log.addCoordinator(context);
+            } else {
+                PendingAudit.begin(log, rule, context, access, request);
+            }
             next.handle(context, request);
         };
     }

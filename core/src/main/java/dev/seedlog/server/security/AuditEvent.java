@@ -36,6 +36,8 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
         OFFSET_COMMIT,
         /** A group member's departure, requested by the member itself or by any client that knows its member id. */
         MEMBER_LEAVE,
+        /** A client wrote transaction markers as a coordinator, whose markers are not logged individually. */
+        COORDINATOR,
         /** A failed SASL or TLS authentication. */
         AUTHENTICATION,
         /** An operation that the authorizer denied. */
@@ -48,21 +50,33 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
      * The client and request that caused an event. Unknown values are empty.
      *
      * @param request the API name, authentication mechanism or offline command
+     * @param tokenId the client's delegation token; {@code unknown} if only the forwarding node knows the id
+     * @param forwardedBy the principal of the node that forwarded the request, and so vouches for the client's identity
      */
-    public record Source(String principal, String address, String listener, String clientId, String request) {
+    public record Source(String principal, String address, String listener, String clientId, String request,
+            String tokenId, String forwardedBy) {
 
         /** Truncates the values that clients control. */
         public Source {
             principal = truncate(principal);
             address = truncate(address);
             clientId = truncate(clientId);
+            forwardedBy = truncate(forwardedBy);
+        }
+
+        /** A source without a delegation token or a forwarding node. */
+        public Source(String principal, String address, String listener, String clientId, String request) {
+            this(principal, address, listener, clientId, request, "", "");
         }
 
         /** The original client of a request, even if the request was forwarded. */
         public static Source of(RequestContext context) {
             ClientInfo client = context.client();
+            Principal forwarder = client.forwarder();
             return new Source(client.requirePrincipal().inAcls(), client.address().host(), client.listenerName(),
-                    Objects.toString(context.clientId(), ""), context.api().apiName());
+                    Objects.toString(context.clientId(), ""), context.api().apiName(),
+                    Objects.toString(client.tokenId(), client.requirePrincipal().hasDelegationToken() ? "unknown" : ""),
+                    forwarder == null ? "" : forwarder.inAcls());
         }
     }
 
@@ -115,6 +129,8 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
         };
         field.accept("event", kind.name());
         field.accept("principal", source.principal());
+        field.accept("tokenId", source.tokenId());
+        field.accept("forwardedBy", source.forwardedBy());
         field.accept("address", source.address());
         field.accept("listener", source.listener());
         field.accept("clientId", source.clientId());

@@ -5,11 +5,15 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.RequestContext;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +48,7 @@ public final class AuditLog {
     private static final int MAX_GROUPS_PER_ACCOUNT = 100;
     private static final int MAX_GROUP_ACCOUNTS = 512;
     private static final long PERIOD_NANOS = Nanos.ofSeconds(60);
+    private static final long COORDINATOR_PERIOD_NANOS = Nanos.ofSeconds(3_600);
 
     private final Clock clock;
     private final Timer summary;
@@ -52,6 +57,9 @@ public final class AuditLog {
     private long periodEndNanos = Long.MIN_VALUE;
     /** The number of group accounts that were created in the current period. */
     private int groupAccounts;
+    /** The transaction coordinators that were logged in the current coordinator period. */
+    private final Set<String> coordinators = new TreeSet<>();
+    private long coordinatorPeriodEndNanos = Long.MIN_VALUE;
 
     /** The rate limit state for one user, API and event kind, and optionally for one group. */
     private static final class Account {
@@ -111,6 +119,18 @@ public final class AuditLog {
         return false;
     }
 
+    /** Logs once an hour that a client acts as a transaction coordinator, which any super user can do. */
+    public void addCoordinator(RequestContext context) {
+        if (clock.nanoTime() >= coordinatorPeriodEndNanos || coordinators.size() > MAX_ACCOUNTS) {
+            coordinators.clear();
+            coordinatorPeriodEndNanos = clock.nanoTime() + COORDINATOR_PERIOD_NANOS;
+        }
+        ClientInfo client = context.client();
+        if (coordinators.add(client.address().host() + " " + client.tokenId() + " " + client.user())) {
+            add(new AuditEvent(AuditEvent.Kind.COORDINATOR, AuditEvent.Source.of(context), "", "", "", List.of()));
+        }
+    }
+
     /** Summarizes the suppressed events, and resets the rate limits. */
     public void flush() {
         accounts.values().forEach(Account::summarize);
@@ -137,7 +157,7 @@ public final class AuditLog {
     private static int hash(AuditEvent event) {
         return Hashing.xxh3_64().hashCharsToInt(
                 String.join(" ", event.source().address(), event.operation(), event.resource(), event.outcome(),
-                        event.details().toString()));
+                        event.details().toString(), event.source().tokenId(), event.source().forwardedBy()));
     }
 
     /** The account for an event's group. Falls back to the parent for other events, or if there are too many groups. */

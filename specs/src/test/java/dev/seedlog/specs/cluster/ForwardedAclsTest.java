@@ -218,6 +218,8 @@ class ForwardedAclsTest {
             cluster.runFor(Duration.ofSeconds(1));
             assertLinesMatch(List.of(".*CHANGE.*address=\"client\" listener=\"PLAINTEXT\".*TOPIC:t.*UNKNOWN.*",
                     ".*CHANGE.*address=\"client\" listener=\"CONTROLLER\".*TOPIC:t.*SUCCESS.*"), log.lines());
+            assertEquals(List.of(false, true),
+                    log.lines().stream().map(line -> line.contains("forwardedBy=\"User:")).toList());
         }
     }
 }

@@ -37,6 +37,8 @@ import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
+import dev.seedlog.wire.message.WriteTxnMarkersRequest;
+import dev.seedlog.wire.message.WriteTxnMarkersResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -241,6 +243,21 @@ class AuditLogTest extends SingleNodeTest {
             admin.call(Api.ALTER_CONFIGS, 2, AlterConfigsRequest.builder().resources(List.of(topic)).build(),
                     AlterConfigsResponse::read);
             assertLines(1, log, "CLIENTS", "\"retention.ms=1\"");
+        }
+    }
+
+    @Test
+    void aSuperUserWhoPosesAsACoordinatorIsRecordedOnce() {
+        WireClient admin = connect("admin", "x").clientId("broker-7");
+        describe(admin, Stream.of("t"));
+        var topic = WriteTxnMarkersRequest.WritableTxnMarkerTopic.builder().name("t").partitionIndexes(List.of(5));
+        var marker = WriteTxnMarkersRequest.WritableTxnMarker.builder().topics(List.of(topic.build())).build();
+        try (CollectedLog log = new CollectedLog("audit")) {
+            for (int i = 0; i < 3; i++) {
+                admin.call(Api.WRITE_TXN_MARKERS, 1, WriteTxnMarkersRequest.builder().markers(List.of(marker)).build(),
+                        WriteTxnMarkersResponse::read);
+            }
+            assertLinesMatch(List.of(".*COORDINATOR.*User:admin.*broker-7.*"), log.lines());
         }
     }
 }

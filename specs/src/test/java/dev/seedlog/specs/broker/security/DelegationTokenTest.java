@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.logging.CollectedLog;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.plugin.SimulatedPlugins;
@@ -21,6 +22,8 @@ import dev.seedlog.wire.message.CreateDelegationTokenRequest.CreatableRenewers;
 import dev.seedlog.wire.message.CreateDelegationTokenResponse;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.DeleteTopicsRequest;
+import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest.DescribeDelegationTokenOwner;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
@@ -339,5 +342,17 @@ class DelegationTokenTest extends SingleNodeTest {
         assertEquals(0, alice.receive(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_NOT_FOUND,
                 alice.receive(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
+    }
+
+    @Test
+    void auditEventsNameTheToken() throws Exception {
+        CreateDelegationTokenResponse token = create(authenticate("alice"));
+        WireClient worker = node.connect();
+        authenticate(worker, token.tokenId(), token.hmac().toByteArray());
+        try (CollectedLog log = new CollectedLog("audit")) {
+            worker.call(Api.DELETE_TOPICS, 5, DeleteTopicsRequest.builder().topicNames(List.of("t")).build(),
+                    DeleteTopicsResponse::read);
+            assertTrue(log.lines().get(0).contains("principal=\"User:alice\" tokenId=\"" + token.tokenId() + '"'));
+        }
     }
 }
