@@ -52,6 +52,11 @@ public interface Shards {
         return share.of(memoryBytes()) / count();
     }
 
+    /** The queue between all shards and the audit log writer. */
+    default AuditBacklog auditBacklog() {
+        return AuditBacklog.NONE;
+    }
+
     /** Atomically adds to a counter without blocking and returns the new value, which other shards see immediately. */
     long addTo(NodeTotal total, long bytes);
 

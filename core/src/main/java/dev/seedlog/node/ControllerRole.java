@@ -102,7 +102,7 @@ final class ControllerRole {
         this.memory = MemoryBudgets.ofController(env, config);
         this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
-        this.audit = new AuditLog(env.clock(), env.timers());
+        this.audit = new AuditLog(env);
         this.apis = ControllerApis.emptyTable(env);
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> committed), ListenerPrincipals.of(config));
@@ -187,7 +187,7 @@ final class ControllerRole {
     /** Closes the connections and listeners. */
     void close() {
         connections.close();
-        audit.flush();
+        audit.close();
     }
 
     /** Asks the local controller to fence a dead broker. Has no effect unless that controller is active. */

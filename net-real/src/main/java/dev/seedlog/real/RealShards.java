@@ -1,11 +1,13 @@
 package dev.seedlog.real;
 
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Shards;
 import dev.seedlog.real.base.Parking;
 import java.util.ArrayDeque;
+import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
@@ -79,6 +81,11 @@ final class RealShards implements Shards {
     @Override
     public long memoryBytes() {
         return ProcessMemory.maxBytes();
+    }
+
+    @Override
+    public AuditBacklog auditBacklog() {
+        return ServiceLoader.load(AuditBacklog.class).findFirst().orElse(AuditBacklog.NONE);
     }
 
     @Override

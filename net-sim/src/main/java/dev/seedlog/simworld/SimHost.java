@@ -1,5 +1,6 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.env.Shards;
 import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.simworld.engine.HostEvent;
@@ -23,6 +24,7 @@ final class SimHost {
     private boolean rejecting;
     private int boots = 1;
     private long memoryBytes = Shards.DEFAULT_MEMORY_BYTES;
+    private AuditBacklog auditBacklog = AuditBacklog.NONE;
 
     /** Observes host events that affect the host's processes. */
     interface Observer {
@@ -124,5 +126,13 @@ final class SimHost {
 
     void setMemory(long bytes) {
         memoryBytes = bytes;
+    }
+
+    AuditBacklog auditBacklog() {
+        return auditBacklog;
+    }
+
+    void setAuditBacklog(AuditBacklog backlog) {
+        auditBacklog = backlog;
     }
 }

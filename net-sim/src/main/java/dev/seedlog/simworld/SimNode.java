@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Probes;
@@ -203,6 +204,11 @@ public final class SimNode {
     /** The heap size that the process sees. */
     public long memoryBytes() {
         return machine.memoryBytes();
+    }
+
+    /** Models a slow audit log writer, from the next start of the process. */
+    public void setAuditBacklog(AuditBacklog backlog) {
+        machine.setAuditBacklog(backlog);
     }
 
     /** Lets a library in the running process take all free descriptors, until {@code SimDescriptors.vacate}. */

@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardMessage;
@@ -82,6 +83,11 @@ final class SimShardMessaging implements Shards {
     @Override
     public long memoryBytes() {
         return process.machine().memoryBytes();
+    }
+
+    @Override
+    public AuditBacklog auditBacklog() {
+        return process.machine().auditBacklog();
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class ControlServing {
             MetadataGate gate, BiFunction<TurnBudget, AuditLog, BrokerService> service) {
         turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
-        audit = new AuditLog(env.clock(), env.timers());
+        audit = new AuditLog(env);
         service.apply(turns, audit).register(localApis);
 
         memory = MemoryBudgets.ofControlLoop(env, config);
@@ -81,6 +81,6 @@ public final class ControlServing {
     public void close() {
         requests.close();
         turns.stop();
-        audit.flush();
+        audit.close();
     }
 }

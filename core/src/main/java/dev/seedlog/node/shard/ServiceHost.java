@@ -74,7 +74,7 @@ final class ServiceHost implements BrokerShard {
         unusedHeap.count(data::stateBytes);
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
-        audit = new AuditLog(env.clock(), env.timers());
+        audit = new AuditLog(env);
         authorizer = StandardAuthorizer.of(node, metadata, audit, env.probes(), memory);
         partitions = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
         codecTimer = env.timers().create("idle codecs", this::freeIdleCodecs);

@@ -185,7 +185,7 @@ public final class ShardServing {
             work.close();
         }
         services.forEach(BrokerService::stop);
-        shard.audit().flush();
+        shard.audit().close();
     }
 
     /** The connections, once serving has begun. */

@@ -100,6 +100,10 @@ final class TopicAutoCreation {
         var call = client == null ? CreateTopicsHandler.CALL : new ClientCall<>(CreateTopicsHandler.CALL, client);
         Consumer<@Nullable WireMessage> outcome =
                 client == null ? response -> {} : PendingAudit.ofAutoCreation(audit, client, request);
+        if (outcome == null) {
+            then.run();
+            return;
+        }
         Creation creation = new Creation(then);
         // The client is only charged for its topics until its response.
         int timeoutMs = client == null ? TIMEOUT_MS : MAX_WAIT_MS;

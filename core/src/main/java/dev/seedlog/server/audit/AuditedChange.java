@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param key identifies the change's result in the response
  * @param name the resource name, which is not copied because many changes can share a long group id
- * @param details describes the change without secrets; consumed only if the change is logged
+ * @param details describes the change without secrets; also called for invalid requests, to measure the events
  * @param isAuthorized false if any client can request the change, because only the controller can find the resource
  * @param kind the event kind unless the change is rejected
  */

@@ -15,6 +15,7 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.audit.PendingAudit;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.NestedRequests;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamsGroupHandlers {
 
     /** The time that a heartbeat waits for its internal topics. The next heartbeat tries again. */
-    private static final int CREATION_TIMEOUT_MS = 2_000;
+    private static final int CREATION_TIMEOUT_MS = PendingAudit.SHORT_CREATION_TIMEOUT_MS;
 
     private static final byte DESCRIPTION_NOT_REQUESTED = 0;
     private static final byte DESCRIPTION_NOT_STORED = 1;

@@ -9,6 +9,7 @@ import dev.seedlog.request.RequestHandler;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class AuthorizationStage implements RequestStage {
             if (denied == null) {
                 requireNonNull(next).handle(context, request);
             } else {
-                reject(api, context, request, denied);
+                reject(api, context, request, denied.resourceType().denied());
             }
         };
     }
@@ -57,9 +58,10 @@ public final class AuthorizationStage implements RequestStage {
         return null;
     }
 
-    private static <Q extends WireMessage> void reject(ApiDefinition<Q> api, RequestContext context, Q request,
-            Permission<Q> denied) {
-        WireMessage response = api.failure().of(request, context.version(), denied.resourceType().denied());
+    /** Fails an entire request, or closes the connection if the API has no response for that. */
+    static <Q extends WireMessage> void reject(ApiDefinition<Q> api, RequestContext context, Q request,
+            ErrorCode error) {
+        WireMessage response = api.failure().of(request, context.version(), error);
         if (response == null) {
             context.disconnect(CloseReason.PROTOCOL_ERROR);
         } else {

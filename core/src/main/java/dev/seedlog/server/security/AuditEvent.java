@@ -25,6 +25,8 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
     public static final int MAX_VALUE_LENGTH = 512;
 
     private static final int UNICODE_ESCAPE_LENGTH = 6;
+    private static final int EVENT_OVERHEAD_BYTES = 512;
+    private static final int STRING_OVERHEAD_BYTES = 48;
 
     /** The type of an event. */
     public enum Kind {
@@ -69,6 +71,11 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
             this(principal, address, listener, clientId, request, "", "");
         }
 
+        /** The principal, or the address of an anonymous client. */
+        public String user() {
+            return principal.equals(Principal.ANONYMOUS.inAcls()) ? address : principal;
+        }
+
         /** The original client of a request, even if the request was forwarded. */
         public static Source of(RequestContext context) {
             ClientInfo client = context.client();
@@ -106,8 +113,17 @@ public record AuditEvent(Kind kind, Source source, String operation, String reso
 
     /** The user whose limits this event counts against: the authenticated principal, or else the client address. */
     public String user() {
-        return kind == Kind.AUTHENTICATION || source.principal().equals(Principal.ANONYMOUS.inAcls())
-                ? source.address() : source.principal();
+        return kind == Kind.AUTHENTICATION ? source.address() : source.user();
+    }
+
+    /** An estimate of the heap that the event takes in a queue. The estimate does not depend on the outcome. */
+    public long sizeBytes() {
+        long characters = resource.length() + source.principal().length() + source.clientId().length()
+                + source.tokenId().length() + source.forwardedBy().length();
+        for (String detail : details) {
+            characters += detail.length();
+        }
+        return EVENT_OVERHEAD_BYTES + (long) STRING_OVERHEAD_BYTES * details.size() + Character.BYTES * characters;
     }
 
     /** The event as a single-line JSON object. */

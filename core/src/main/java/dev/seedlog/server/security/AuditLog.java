@@ -2,7 +2,9 @@ package dev.seedlog.server.security;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.request.ClientInfo;
@@ -52,6 +54,7 @@ public final class AuditLog {
 
     private final Clock clock;
     private final Timer summary;
+    private final AuditAdmission admission;
     /** The accounts of the current period, least recently used first. */
     private final Map<String, Account> accounts = new LinkedHashMap<>();
     private long periodEndNanos = Long.MIN_VALUE;
@@ -99,10 +102,31 @@ public final class AuditLog {
         }
     }
 
-    /** Creates a log that must be used only on the shard that owns the timers. */
+    /** Creates a log that must be used only on the given shard. */
+    public AuditLog(ShardEnv env) {
+        this(env.clock(), env.timers(), env.shards().auditBacklog());
+    }
+
+    /** Creates a log for events other than changes, for use on the shard that owns the timers. */
     public AuditLog(Clock clock, Timers timers) {
+        this(clock, timers, AuditBacklog.NONE);
+    }
+
+    private AuditLog(Clock clock, Timers timers, AuditBacklog backlog) {
         this.clock = clock;
         this.summary = timers.create("audit summary", this::flush);
+        this.admission = new AuditAdmission(backlog, timers);
+    }
+
+    /** Reserves queue space for change events. */
+    public AuditAdmission admission() {
+        return admission;
+    }
+
+    /** Drops the delayed requests and summarizes the suppressed events, because the shard has stopped serving. */
+    public void close() {
+        admission.close();
+        flush();
     }
 
     /** Whether grants are logged. Callers check this first, so that a disabled grant log allocates nothing. */

@@ -3,6 +3,7 @@ package dev.seedlog.logging;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.server.security.AuditEvent;
 import dev.seedlog.server.security.AuditLog;
@@ -30,7 +31,7 @@ public final class AuditOutput implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditOutput.class);
     private static final long RETRY_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 2_000;
-    private static final int CHANGES_HEAP_DIVISOR = 32;
+    private static final int CHANGES_HEAP_DIVISOR = 16;
     private static final long OTHER_QUEUE_BYTES = 1024 * 1024;
 
     private static volatile @Nullable AuditOutput current;
@@ -62,6 +63,11 @@ public final class AuditOutput implements AutoCloseable {
         AuditOutput output = current;
         return output != null && output.changes.file != null
                 && (logger.equals(AuditLog.AUDIT_LOGGER) || logger.equals(AuditLog.AUTHORIZER_LOGGER));
+    }
+
+    static AuditBacklog changeBacklog() {
+        AuditOutput output = current;
+        return output == null ? AuditBacklog.NONE : output.changes.queue;
     }
 
     /** Queues an event without waiting for its write, or returns false if no output is open. */
@@ -122,7 +128,7 @@ public final class AuditOutput implements AutoCloseable {
             allowances = new AuditAllowances(node.config().getLong(BrokerConfigKeys.SEEDLOG_AUDIT_LOG_FILE_BYTES),
                     overflow == null ? "events were omitted; set seedlog.audit.log.dir to keep them"
                             : "see " + overflow.path().getFileName());
-            queue = new AuditQueue(queueBytes);
+            queue = new AuditQueue(queueBytes, System::nanoTime);
             thread = new Thread(this, "audit-" + name);
             thread.setDaemon(true);
         }

@@ -2,6 +2,7 @@ package dev.seedlog.logging;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.server.security.AuditEvent;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -12,27 +13,32 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * A bounded queue between the shards and an audit writer thread. Adding an event never waits for the writer. When the
  * queue is full, it drops the newest event of the user who occupies the most space, and later reports the number of
- * dropped events per user. Thread-safe.
+ * dropped events per user. Shards avoid such drops for changes by reserving space in advance. Thread-safe.
  */
-final class AuditQueue {
+final class AuditQueue implements AuditBacklog {
 
-    private static final int ENTRY_OVERHEAD_BYTES = 512;
-    private static final int STRING_OVERHEAD_BYTES = 48;
     private static final int MAX_SUMMARIES = 256;
     private static final int BATCH_BYTES = 64 * 1024;
 
     private final long capacityBytes;
+    private final LongSupplier nanoTime;
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final Map<String, Backlog> backlogs = new HashMap<>();
     private final TreeSet<Backlog> bySize = new TreeSet<>(
             Comparator.<Backlog>comparingLong(backlog -> backlog.bytes).thenComparing(backlog -> backlog.user));
     private final Map<String, Loss> losses = new LinkedHashMap<>();
+    private final Map<String, Long> reservations = new HashMap<>();
+    private long reservedBytes;
+    /** When the writer took its current batch; empty while the writer waits for events. */
+    private OptionalLong takenNanos = OptionalLong.empty();
     private long nextSequence;
     private long usedBytes;
     private boolean isClosed;
@@ -56,8 +62,41 @@ final class AuditQueue {
         }
     }
 
-    AuditQueue(long capacityBytes) {
+    AuditQueue(long capacityBytes, LongSupplier nanoTime) {
         this.capacityBytes = capacityBytes;
+        this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public long capacityBytes() {
+        return capacityBytes;
+    }
+
+    @Override
+    public synchronized long currentWriteNanos() {
+        return takenNanos.isEmpty() ? 0 : nanoTime.getAsLong() - takenNanos.getAsLong();
+    }
+
+    @Override
+    public synchronized boolean reserveIf(String user, long bytes, Condition condition) {
+        Backlog queued = backlogs.get(user);
+        long userBytes = reservations.getOrDefault(user, 0L) + (queued == null ? 0 : queued.bytes);
+        if (!condition.holds(userBytes, usedBytes + reservedBytes)) {
+            return false;
+        }
+        addReserved(user, bytes);
+        return true;
+    }
+
+    @Override
+    public synchronized void release(String user, long bytes) {
+        addReserved(user, -bytes);
+    }
+
+    private void addReserved(String user, long bytes) {
+        reservedBytes += bytes;
+        reservations.merge(user, bytes, Long::sum);
+        reservations.remove(user, 0L);
     }
 
     /** Queues an event. Returns true if this call caused the first loss since the writer last took events. */
@@ -66,7 +105,7 @@ final class AuditQueue {
         Backlog backlog = backlogs.computeIfAbsent(event.user(), Backlog::new);
         backlog.sequences.addLast(nextSequence);
         entries.put(nextSequence++, new Entry(time, event));
-        resize(backlog, sizeBytes(event));
+        resize(backlog, event.sizeBytes());
         while (usedBytes > capacityBytes) {
             Backlog largest = bySize.last();
             countLoss(remove(largest, largest.sequences.removeLast()));
@@ -77,9 +116,11 @@ final class AuditQueue {
 
     /** Waits for the next batch of events. Returns an empty list once the queue is closed and drained. */
     synchronized List<Entry> take() throws InterruptedException {
+        takenNanos = OptionalLong.empty();
         while (entries.isEmpty() && losses.isEmpty() && !isClosed) {
             wait();
         }
+        takenNanos = OptionalLong.of(nanoTime.getAsLong());
         List<Entry> batch = new ArrayList<>();
         long remainingBytes = usedBytes - BATCH_BYTES;
         while (!entries.isEmpty() && usedBytes > remainingBytes) {
@@ -103,7 +144,7 @@ final class AuditQueue {
 
     private Entry remove(Backlog backlog, long sequence) {
         Entry entry = requireNonNull(entries.remove(sequence));
-        resize(backlog, -sizeBytes(entry.event()));
+        resize(backlog, -entry.event().sizeBytes());
         return entry;
     }
 
@@ -126,15 +167,5 @@ final class AuditQueue {
                 isNamed ? event.source().address() : "", "", "", "");
         losses.merge(isNamed ? key : event.kind().name(), new Loss(dropped.time(), event.kind(), source, 1),
                 (first, next) -> new Loss(first.since(), first.kind(), first.source(), first.count() + 1));
-    }
-
-    private static long sizeBytes(AuditEvent event) {
-        long characters = event.resource().length() + event.source().principal().length()
-                + event.source().clientId().length();
-        for (String detail : event.details()) {
-            characters += detail.length();
-        }
-        return ENTRY_OVERHEAD_BYTES + (long) STRING_OVERHEAD_BYTES * event.details().size()
-                + Character.BYTES * characters;
     }
 }

@@ -10,6 +10,7 @@ import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.base.config.node.StandaloneDefaults;
 import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.env.AuditBacklog;
 import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.server.security.AuditEvent;
 import dev.seedlog.server.security.AuditLog;
@@ -21,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.event.Level;
@@ -101,7 +104,7 @@ class AuditOutputTest {
 
     @Test
     void aFullQueueDropsAndCountsTheEventsOfTheLargestUser() throws InterruptedException {
-        AuditQueue queue = new AuditQueue(10_000);
+        AuditQueue queue = new AuditQueue(10_000, () -> 0);
         for (int i = 0; i <= 1_000; i++) {
             queue.add(Instant.EPOCH, event(AuditEvent.Kind.CHANGE, i == 500 ? "bob" : "alice", "t"));
         }
@@ -118,5 +121,39 @@ class AuditOutputTest {
         ByteBuffer lines = ByteBuffer.wrap("first\nsecond\n".getBytes(StandardCharsets.US_ASCII)).position(9);
         new AuditFile(path, 1024, FileAccess.OWNER).append(lines, false);
         assertEquals(List.of("first", "sec", "second"), Files.readAllLines(path));
+    }
+
+    @Test
+    void usageIncludesReservationsAndUnwrittenEvents() throws InterruptedException {
+        AuditQueue queue = new AuditQueue(10_000, () -> 0);
+        AuditEvent event = event(AuditEvent.Kind.CHANGE, "alice", "t");
+        queue.add(Instant.EPOCH, event);
+        assertTrue(queue.reserveIf("alice", 7, (user, total) -> user == event.sizeBytes()));
+        assertFalse(queue.reserveIf("bob", 100, (user, total) -> false));
+        assertTrue(queue.reserveIf("bob", 1, (user, total) -> user == 0 && total == event.sizeBytes() + 7));
+        queue.take();
+        queue.release("alice", 2);
+        assertTrue(queue.reserveIf("alice", 1, (user, total) -> user == 5 && total == 6));
+    }
+
+    @Test
+    void theWriteTimeStartsAgainWithEachBatch() throws InterruptedException {
+        AtomicLong nanos = new AtomicLong(100);
+        AuditQueue queue = new AuditQueue(10_000, nanos::get);
+        assertEquals(0, queue.currentWriteNanos());
+        for (int batch = 0; batch < 2; batch++) {
+            queue.add(Instant.EPOCH, event(AuditEvent.Kind.CHANGE, "alice", "t"));
+            queue.take();
+            nanos.addAndGet(5);
+            assertEquals(5, queue.currentWriteNanos());
+        }
+    }
+
+    @Test
+    void nodesFindTheQueueOfTheOpenOutput() throws IOException {
+        AuditOutput output = AuditOutput.open(node("", 1024));
+        long capacityBytes = ServiceLoader.load(AuditBacklog.class).findFirst().orElseThrow().capacityBytes();
+        output.close();
+        assertEquals(Runtime.getRuntime().maxMemory() / 16, capacityBytes);
     }
 }
