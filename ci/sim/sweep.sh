@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Runs a sweep, which tries one file fault, operator error or oversized input at a time (specs/TESTING.md). Each case
-# prints one line as soon as it is decided.
+# Runs a sweep, which tries one file fault, operator error, oversized input or flood at a time (specs/TESTING.md). Each
+# case prints one line as soon as it is decided.
 #
 #   ci/sim/sweep.sh                                 samples all file faults; writes specs/results/file-faults.md
 #   ci/sim/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
 #   ci/sim/sweep.sh --operator-errors [PATTERN]     operator errors; writes specs/results/operator-errors.md
 #   ci/sim/sweep.sh --sizes [PATTERN]               client-controlled sizes; writes specs/results/sizes.md
+#   ci/sim/sweep.sh --overload [PATTERN]            request floods; writes specs/results/overload.md
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -21,6 +22,10 @@ if [[ ${1:-} == --operator-errors ]]; then
 elif [[ ${1:-} == --sizes ]]; then
     # Two trials run at a time. The simulated disks are in the heap, and a trial stores up to 1 GB.
     program=(-Xmx5g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.SizeSweep) page=sizes.md test_module=specs
+    shift
+elif [[ ${1:-} == --overload ]]; then
+    program=(-Xmx3g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.OverloadSweep)
+    page=overload.md test_module=specs
     shift
 fi
 mkdir -p target/sweep

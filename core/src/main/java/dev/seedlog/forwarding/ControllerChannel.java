@@ -12,6 +12,7 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireEncodingException;
@@ -25,6 +26,8 @@ import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.PeerVersions;
 import dev.seedlog.wire.frame.ResponseHandler;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -67,7 +70,10 @@ public final class ControllerChannel implements ControllerGateway {
     private final ControllerLocation location;
     private final long attemptNanos;
     private final ChannelMetrics metrics;
+    private final RequestScheduler scheduler;
     private final Timer timer;
+    /** The number of pending requests of each user who has any. */
+    private final Map<String, Integer> users = new LinkedHashMap<>();
     private final TreeMap<Long, Pending<?, ?>> waiting = new TreeMap<>();
     private final TreeMap<Long, Pending<?, ?>> inFlight = new TreeMap<>();
     private long lastNumber;
@@ -91,7 +97,8 @@ public final class ControllerChannel implements ControllerGateway {
      * @param attemptNanos the time limit for a response, after which the connection is closed
      */
     ControllerChannel(ShardEnv env, FrameBuffers buffers, String clientId, ControllerLocation location,
-            long attemptNanos, ChannelMetrics metrics) {
+            long attemptNanos, ChannelMetrics metrics, RequestScheduler scheduler) {
+        this.scheduler = scheduler;
         this.env = env;
         this.connector = new PeerConnector(env, buffers, clientId, LARGEST_RESPONSE_BYTES);
         this.clientId = clientId;
@@ -148,6 +155,10 @@ public final class ControllerChannel implements ControllerGateway {
         return waiting.size() + inFlight.size();
     }
 
+    boolean hasRequestOf(String user) {
+        return users.containsKey(user);
+    }
+
     /** Retries pending requests immediately, because the active controller has changed. */
     public void locationChanged() {
         retryAtNanos = Long.MIN_VALUE;
@@ -202,7 +213,7 @@ public final class ControllerChannel implements ControllerGateway {
         Optional<ControllerGateway> local = location.localController();
         if (local.isPresent()) {
             onVersions.accept(PeerVersions.CURRENT);
-            waiting.pollFirstEntry().getValue().decide(local.get());
+            waiting.pollFirstEntry().getValue().submitLocally(local.get());
             return true;
         }
         HostPort to = location.remoteAddress();
@@ -322,10 +333,13 @@ public final class ControllerChannel implements ControllerGateway {
     }
 
     /** Tracks a request until its response arrives or its deadline passes. */
-    private final class Pending<Q extends WireMessage, A extends WireMessage> implements ResponseHandler, Reply<A> {
+    private final class Pending<Q extends WireMessage, A extends WireMessage>
+            implements ResponseHandler, Reply<A>, RequestScheduler.Task {
         private final long number;
         private final long deadlineNanos;
         private final long submittedNanos = env.clock().nanoTime();
+        /** Null for a request of this node. */
+        private final @Nullable String user;
         private long sentNanos;
         private int lostConnections;
         /** The encoded request of a client, while it waits for the versions of the controller. */
@@ -339,13 +353,40 @@ public final class ControllerChannel implements ControllerGateway {
             this.request = request;
             this.deadlineNanos = deadlineNanos;
             this.reply = reply;
+            RequestContext client = request.call().client();
+            this.user = client == null ? null : client.client().user();
+            if (user != null) {
+                users.merge(user, 1, Integer::sum);
+            }
+        }
+
+        /** A new controller must not decide all client requests that waited for the election in one iteration. */
+        void submitLocally(ControllerGateway controller) {
+            if (user == null || submittedNanos == env.clock().nanoTime()) {
+                decide(controller);
+            } else {
+                inFlight.put(number, this);
+                scheduler.enqueue(user, this);
+            }
+        }
+
+        @Override
+        public int run() {
+            Optional<ControllerGateway> local = location.localController();
+            if (closed || local.isEmpty()) {
+                reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
+            } else {
+                inFlight.remove(number);
+                decide(local.get());
+            }
+            return 0;
         }
 
         /**
          * Submits the request to the controller on this node, which does not authorize a client again. If this node
          * has become the controller while the request waited, it may have authorized it by outdated metadata.
          */
-        void decide(ControllerGateway controller) {
+        private void decide(ControllerGateway controller) {
             if (requireRequest().isAuthorizationOutdated(location.image())) {
                 reject(new Rejection(ErrorCode.NOT_CONTROLLER, "ACLs or topics have changed while the request waited"
                         + " for a controller. Send it again."));
@@ -441,6 +482,10 @@ public final class ControllerChannel implements ControllerGateway {
         /** Lets go of the request, because a connection keeps this object until the controller responds. */
         private Reply<A> end() {
             Reply<A> waitingReply = reply;
+            if (user != null) {
+                users.computeIfPresent(user, (same, count) -> count == 1 ? null : count - 1);
+                scheduler.cancel(user, this);
+            }
             inFlight.remove(number);
             request = null;
             envelope = null;

@@ -3,6 +3,7 @@ package dev.seedlog.forwarding;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.PeerVersions;
 import java.util.function.Consumer;
@@ -31,7 +32,8 @@ public final class ControllerChannels {
     /**
      * @param sessionTimeoutMs {@code broker.session.timeout.ms}
      */
-    public ControllerChannels(ShardEnv env, int nodeId, ControllerLocation location, long sessionTimeoutMs) {
+    public ControllerChannels(ShardEnv env, int nodeId, ControllerLocation location, long sessionTimeoutMs,
+            RequestScheduler scheduler) {
         this.nodeId = nodeId;
         this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
         this.lifecycleMetrics = new ChannelMetrics(env.clock()::nanoTime);
@@ -39,11 +41,11 @@ public final class ControllerChannels {
         this.partitionMetrics = new ChannelMetrics(env.clock()::nanoTime);
         long sessionNanos = Nanos.ofMillis(sessionTimeoutMs);
         this.lifecycle = new ControllerChannel(env, buffers, "node-" + nodeId + "-lifecycle", location,
-                Math.min(ATTEMPT_NANOS, Math.max(1, sessionNanos / ATTEMPTS_PER_SESSION)), lifecycleMetrics);
+                Math.min(ATTEMPT_NANOS, Math.max(1, sessionNanos / ATTEMPTS_PER_SESSION)), lifecycleMetrics, scheduler);
         this.requests = new ForwardingChannels(number -> new ControllerChannel(env, buffers,
-                "node-" + nodeId + "-requests-" + number, location, ATTEMPT_NANOS, requestMetrics));
+                "node-" + nodeId + "-requests-" + number, location, ATTEMPT_NANOS, requestMetrics, scheduler));
         this.partitions = new ControllerChannel(env, buffers, "node-" + nodeId + "-partitions", location,
-                ATTEMPT_NANOS, partitionMetrics);
+                ATTEMPT_NANOS, partitionMetrics, scheduler);
     }
 
     /** The channel for registrations and heartbeats. */

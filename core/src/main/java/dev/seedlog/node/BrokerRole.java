@@ -110,8 +110,9 @@ final class BrokerRole {
 
     /** Opens the listeners without serving clients yet, and registers with the controller. */
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
-        serving = new ControlServing(env, config, quorum::image, node.mailbox(), node.workers().gate(),
-                this::adminService);
+        serving =
+                new ControlServing(env, config, quorum::image, node.mailbox(), node.workers().gate(), node.scheduler(),
+                        this::adminService);
         node.listeners().openForBroker();
         BrokerRegistration first = registration();
         lifecycle = new BrokerLifecycle(env, config.nodeId(), channels.lifecycle(), quorum::appliedOffset,

@@ -32,6 +32,7 @@ import dev.seedlog.quorum.storage.MetadataLogOpener;
 import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.quorum.storage.QuorumSettings;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.quota.QuotaWindows;
@@ -58,6 +59,7 @@ import org.slf4j.LoggerFactory;
  * <p>Invariants:
  * <ul>
  * <li>The state only moves forward.
+ * <li>In each iteration, client requests run after Raft and heartbeats, for a limited time ({@link RequestScheduler}).
  * <li>The log directories are validated before they are modified.
  * <li>The log directories are closed cleanly only after the workers have closed their logs and the quorum has stopped.
  * <li>Between registration and shutdown, this loop blocks only on the metadata log's disk. The one exception is
@@ -112,7 +114,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
                         NodeLimits.of(env, config).connections(ProcessRole.BROKER)));
         this.others = new WorkerShards(mailbox, directories, admission);
         this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, admission,
-                others, control.logLevels());
+                others, control.logLevels(), RequestScheduler.ofControlLoop(env.clock(), env.timers(), env.probes()));
         this.metadata = new NodeQuorum(parts, observer, this::onMetadata, this::fail);
         this.startup = new StartupReporter(env.clock(), env.timers(), this::waitingFor,
                 what -> observer.startWaits(config.nodeId(), what));
@@ -267,6 +269,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void endTurn() {
+        parts.scheduler().runQueued();
         metadata.endTurn();
         controller.ifPresent(ControllerRole::endTurn);
         if (joining != null) {

@@ -1,7 +1,6 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.config.node.NodeConfig;
-import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.node.liveness.BrokerFailureDetector;
@@ -39,10 +38,11 @@ final class ControllerApis {
      * Registers the APIs. The listeners are open already, because other voters must know their ports.
      *
      * @param admin creates the administrative APIs that submit their changes to a gateway
+     * @param envelopes creates the Envelope handler for the APIs that brokers may forward
      */
     static void register(ApiTable apis, Function<ControllerGateway, AdminApis> admin, NodeConfig node,
             MetadataQuorum quorum, ControllerGateway controller, BrokerFailureDetector watches, AuditLog audit,
-            RequestFailures failures, MemoryBudget memory) {
+            Function<ApiTable, EnvelopeHandler> envelopes, MemoryBudget memory) {
         Authorizer authorizer =
                 StandardAuthorizer.of(node, quorum::image, audit, quorum.probes(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
@@ -56,7 +56,7 @@ final class ControllerApis {
         QuorumApis internal = new QuorumApis(here);
         internal.registerReplication(new QuorumHandlers(quorum.driver(), quorum.probes()));
         internal.registerNodes(controller, watches::heard);
-        internal.registerForwarding(new EnvelopeHandler(forwarded, quorum::isActive, failures));
+        internal.registerForwarding(envelopes.apply(forwarded));
         new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion),
                 null)
                 .register(here);

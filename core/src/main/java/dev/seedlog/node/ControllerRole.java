@@ -30,9 +30,11 @@ import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admin.AdminApis;
+import dev.seedlog.server.admin.EnvelopeHandler;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.config.BrokerConfigSchema;
@@ -71,6 +73,7 @@ final class ControllerRole {
     private final MemoryBudget memory;
     private final AuditLog audit;
     private final TurnBudget turns;
+    private final RequestScheduler scheduler;
     private final ConnectionManager connections;
     private final ConnectionCounts counts;
     private final BrokerFailureDetector watches;
@@ -93,6 +96,7 @@ final class ControllerRole {
         this.clusterId = node.directories().requireClusterId();
         this.listeners = node.listeners();
         this.logLevels = node.logLevels();
+        this.scheduler = node.scheduler();
         this.watches = new BrokerFailureDetector(PeerNetwork.plain(env, config), config.nodeId(),
                 config.interBrokerListenerName(), this::onBrokerGone);
         ConnectionLimits limits = NodeListeners.limits(config, config.config());
@@ -104,8 +108,8 @@ final class ControllerRole {
                 env.faults(), env.probes());
         this.audit = new AuditLog(env);
         this.apis = ControllerApis.emptyTable(env);
-        this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
-                SaslListeners.of(config, env, () -> committed), ListenerPrincipals.of(config));
+        this.connections = new ConnectionManager(env, limits, memory, scheduler, new RequestPipeline(apis, failures),
+                counts, SaslListeners.of(config, env, () -> committed), ListenerPrincipals.of(config));
         connections.hold();
         listeners.openForController(connections);
     }
@@ -141,7 +145,8 @@ final class ControllerRole {
         Function<ControllerGateway, AdminApis> admin = gateway -> new AdminApis(ProcessRole.CONTROLLER, config,
                 new ClusterIdentity(clusterId, config.nodeId()), started, gateway,
                 new BrokerLoggers(logLevels, config.nodeId()), turns);
-        ControllerApis.register(apis, admin, config, quorum, controller, watches, audit, failures, memory);
+        ControllerApis.register(apis, admin, config, quorum, controller, watches, audit,
+                forwarded -> new EnvelopeHandler(forwarded, started::isActive, failures, scheduler), memory);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config, endpoints);
     }

@@ -7,6 +7,7 @@ import dev.seedlog.node.shard.WorkerShards;
 import dev.seedlog.node.startup.NodeDirectories;
 import dev.seedlog.node.startup.NodeListeners;
 import dev.seedlog.record.Codecs;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.shard.ShardMailbox;
 
@@ -21,9 +22,10 @@ import dev.seedlog.server.shard.ShardMailbox;
  * @param admission limits the client connections of all shards
  * @param workers the other shards
  * @param logLevels the node's logger levels
+ * @param scheduler runs all client requests on the control loop
  */
 record NodeParts(NodeConfig config, ShardEnv env, Codecs codecs, NodeDirectories directories, NodeListeners listeners,
-        ConnectionRates admission, WorkerShards workers, LogLevels logLevels) {
+        ConnectionRates admission, WorkerShards workers, LogLevels logLevels, RequestScheduler scheduler) {
 
     /** Sends messages to other shards. */
     ShardMailbox mailbox() {

@@ -113,7 +113,7 @@ final class NodeQuorum {
         quorum = new MetadataQuorum(toControllers(), node.directories().metadata(), settings, node.codecs(), observer,
                 new MetadataQuorum.Listeners(onMetadata, onFatal));
         channels = new ControllerChannels(toControllers(), config.nodeId(), quorum,
-                config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS));
+                config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS), node.scheduler());
         metrics = new MetadataMetrics(quorum, env.clock(), config.has(ProcessRole.BROKER));
         quorum.whenLeaderChanges(channels::locationChanged);
     }

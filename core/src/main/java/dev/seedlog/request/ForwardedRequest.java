@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.MemoryCharge;
 import dev.seedlog.request.memory.ResponseRegions;
+import dev.seedlog.request.memory.Retainable;
 import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class ForwardedRequest extends RequestOrigin {
     private @Nullable RequestContext whole;
     private @Nullable MemoryBudget budget;
     private @Nullable MemoryAccount account;
+    private @Nullable Retainable borrowedBuffers;
     private @Nullable RequestContext context;
     private boolean closed;
 
@@ -52,38 +55,35 @@ public final class ForwardedRequest extends RequestOrigin {
             }
         });
         part.whole = whole;
+        part.borrowedBuffers = whole.connection().borrowedBuffers();
         return part;
     }
 
     /** Creates the origin of a request from another shard. Its memory here is charged to a budget of this shard. */
-    public static ForwardedRequest of(MemoryBudget budget, ClientInfo client, Sender sender) {
+    public static ForwardedRequest of(MemoryBudget budget, Retainable buffers, ClientInfo client, Sender sender) {
         ForwardedRequest request = new ForwardedRequest(client, sender);
         request.budget = budget;
+        request.borrowedBuffers = buffers;
         return request;
     }
 
     @Override
-    public void charge(long bytes) {
-        if (closed) {
-            return;
-        }
+    public MemoryCharge openCharge() {
         if (whole != null) {
-            whole.hold(bytes);
-        } else if (budget != null) {
-            if (account == null) {
-                account = budget.open(new Owner());
-            }
-            account.charge(bytes);
+            return whole.charge();
         }
+        if (account == null && budget != null) {
+            account = budget.open(new Owner());
+            if (closed) {
+                account.close();
+            }
+        }
+        return new MemoryCharge(account);
     }
 
     @Override
-    public void reserve(long bytes) {
-        if (whole != null) {
-            whole.connection().reserve(bytes);
-        } else if (account != null) {
-            account.reserve(bytes);
-        }
+    public @Nullable Retainable borrowedBuffers() {
+        return borrowedBuffers;
     }
 
     @Override

@@ -8,8 +8,11 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
+import dev.seedlog.request.memory.MemoryCharge;
 import dev.seedlog.request.memory.ResponseMemory;
 import dev.seedlog.request.memory.ResponseRegions;
+import dev.seedlog.request.memory.Retainable;
+import dev.seedlog.request.memory.RetainedBytes;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
@@ -30,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Work that continues after the handler returns must go through {@link #resume} or {@link #guard}, so that an
  * exception fails only this request (see {@link RequestFailures}).
  *
- * <p>Once a connection closes, its requests no longer count against the memory budget, so delayed operations must not
- * keep referring to them. A delayed operation should either hold only a guarded callback or register cleanup with
- * {@link #whenAbandoned}.
+ * <p>Once a connection closes, only retained memory counts against the memory budget. A delayed operation must
+ * therefore either {@linkplain #retain retain} the request, or let go of it: by holding only a guarded callback, or by
+ * registering cleanup with {@link #whenAbandoned}.
  */
 public final class RequestContext {
 
@@ -53,8 +56,10 @@ public final class RequestContext {
     private int throttleTimeMs;
     private @Nullable RequestTimes times;
     private long otherShardsNanos;
+    /** Null until it is needed. A sub-request has the same charge as the entire request. */
+    private @Nullable MemoryCharge charge;
+    /** The part of the charge that was added through this context. */
     private long heldBytes;
-    private boolean released;
 
     /** Creates the context of a request that another shard has read. */
     public RequestContext(RequestOrigin connection, Api api, RequestHeader header) {
@@ -147,28 +152,45 @@ public final class RequestContext {
 
     /** Charges memory to the client until the response is sent or dropped. */
     public void hold(long bytes) {
-        if (!released) {
-            heldBytes += bytes;
-            connection.charge(bytes);
+        heldBytes += bytes;
+        charge().add(bytes);
+    }
+
+    /** Like {@link #hold}. If the request then exceeds its limit, its memory is reserved from the node's heap. */
+    public void holdLarge(long bytes) {
+        hold(bytes);
+        if (holdsTooMuch()) {
+            charge().reserveFromHeap();
         }
+    }
+
+    /** The request's memory on this event loop. */
+    public MemoryCharge charge() {
+        if (charge == null) {
+            charge = connection.openCharge();
+        }
+        return charge;
     }
 
     /**
-     * Copies received records and charges the client for the copy. If the request then exceeds its memory limit, the
-     * memory is reserved from the node's heap instead.
+     * Keeps part of the request for a later event loop iteration. The caller must release the result, even if the
+     * client disconnects. The memory is charged on the connection's shard, which can slow the client down.
      */
-    public BufferSlice holdCopy(BufferSlice records) {
-        hold(records.lengthBytes());
-        if (holdsTooMuch()) {
-            connection.reserve(heldBytes);
+    public RetainedBytes retain(BufferSlice received) {
+        Retainable buffers = connection.borrowedBuffers();
+        if (buffers != null) {
+            buffers.retain();
+            return new RetainedBytes(received, buffers);
         }
-        return BufferSlice.of(records.toByteArray());
+        holdLarge(received.lengthBytes());
+        charge().retain();
+        return new RetainedBytes(BufferSlice.of(received.toByteArray()), charge());
     }
 
-    /** Releases all memory of the request, because its response was sent. */
+    /** Releases the request's memory as soon as nothing retains it, because the response was sent. */
     public void release() {
-        hold(-heldBytes);
-        released = true;
+        heldBytes = 0;
+        charge().endRequest();
     }
 
     /**
@@ -394,6 +416,8 @@ public final class RequestContext {
             throw new IllegalStateException("second response to a request");
         }
         responded = true;
+        // The actions can refer to sub-requests and their responses, which are not charged.
+        onAbandoned = null;
     }
 
     private void complete(@Nullable WireMessage message) {

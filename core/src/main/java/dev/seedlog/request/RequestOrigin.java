@@ -3,6 +3,8 @@ package dev.seedlog.request;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.request.memory.MemoryCharge;
+import dev.seedlog.request.memory.Retainable;
 import dev.seedlog.wire.WireMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -122,9 +124,12 @@ public abstract class RequestOrigin {
         close(CloseReason.PROTOCOL_ERROR);
     }
 
-    /** Charges memory to the client's account. A negative number releases it. */
-    public void charge(long bytes) {
-        // Only an origin that can be evicted has an account.
+    /** Returns the charge for a request's memory. Called at most once for each request. */
+    public abstract MemoryCharge openCharge();
+
+    /** The buffers in which another shard received the request, or null if this event loop received the request. */
+    public @Nullable Retainable borrowedBuffers() {
+        return null;
     }
 
     /** The most memory that one decoded request or one response may take. */
@@ -152,9 +157,4 @@ public abstract class RequestOrigin {
 
     /** A request is complete. */
     public abstract void onResponse(RequestContext context);
-
-    /** Tries to cover the given number of already charged bytes with a reservation from the node's heap. */
-    public void reserve(long bytes) {
-        // An origin without an account has no limit.
-    }
 }

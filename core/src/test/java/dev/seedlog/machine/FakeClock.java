@@ -23,6 +23,11 @@ public final class FakeClock implements Clock {
         nanos += millis * 1_000_000;
     }
 
+    /** Starts another event loop iteration. */
+    public void tick() {
+        nanos++;
+    }
+
     /** Sets the wall clock forward, or back by a negative time. */
     public void jumpWallMillis(long millis) {
         wallAheadMs += millis;

@@ -8,20 +8,19 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.metrics.MemoryPoolMetrics;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
-import dev.seedlog.server.pipeline.RequestPipeline;
-import dev.seedlog.server.pipeline.RequestStage;
+import dev.seedlog.server.pipeline.AuthorizationStage;
 import dev.seedlog.server.pipeline.RequestStages;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.BrokerService;
-import dev.seedlog.server.shard.CrossShardRequests;
+import dev.seedlog.server.shard.IncomingRequests;
 import dev.seedlog.server.shard.MetadataGate;
-import dev.seedlog.server.shard.MetadataGateStage;
 import dev.seedlog.server.shard.ShardMailbox;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -36,11 +35,11 @@ public final class ControlServing {
     private final AuditLog audit;
     private final MemoryBudget memory;
     private final RequestFailures failures;
-    private final CrossShardRequests requests;
+    private final IncomingRequests requests;
 
     /** @param service creates the service with the handlers */
     public ControlServing(ShardEnv env, NodeConfig config, MetadataView metadata, ShardMailbox mailbox,
-            MetadataGate gate, BiFunction<TurnBudget, AuditLog, BrokerService> service) {
+            MetadataGate gate, RequestScheduler scheduler, BiFunction<TurnBudget, AuditLog, BrokerService> service) {
         turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
         audit = new AuditLog(env);
@@ -49,12 +48,11 @@ public final class ControlServing {
         memory = MemoryBudgets.ofControlLoop(env, config);
         failures = new RequestFailures(env.clock(), env.probes());
         Authorizer authorizer = StandardAuthorizer.of(config, metadata, audit, env.probes(), memory);
-        ApiTable ungated = new ApiTable();
-        RequestStage gated =
-                ungated.resumingAfter(new MetadataGateStage(gate, new RequestPipeline(ungated, failures), memory));
         ApiTable forwarded = new ApiTable();
-        forwarded.addAll(apis(), localApis, RequestStages.afterRouting(authorizer, metadata, gated, audit));
-        requests = new CrossShardRequests(mailbox, new RequestPipeline(forwarded, failures), env.clock(), memory);
+        forwarded.addAll(apis(), localApis, RequestStages.afterRouting(authorizer, metadata, audit));
+        requests = new IncomingRequests(mailbox,
+                IncomingRequests.Pipelines.of(forwarded, new AuthorizationStage(authorizer, metadata), failures),
+                env.clock(), memory, scheduler, gate);
     }
 
     /** The APIs that shards must forward to the control loop. */

@@ -10,12 +10,14 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.startup.NodeListeners;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.group.GroupService;
 import dev.seedlog.server.partition.PartitionService;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.pipeline.AuthorizationStage;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.quota.UsageReport;
 import dev.seedlog.server.sasl.SaslListeners;
@@ -29,6 +31,7 @@ import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.CrossShardRequests;
+import dev.seedlog.server.shard.IncomingRequests;
 import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.RequestOwnership;
 import dev.seedlog.server.shard.ShardMailbox;
@@ -105,15 +108,19 @@ public final class ShardServing {
         ApiTable routed = new ApiTable();
         RequestPipeline pipeline = new RequestPipeline(forClients, shard.failures());
         requests = new CrossShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
-                env.clock(), shard.memory());
+                env.timers(), shard.memory());
         RequestOwnership ownership =
                 new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);
         forClients.addAll(apis, localApis,
                 shard.stages(routed.resumingAfter(new ApiRouting(requests, ownership, pipeline))));
-        clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
-                admission, authentications, ListenerPrincipals.of(config));
+        RequestScheduler scheduler = RequestScheduler.ofShard(env.clock(), env.timers(), env.probes());
+        IncomingRequests incoming = new IncomingRequests(shard.mailbox(), IncomingRequests.Pipelines.of(routed,
+                new AuthorizationStage(shard.authorizer(), metadata), shard.failures()),
+                env.clock(), shard.memory(), scheduler, null);
+        clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), scheduler,
+                pipeline, admission, authentications, ListenerPrincipals.of(config));
         clients.hold();
-        work = new ShardWork(shard.mailbox(), requests, clients);
+        work = new ShardWork(shard.mailbox(), requests, incoming, clients);
     }
 
     /** Applies committed metadata, after the replicas have applied it. */

@@ -67,7 +67,7 @@ final class AccountReservation {
 
     private void check() {
         timer.startIn(CHECK_NANOS);
-        stalledChecks = account.owner().movingBytes() > reservation.bytes() / 2 ? 0 : stalledChecks + 1;
+        stalledChecks = account.movingBytes() > reservation.bytes() / 2 ? 0 : stalledChecks + 1;
         long deniedBefore = deniedBytes;
         deniedBytes = reservation.deniedBytes();
         if (stalledChecks > 0 && deniedBytes != deniedBefore && !account.isWaiting()) {

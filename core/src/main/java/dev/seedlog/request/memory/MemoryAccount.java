@@ -1,10 +1,14 @@
 package dev.seedlog.request.memory;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}. Memory charged to
- * an account after it is closed is not counted.
+ * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}. 
+ *
+ * <p>Part of the memory may be <em>retained</em> by queued work ({@link Retainable}). Closing the account releases
+ * everything except the retained memory, which counts against the budget and the user until it is really free.
  */
 public final class MemoryAccount {
 
@@ -19,17 +23,22 @@ public final class MemoryAccount {
             return 0;
         }
 
-        /** Immediately frees all memory charged to the account. */
+        /** Immediately frees all memory charged to the account, except for retained memory. */
         void evict();
     }
 
     private final MemoryBudget budget;
-    private final Owner owner;
+    /** Null once the account is closed, so that retained memory does not keep the owner reachable. */
+    private @Nullable Owner owner;
+    /** The user who is charged for retained memory. Null until it is needed. */
+    private @Nullable String user;
     private long bytes;
+    /** The part of {@link #bytes} that is retained. */
+    private long retainedBytes;
+    private long decodedBytes;
     private @Nullable AccountReservation reservation;
     private int waiters;
     private boolean ofNode;
-    private boolean closed;
 
     MemoryAccount(MemoryBudget budget, Owner owner) {
         this.budget = budget;
@@ -43,30 +52,49 @@ public final class MemoryAccount {
 
     /** Charges memory that is in use already. A negative number releases memory. */
     public void charge(long moreBytes) {
-        if (!closed && moreBytes != 0) {
-            long before = budgetBytes();
-            bytes += moreBytes;
-            if (budget.needsReservation(moreBytes)) {
-                reservation().add(moreBytes);
-            } else if (reservation != null && bytes < reservation.bytes()) {
-                reservation.lowerTo(budget.needsReservation(bytes) ? bytes : 0);
-            }
-            budget.add(ofNode, budgetBytes() - before);
+        change(moreBytes, 0);
+    }
+
+    /** The part of the charged bytes that queued work retains. */
+    public long retainedBytes() {
+        return retainedBytes;
+    }
+
+    /** A closed account only counts retained memory. */
+    void change(long moreBytes, long moreRetainedBytes) {
+        long countedBytes = isClosed() ? moreRetainedBytes : moreBytes;
+        if (countedBytes == 0 && moreRetainedBytes == 0) {
+            return;
         }
+        long before = budgetBytes();
+        long retainedBefore = retainedBudgetBytes();
+        bytes += countedBytes;
+        retainedBytes += moreRetainedBytes;
+        if (budget.needsReservation(countedBytes)) {
+            reservation().add(countedBytes);
+        } else if (reservation != null && bytes < reservation.bytes()) {
+            reservation.lowerTo(budget.needsReservation(bytes) ? bytes : 0);
+        }
+        budget.add(this, budgetBytes() - before, retainedBudgetBytes() - retainedBefore);
     }
 
     /** Covers the given number of bytes, which were charged in small increments, with a node-wide reservation. */
-    public void reserve(long chargedBytes) {
-        if (!closed && budget.needsReservation(chargedBytes)) {
+    void reserve(long chargedBytes) {
+        if (!isClosed() && budget.needsReservation(chargedBytes)) {
             long before = budgetBytes();
+            long retainedBefore = retainedBudgetBytes();
             reservation().add(Math.min(chargedBytes, bytes) - reservation().bytes());
-            budget.add(ofNode, budgetBytes() - before);
+            budget.add(this, budgetBytes() - before, retainedBudgetBytes() - retainedBefore);
         }
     }
 
     /** The bytes that count against the shard's budget. The rest are reserved from the node's heap. */
     long budgetBytes() {
         return reservation == null ? bytes : bytes - reservation.bytes();
+    }
+
+    private long retainedBudgetBytes() {
+        return reservation == null ? retainedBytes : Math.max(0, retainedBytes - reservation.bytes());
     }
 
     private AccountReservation reservation() {
@@ -106,6 +134,19 @@ public final class MemoryAccount {
         budget.await(this, moreBytes, onSpace);
     }
 
+    /** Whether the user may start a request of this size, given the memory that the user's queued work retains. */
+    public boolean mayStartRequest(int requestBytes) {
+        return budget.mayStartRequest(this, requestBytes);
+    }
+
+    /** Counts already charged bytes in {@link DecodedRequests}. */
+    void addDecoded(long moreBytes) {
+        if (!isClosed() && moreBytes != 0) {
+            decodedBytes += moreBytes;
+            budget.decoded().add(retainingUser(), moreBytes);
+        }
+    }
+
     /** The most that one decoded request or one response may take. */
     public long maxRequestBytes() {
         return ofNode ? budget.limitBytes() : budget.maxRequestBytes();
@@ -114,18 +155,18 @@ public final class MemoryAccount {
     /** Lets the account use the reserve, because it serves another node of the cluster. */
     public void markAsNode() {
         if (!ofNode) {
-            long held = bytes;
-            charge(-held);
             ofNode = true;
-            charge(held);
+            budget.countAsNode(budgetBytes());
         }
     }
 
-    /** Releases all bytes. */
+    /** Releases all bytes that are not retained. */
     public void close() {
-        if (!closed) {
-            charge(-bytes);
-            closed = true;
+        if (!isClosed()) {
+            addDecoded(-decodedBytes);
+            charge(retainedBytes - bytes);
+            user = retainingUser();
+            owner = null;
             budget.close(this);
         }
     }
@@ -140,14 +181,34 @@ public final class MemoryAccount {
     }
 
     boolean isClosed() {
-        return closed;
+        return owner == null;
     }
 
-    boolean isOfNode() {
+    /** Whether {@link #markAsNode} was called. */
+    public boolean isOfNode() {
         return ofNode;
     }
 
+    /** The owner of an open account. */
     Owner owner() {
-        return owner;
+        return requireNonNull(owner);
+    }
+
+    /** Remembers the name, so that memory is released under the name that it was charged to. */
+    String retainingUser() {
+        if (user == null) {
+            user = owner().user();
+        }
+        return user;
+    }
+
+    /** The user's name, which can still change while the client authenticates. */
+    String user() {
+        return user == null ? owner().user() : user;
+    }
+
+    /** The bytes that will be free soon: retained bytes, and bytes that are being received or sent. */
+    long movingBytes() {
+        return (owner == null ? 0 : owner.movingBytes()) + retainedBytes;
     }
 }

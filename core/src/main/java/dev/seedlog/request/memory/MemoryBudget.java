@@ -10,9 +10,12 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.request.memory.MemorySurvey.Usage;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,12 @@ import org.jspecify.annotations.Nullable;
  *     The budget is then <em>exhausted</em>, and accounts are evicted before the next request is handled.
  * </ul>
  *
+ * <p><b>A charge belongs to the memory, not to the connection.</b> Work that is queued for another event loop or a
+ * later iteration <em>retains</em> its request's memory ({@link Retainable}), which stays charged even if the client
+ * disconnects. Eviction cannot free retained memory, so it is limited at admission instead: a user's next request waits
+ * while the user retains too much in relation to the memory that is still free. For example, if a shard falls behind, a
+ * producer's queued batches can fill a third of the budget. The producer then waits, and reconnecting does not help.
+ *
  * <p>Connections from other cluster nodes can use reserve memory beyond the budget's normal size, so that clients
  * cannot block replication or the metadata quorum.
  *
@@ -39,6 +48,10 @@ import org.jspecify.annotations.Nullable;
  * HeapReservation}, and does not count against this budget.
  */
 public final class MemoryBudget {
+    /** Requests up to this size, such as heartbeats, are the last requests to be delayed. */
+    public static final int SMALL_REQUEST_BYTES = 1024;
+    /** A request that waits for longer than this counts as stalled, so that it can be evicted for other requests. */
+    public static final long STALLED_REQUEST_NANOS = Nanos.ofSeconds(3);
 
     private static final int HEADROOM_PART = 8;
     private static final int RESERVE_PART = 8;
@@ -53,14 +66,23 @@ public final class MemoryBudget {
     private final Timers timers;
     private final Timer wake;
     private final Timer retry;
+    private final DecodedRequests decoded;
     private final Set<MemoryAccount> accounts = new LinkedHashSet<>();
+    /** The retained bytes of each user who has any. */
+    private final Map<String, Long> retainedByUser = new LinkedHashMap<>();
     private List<Waiter> waiters = new ArrayList<>();
+    /** The requests that wait for earlier work to complete, by their account or queue, in arrival order. */
+    private final Map<Object, Admission> admissions = new LinkedHashMap<>();
     private long limitBytes;
     private long shortBytes;
     /** The part of the last eighth that small users may wait for, so that large ones cannot starve them. */
     private long spareBytes;
     private long usedBytes;
     private long nodeBytes;
+    /** The part of {@link #usedBytes} that is retained. */
+    private long retainedBytes;
+    /** The part of {@link #retainedBytes} in closed accounts. */
+    private long closedBytes;
     private long evictions;
     private @Nullable NodeHeap heap;
     private long reportedBytes;
@@ -69,11 +91,16 @@ public final class MemoryBudget {
     private record Waiter(MemoryAccount account, long bytes, Runnable onSpace) {
     }
 
+    /** A request that waits to be started. */
+    private record Admission(BooleanSupplier isAdmitted, Runnable then) {
+    }
+
     public MemoryBudget(long limitBytes, Timers timers, Probes probes) {
         this.maxBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVE_PART;
         this.probes = probes;
         this.timers = timers;
+        this.decoded = new DecodedRequests(timers);
         this.wake = timers.create("memory budget", () -> serveWaiters(waiter -> false));
         this.retry = timers.create("stalled memory", this::evictStalled);
         setLimit(limitBytes);
@@ -143,9 +170,22 @@ public final class MemoryBudget {
         return limitBytes / REQUEST_PART;
     }
 
-    /** Counts a client that was disconnected because its responses did not fit. */
-    void countEviction() {
-        evictions++;
+    /** The memory that queued work retains. */
+    public long retainedBytes() {
+        return retainedBytes;
+    }
+
+    /**
+     * The memory above the limit that eviction must free; negative below the limit. Closed accounts are left out, so
+     * that no client is evicted for memory that is about to be released.
+     */
+    public long excessBytes() {
+        return usedBytes() - closedBytes - limitBytes;
+    }
+
+    /** Whether at least seven eighths of the budget are in use. */
+    public boolean isShort() {
+        return !hasSpace(false, 0);
     }
 
     /** The number of accounts that were evicted. */
@@ -155,7 +195,7 @@ public final class MemoryBudget {
 
     /** Whether an account waits for memory. */
     public boolean hasWaiters() {
-        return !waiters.isEmpty();
+        return !waiters.isEmpty() || !admissions.isEmpty();
     }
 
     /**
@@ -167,17 +207,48 @@ public final class MemoryBudget {
             probes.hit("memory.exhausted");
             // Frees more than is needed, so that a flood of small charges does not sort all accounts for each.
             MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
-            evict(survey.largest(Usage::bytes, usedBytes() - shortBytes - spareBytes));
+            evict(survey.largest(Usage::bytes, usedBytes() - closedBytes - shortBytes - spareBytes));
         }
     }
 
     boolean hasSpace(boolean forNode, long bytes) {
-        return forNode && areNodesProtected() ? usedBytes + bytes <= limitBytes + reserveBytes
+        return forNode && areNodesProtected()
+                ? nodeBytes + bytes <= reserveBytes || usedBytes + bytes <= limitBytes + reserveBytes
                 : usedBytes() + bytes <= shortBytes;
     }
 
     boolean isExhausted() {
-        return usedBytes() > limitBytes;
+        return excessBytes() > 0;
+    }
+
+    /**
+     * A user's allowance shrinks as the budget fills up, so that some memory is always left for other users (Choudhury
+     * and Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998). Small requests have a
+     * larger allowance, so that heartbeats and Metadata requests continue while the same user's batches wait.
+     */
+    boolean mayStartRequest(MemoryAccount account, int requestBytes) {
+        if (account.isOfNode() && areNodesProtected()) {
+            return true;
+        }
+        long freeBytes = Math.max(0, limitBytes - usedBytes());
+        long allowedBytes =
+                requestBytes <= SMALL_REQUEST_BYTES && freeBytes > 0 ? limitBytes - retainedBytes : freeBytes / 2;
+        return retainedBytes <= allowedBytes
+                || retainedBytes < limitBytes && retainedByUser.getOrDefault(account.user(), 0L) <= allowedBytes;
+    }
+
+    /** Whether a user may start another large request, other than a Produce request ({@link DecodedRequests}). */
+    public boolean mayDecodeLargeRequest(String user) {
+        return decoded.mayStartAnother(user, limitBytes - usedBytes());
+    }
+
+    DecodedRequests decoded() {
+        return decoded;
+    }
+
+    /** Whether a new request of this size must queue behind waiting requests, which it could otherwise starve. */
+    public boolean mustQueue(int requestBytes) {
+        return requestBytes > SMALL_REQUEST_BYTES && !admissions.isEmpty();
     }
 
     /** Without an authorizer any client can claim to be a node, so the protection must end somewhere. */
@@ -185,16 +256,24 @@ public final class MemoryBudget {
         return nodeBytes <= limitBytes / 2;
     }
 
-    void add(boolean ofNode, long bytes) {
+    void countAsNode(long bytes) {
+        nodeBytes += bytes;
+    }
+
+    void add(MemoryAccount account, long bytes, long moreRetainedBytes) {
         usedBytes += bytes;
-        if (ofNode) {
-            nodeBytes += bytes;
+        nodeBytes += account.isOfNode() ? bytes : 0;
+        closedBytes += account.isClosed() ? bytes : 0;
+        if (moreRetainedBytes != 0) {
+            retainedBytes += moreRetainedBytes;
+            retainedByUser.merge(account.retainingUser(), moreRetainedBytes,
+                    (before, more) -> before + more == 0 ? null : before + more);
         }
         if (heap != null && Math.abs(usedBytes - reportedBytes) > maxBytes / REPORTED_PART) {
             reportedBytes = usedBytes;
             heap.onUsageChanged();
         }
-        if ((bytes > 0 ? usedBytes > limitBytes && isExhausted() : !waiters.isEmpty()) && !wake.armed()) {
+        if ((bytes > 0 ? usedBytes > limitBytes && isExhausted() : hasWaiters()) && !wake.armed()) {
             wake.startIn(0);
         }
     }
@@ -208,16 +287,38 @@ public final class MemoryBudget {
         }
     }
 
+    /**
+     * Runs a callback once, in a later event loop iteration, when completed work has made a condition true. Such a wait
+     * causes no evictions.
+     *
+     * @param waiter identifies the wait. If it is an account, closing the account cancels the wait.
+     */
+    public void awaitAdmission(Object waiter, BooleanSupplier isAdmitted, Runnable then) {
+        probes.hit("memory.admission-waited");
+        admissions.put(waiter, new Admission(isAdmitted, then));
+        if (!wake.armed()) {
+            wake.startIn(0);
+        }
+        if (!retry.armed()) {
+            retry.startIn(RETRY_NANOS);
+        }
+    }
+
     void close(MemoryAccount account) {
         accounts.remove(account);
+        admissions.remove(account);
+        closedBytes += account.budgetBytes();
     }
 
     /** Runs when the first account waits, and then periodically, because memory stalls as time passes. */
     private void evictStalled() {
+        if (hasWaiters()) {
+            retry.startIn(RETRY_NANOS);
+        }
         if (waiters.isEmpty()) {
+            admitRequests();
             return;
         }
-        retry.startIn(RETRY_NANOS);
         MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
         waiters.sort(Comparator.comparingLong(waiter -> survey.userBytes(waiter.account)));
         long stalledExcess = survey.total(Usage::stalledBytes) - shortBytes / 2;
@@ -234,7 +335,7 @@ public final class MemoryBudget {
     private void evict(List<MemoryAccount> victims) {
         for (MemoryAccount victim : victims) {
             // The eviction of one account can close others.
-            if (victim.bytes() > 0) {
+            if (!victim.isClosed() && victim.bytes() > 0) {
                 probes.hit("memory.evicted");
                 evictions++;
                 victim.owner().evict();
@@ -242,9 +343,20 @@ public final class MemoryBudget {
         }
     }
 
+    private void admitRequests() {
+        for (Object waiter : List.copyOf(admissions.keySet())) {
+            Admission admission = admissions.get(waiter);
+            if (admission != null && admission.isAdmitted.getAsBoolean()) {
+                admissions.remove(waiter);
+                admission.then.run();
+            }
+        }
+    }
+
     /** A waiter that does not fit lets later ones pass, so that a large frame does not block small ones. */
     private void serveWaiters(Predicate<Waiter> fitsIntoSpare) {
         enforce();
+        admitRequests();
         List<Waiter> earlier = waiters;
         waiters = new ArrayList<>();
         for (Waiter waiter : earlier) {

@@ -53,7 +53,7 @@ final class MemorySurvey {
         for (MemoryAccount account : accounts) {
             if (!(withoutNodes && account.isOfNode())) {
                 // First, because the owner may bring its account up to date.
-                long movingBytes = account.owner().movingBytes();
+                long movingBytes = account.movingBytes();
                 Usage usage = new Usage(account, account.owner().user(), account.budgetBytes(),
                         Math.min(account.budgetBytes(), account.bytes() - movingBytes));
                 usages.add(usage);

@@ -9,6 +9,7 @@ import dev.seedlog.forwarding.Envelope;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.Api;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Envelope, version 0 (KIP-590), which wraps a client request that a broker forwards to the controller. The
- * inner request is handled as if the client had sent it directly, so the client's ACLs and quotas apply.
+ * inner request is handled as if the client had sent it directly, so the client's ACLs and quotas apply. The
+ * request also waits for event loop time as that client's request, although a node sent it.
  *
  * <p>Only the active controller is sure to know all committed ACLs. Standby controllers therefore reject the envelope
  * before authorizing the inner request, and the broker retries.
@@ -34,12 +36,15 @@ public final class EnvelopeHandler {
     private final ApiTable apis;
     private final BooleanSupplier isActive;
     private final RequestPipeline pipeline;
+    private final RequestScheduler scheduler;
 
     /**
      * @param apis the APIs that brokers may forward, with all states
      * @param isActive whether this node is the active controller
      */
-    public EnvelopeHandler(ApiTable apis, BooleanSupplier isActive, RequestFailures failures) {
+    public EnvelopeHandler(ApiTable apis, BooleanSupplier isActive, RequestFailures failures,
+            RequestScheduler scheduler) {
+        this.scheduler = scheduler;
         this.apis = apis;
         this.isActive = isActive;
         this.pipeline = new RequestPipeline(apis, failures);
@@ -64,6 +69,21 @@ public final class EnvelopeHandler {
             client = Envelope.clientOf(envelope, context.client());
         } catch (WireFormatException e) {
             context.respond(EnvelopeResponse.ofError(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
+            return;
+        }
+        BufferSlice copy = BufferSlice.of(request.toByteArray());
+        context.hold(copy.lengthBytes());
+        RequestScheduler.Task task = () -> {
+            context.resume(() -> serve(context, client, header, copy));
+            return copy.lengthBytes();
+        };
+        scheduler.enqueue(client.user(), task);
+        context.whenAbandoned(() -> scheduler.cancel(client.user(), task));
+    }
+
+    private void serve(RequestContext context, ClientInfo client, RequestHeader header, BufferSlice request) {
+        if (!isActive.getAsBoolean()) {
+            context.respond(EnvelopeResponse.ofError(ErrorCode.NOT_CONTROLLER));
             return;
         }
         ForwardedRequest origin = ForwardedRequest.of(context, client, new ForwardedRequest.Sender() {

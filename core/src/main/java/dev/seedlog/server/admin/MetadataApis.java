@@ -17,7 +17,6 @@ import dev.seedlog.wire.message.DescribeUserScramCredentialsResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.ListConfigResourcesRequest;
 import dev.seedlog.wire.message.ListConfigResourcesResponse;
-import dev.seedlog.wire.message.MetadataRequest;
 import java.util.List;
 
 /**
@@ -31,7 +30,7 @@ final class MetadataApis {
     static void register(ApiTable apis, MetadataView metadata, Config config, ClusterIdentity cluster,
             TopicAutoCreation autoCreation, List<CoordinatorTopic> coordinatorTopics) {
         MetadataHandler topics = new MetadataHandler(metadata, autoCreation, cluster, config);
-        apis.serve(Api.METADATA, MetadataRequest::read)
+        apis.serve(Api.METADATA, MetadataHandler::read)
                 .filteredBy(topics.filter())
                 .failsWith(MetadataHandler::failed).handledBy(topics::handle);
         apis.serve(Api.DESCRIBE_TOPIC_PARTITIONS, DescribeTopicPartitionsRequest::read)

@@ -3,6 +3,7 @@ package dev.seedlog.server.admin;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.RequestContext;
@@ -18,6 +19,7 @@ import dev.seedlog.wire.message.MetadataRequest.MetadataRequestTopic;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -41,7 +43,7 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
     @Override
     public void handle(RequestContext context, MetadataRequest request, ClientAccess access,
             RequestHandler<MetadataRequest> next, FailureResponse<MetadataRequest> failure) {
-        boolean all = request.topics() == null || context.version() == 0 && request.topics().isEmpty();
+        boolean all = request.topics() == null;
         List<MetadataRequestTopic> allowed = new ArrayList<>();
         List<MetadataResponseTopic> denied = new ArrayList<>();
         if (!all) {
@@ -54,17 +56,25 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
                 }
             }
         }
-        // Before version 1, an empty list requests all topics.
-        boolean none = !all && allowed.isEmpty();
         PartialRequest.<MetadataRequest, MetadataResponse>handle(context,
-                all ? request : request.toBuilder().topics(allowed).build(), next, response -> {
+                all ? visibleTopics(access, request) : request.toBuilder().topics(allowed).build(), next, response -> {
                     List<MetadataResponseTopic> topics = new ArrayList<>(denied);
-                    if (!none) {
-                        response.topics().forEach(topic -> addVisible(access, topic, allowed, topics));
-                    }
+                    response.topics().forEach(topic -> addVisible(access, topic, allowed, topics));
                     return response.toBuilder().topics(topics).clusterAuthorizedOperations(
                             Checks.clusterOperations(access, response.clusterAuthorizedOperations())).build();
                 });
+    }
+
+    /** Narrows a request for all topics, so that the handler does not describe topics that the client cannot see. */
+    private static MetadataRequest visibleTopics(ClientAccess access, MetadataRequest request) {
+        Collection<TopicImage> topics = access.image().topics().byId().values();
+        List<MetadataRequestTopic> visible = new ArrayList<>();
+        for (TopicImage topic : topics) {
+            if (access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
+                visible.add(MetadataRequestTopic.builder().name(topic.name()).build());
+            }
+        }
+        return visible.size() == topics.size() ? request : request.toBuilder().topics(visible).build();
     }
 
     /** Whether the version can request a topic in this way. Topic ids are supported since version 12. */

@@ -17,6 +17,7 @@ import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.ArrayList;
@@ -51,6 +52,13 @@ final class MetadataHandler {
         this.autoCreateEnabled = config.getBoolean(BrokerConfigKeys.AUTO_CREATE_TOPICS_ENABLE);
     }
 
+    /** Decodes a request. In the result, only a null list stands for all topics, even in version 0. */
+    static MetadataRequest read(WireReader in, short version) {
+        MetadataRequest request = MetadataRequest.read(in, version);
+        return version < FIRST_VERSION_WITH_NULL_FOR_ALL && requireNonNull(request.topics()).isEmpty()
+                ? request.toBuilder().topics(null).build() : request;
+    }
+
     /** The check of the client's permissions. */
     MetadataFilter filter() {
         return new MetadataFilter(autoCreateEnabled);
@@ -59,7 +67,7 @@ final class MetadataHandler {
     void handle(RequestContext context, MetadataRequest request) {
         Set<String> missing = new LinkedHashSet<>();
         // Both auto.create.topics.enable and the request must allow the creation.
-        if (autoCreateEnabled && request.allowAutoTopicCreation() && !asksForAll(request, context.version())) {
+        if (autoCreateEnabled && request.allowAutoTopicCreation() && request.topics() != null) {
             for (MetadataRequest.MetadataRequestTopic topic : requireNonNull(request.topics())) {
                 boolean byName = topic.topicId().isZero() && topic.name() != null;
                 if (byName && metadata.image().topics().topic(requireNonNull(topic.name())) == null
@@ -86,7 +94,7 @@ final class MetadataHandler {
         }
         List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
         boolean operations = request.includeTopicAuthorizedOperations();
-        if (asksForAll(request, context.version())) {
+        if (request.topics() == null) {
             for (TopicImage topic : image.topics().byId().values()) {
                 topics.add(describe(image, listener, topic, operations));
             }
@@ -104,11 +112,6 @@ final class MetadataHandler {
                 .clusterAuthorizedOperations(
                         AuthorizedOperations.onCluster(request.includeClusterAuthorizedOperations()))
                 .build();
-    }
-
-    private static boolean asksForAll(MetadataRequest request, short version) {
-        return request.topics() == null
-                || version < FIRST_VERSION_WITH_NULL_FOR_ALL && request.topics().isEmpty();
     }
 
     private static MetadataResponse.MetadataResponseTopic find(

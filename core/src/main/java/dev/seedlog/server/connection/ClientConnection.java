@@ -10,6 +10,8 @@ import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.request.memory.MemoryAccount;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.MemoryCharge;
 import dev.seedlog.request.memory.ResponseMemory;
 import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.metrics.ListenerMetrics;
@@ -36,6 +38,16 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private static final int CONNECTION_BYTES = 4 * 1024;
     /** The estimated memory of a request that waits, apart from its content. */
     private static final int REQUEST_BYTES = 1024;
+    /**
+     * Limits on the unanswered requests, other than Produce requests, and on their memory. Such a request can be small
+     * and have a large response. Kafka handles only one request of a connection at a time.
+     */
+    private static final int MAX_PIPELINED_REQUESTS = 8;
+    private static final int MAX_PIPELINED_BYTES = 1024 * 1024;
+    /** While memory is short, no request is read if the send queue takes more memory than this. */
+    private static final int MAX_UNSENT_BYTES = 128 * 1024;
+    /** The size of a read unless the client is producing. Bytes that were read too early have to wait in the heap. */
+    private static final int SMALL_READ_BYTES = 16 * 1024;
 
     /** The connection's lifecycle. The states follow each other in this order, but OPEN may be skipped. */
     private enum State {
@@ -62,6 +74,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private final MemoryAccount account;
     private final ConnectionMemory memory;
     private final FrameAssembler frames;
+    private final RequestAdmission admission;
     private final Transfer input = new Transfer();
     private final Transfer output = new Transfer();
     private final ArrayDeque<RequestContext> inFlight = new ArrayDeque<>();
@@ -73,9 +86,11 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     /** Prevents {@link #drain} from being reentered. */
     private boolean draining;
     private @Nullable Timer muted;
-    /** The frame that is read again when the connection is no longer muted. */
-    private @Nullable BufferSlice postponed;
+    /** Whether the latest request was a Produce request. */
+    private boolean isProducing;
     private long mutedUntilNanos;
+    /** When the oldest request in flight became the oldest. */
+    private long headSinceNanos;
     private long lastActiveNanos;
     private long lastQueuedBytes;
     private long servedSinceNanos;
@@ -93,6 +108,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             input.restart(host.nanoTime());
             measure();
         });
+        this.admission = new RequestAdmission(this, host, account, memory);
         int largest = host.maxFrameBytes();
         this.frames = new FrameAssembler(connection, memory,
                 sasl == null ? largest : Math.min(largest, sasl.config().largestMessageBytes()), new Requests());
@@ -116,13 +132,13 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     @Override
-    public void charge(long bytes) {
-        account.charge(bytes);
+    public MemoryCharge openCharge() {
+        return new MemoryCharge(account);
     }
 
-    @Override
-    public void reserve(long bytes) {
-        account.reserve(bytes);
+    /** The name under which the client's resource usage is added up. */
+    String user() {
+        return identity.budgetUser();
     }
 
     @Override
@@ -133,6 +149,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void markAsNode() {
         account.markAsNode();
+        limitReads();
     }
 
     /** The metrics of the connection's listener. */
@@ -193,12 +210,16 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             identity.onBytes();
             frames.onBytes(buffer, offset, length);
         } catch (RuntimeException | StackOverflowError e) {
-            // No request was decoded that could get an error.
-            host.pipeline().failures().contain("Reading a request", remote(), e);
-            close(CloseReason.PROTOCOL_ERROR);
+            failRead(e);
         }
         measure();
-        host.budget().enforce();
+        host.afterRead();
+    }
+
+    /** Closes the connection, because no request was decoded that could get an error. */
+    private void failRead(Throwable cause) {
+        host.pipeline().failures().contain("Reading a request", remote(), cause);
+        close(CloseReason.PROTOCOL_ERROR);
     }
 
     /** Brings the account and the progress of input and output up to date. */
@@ -208,8 +229,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
         long nameChars = maxClientIdLength + software().name().length() + software().version().length();
         memory.update(connection.memoryBytes(), CONNECTION_BYTES + Character.BYTES * nameChars + frames.waitingBytes()
-                + (authentication == null ? 0 : authentication.memoryBytes())
-                + (postponed == null ? 0 : postponed.lengthBytes()));
+                + (authentication == null ? 0 : authentication.memoryBytes()));
         input.update(frames.missingBytes(), host.nanoTime());
         output.update(connection.queuedBytes(), host.nanoTime());
         if (input.isActive() || output.isActive() || readsHeld || isAuthenticating()) {
@@ -217,20 +237,22 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
     }
 
-    void limitReads(int maxBytes) {
-        connection.limitReads(maxBytes);
+    void limitReads() {
+        connection.limitReads(isProducing || account.isOfNode() ? host.maxReadBytes()
+                : Math.min(host.maxReadBytes(), SMALL_READ_BYTES));
     }
 
     ConnectionMemory memory() {
         return memory;
     }
 
-    /**
-     * The request memory that is still charged when no request is in flight. This is 0 unless there is a leak, or
-     * another shard is still using a received frame.
-     */
+    /** The request memory that is still charged when no request is in flight. This is 0 unless there is a leak. */
     long leakedBytes() {
-        return inFlight.isEmpty() ? memory.requestBytes() - memory.frameBytes() : 0;
+        return inFlight.isEmpty() ? unretainedRequestBytes() : 0;
+    }
+
+    private long unretainedRequestBytes() {
+        return memory.requestBytes() - memory.frameBytes() - account.retainedBytes();
     }
 
     private boolean isAuthenticating() {
@@ -288,8 +310,11 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void begin(RequestContext context) {
+        headSinceNanos = inFlight.isEmpty() ? host.nanoTime() : headSinceNanos;
         inFlight.add(context);
         context.hold(REQUEST_BYTES);
+        isProducing = context.api() == Api.PRODUCE;
+        limitReads();
         // The lookup of quotas keeps the client id.
         maxClientIdLength = Math.max(maxClientIdLength, context.clientId() == null ? 0 : context.clientId().length());
         host.requests().begin(context);
@@ -298,7 +323,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void postpone(RequestContext context, int timeMs) {
         inFlight.removeLast().release();
-        postponed = BufferSlice.of(host.pipeline().frame().toByteArray());
+        admission.throttle(host.pipeline().frame());
         mute(timeMs);
     }
 
@@ -361,8 +386,16 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
      * maximum of waiting requests it is not read, so it would not notice that the client is gone.
      */
     boolean quiet() {
-        return inFlight.isEmpty() || sending == Sending.AWAITING_CLIENT
-                || inFlight.size() >= host.limits().maxRequestsInFlight();
+        return inFlight.isEmpty() || sending == Sending.AWAITING_CLIENT || isPipelineFull();
+    }
+
+    /** A single waiting request, such as a fetch, does not pause reads, so that a disconnect is noticed. */
+    private boolean isPipelineFull() {
+        if (inFlight.size() >= host.limits().maxRequestsInFlight()) {
+            return true;
+        }
+        return !isProducing && inFlight.size() > 1 && (inFlight.size() >= MAX_PIPELINED_REQUESTS && !account.isOfNode()
+                || memory.requestBytes() - memory.frameBytes() > MAX_PIPELINED_BYTES);
     }
 
     private void drain() {
@@ -380,6 +413,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 sending = Sending.AWAITING_CLIENT;
             } else {
                 lastActiveNanos = host.nanoTime();
+                headSinceNanos = lastActiveNanos;
                 head.release();
                 measure();
                 host.sent(this);
@@ -417,36 +451,37 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         mutedUntilNanos = untilNanos;
         muted = host.startTimer("muted connection", timeMs, () -> {
             muted = null;
-            BufferSlice frame = postponed;
-            postponed = null;
-            if (frame != null) {
-                serve(frame.buffer(), frame.offset(), frame.lengthBytes());
-                measure();
-            }
+            admission.onUnmuted();
             pauseOrResume();
         });
     }
 
-    /** Handles a request. Returns false if no more requests may be read. */
-    private boolean serve(DirectBuffer buffer, int offset, int lengthBytes) {
-        host.requests().received(lengthBytes);
-        boolean continueReading = host.pipeline().serve(this, buffer, offset, lengthBytes);
+    /** Handles a request, possibly in a later event loop iteration than it was received in. */
+    void serve(BufferSlice frame) {
+        host.requests().received(frame.lengthBytes());
+        try {
+            host.pipeline().serve(this, frame.buffer(), frame.offset(), frame.lengthBytes());
+        } catch (RuntimeException | StackOverflowError e) {
+            failRead(e);
+        }
         host.requests().handled();
-        if (!continueReading && authentication != null && authentication.hasExpired(host.nanoTime())) {
+        if (closed() && authentication != null && authentication.hasExpired(host.nanoTime())) {
             metrics.expired();
         }
         host.budget().enforce();
-        pauseOrResume();
-        return continueReading && !closed();
+    }
+
+    /** Whether the node has recently started to work on the next response, so that its memory should be free soon. */
+    private boolean expectsResponseSoon() {
+        return !inFlight.isEmpty() && sending != Sending.AWAITING_CLIENT
+                && host.nanoTime() - headSinceNanos < MemoryBudget.STALLED_REQUEST_NANOS;
     }
 
     /** Pauses or resumes reading. */
     void pauseOrResume() {
-        // A connection with queued.max.requests requests in flight is not read.
-        boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT
-                || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
-                || muted != null || identity.holdsReads()
-                || !inFlight.isEmpty() && !account.hasSpace(0);
+        boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT || isPipelineFull()
+                || host.holding() || muted != null || admission.isWaiting() || identity.holdsReads()
+                || !account.hasSpace(0) && (!inFlight.isEmpty() || hasUnsentResponses());
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
             host.watchDeadlines();
@@ -455,10 +490,15 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         frames.holdReads(hold);
     }
 
+    /** Records that are sent from files do not count, because they take no memory. */
+    private boolean hasUnsentResponses() {
+        return Math.min(connection.queuedBytes(), memory.networkBytes()) > MAX_UNSENT_BYTES;
+    }
+
     private void ended() {
         boolean wasAdmitted = state == State.OPEN;
         state = State.CLOSED;
-        postponed = null;
+        admission.close();
         if (muted != null) {
             muted.stop();
         }
@@ -486,7 +526,10 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         @Override
         public long movingBytes() {
             measure();
-            return (input.isMoving(host.nanoTime()) ? memory.frameBytes() : 0)
+            boolean waitsForNode = admission.isWaitingForNode();
+            return (waitsForNode || input.isMoving(host.nanoTime()) ? memory.frameBytes() : 0)
+                    + (waitsForNode || expectsResponseSoon() || account.retainedBytes() > 0 ? frames.waitingBytes() : 0)
+                    + (expectsResponseSoon() ? unretainedRequestBytes() : 0)
                     + (output.isMoving(host.nanoTime()) ? memory.networkBytes() : 0);
         }
 
@@ -511,7 +554,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 return !closed();
             }
             identity.onRequest();
-            return serve(buffer, offset, lengthBytes);
+            admission.onFrame(new BufferSlice(buffer, offset, lengthBytes));
+            pauseOrResume();
+            return !closed();
         }
 
         @Override

@@ -16,6 +16,7 @@ import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.env.plugin.PrincipalPlugin;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.admission.ConnectionCounts;
@@ -64,6 +65,7 @@ public final class ConnectionManager {
     private final RequestPipeline pipeline;
     private final FrameBuffers frameBuffers;
     private final MemoryBudget budget;
+    private final RequestScheduler scheduler;
     private final Timer idleCheck;
     private final Timer deadlineCheck;
     private final List<ListenerShare> listeners = new ArrayList<>();
@@ -92,7 +94,8 @@ public final class ConnectionManager {
 
     /** For a node with one shard. */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
-        this(env, limits, new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, env.timers(), env.probes()), pipeline,
+        this(env, limits, new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, env.timers(), env.probes()),
+                RequestScheduler.ofShard(env.clock(), env.timers(), env.probes()), pipeline,
                 new ConnectionCounts(env.network(), limits, Integer.MAX_VALUE), SaslListeners.NONE,
                 ListenerPrincipals.NONE);
     }
@@ -102,8 +105,9 @@ public final class ConnectionManager {
      * @param sasl the listeners whose clients authenticate with SASL
      * @param principals how each listener derives principals
      */
-    public ConnectionManager(ShardEnv env, ConnectionLimits limits, MemoryBudget budget, RequestPipeline pipeline,
-            ConnectionAdmission admission, SaslListeners sasl, ListenerPrincipals principals) {
+    public ConnectionManager(ShardEnv env, ConnectionLimits limits, MemoryBudget budget, RequestScheduler scheduler,
+            RequestPipeline pipeline, ConnectionAdmission admission, SaslListeners sasl,
+            ListenerPrincipals principals) {
         this.admission = admission;
         this.sasl = sasl;
         this.principals = principals;
@@ -119,6 +123,7 @@ public final class ConnectionManager {
         this.limits = limits;
         this.pipeline = pipeline;
         this.budget = budget;
+        this.scheduler = scheduler;
         this.frameBuffers = new FrameBuffers(Long.MAX_VALUE, env.timers());
         if (env.shards() != null) {
             frameBuffers.withinBudgetOf(env.shards());
@@ -219,24 +224,34 @@ public final class ConnectionManager {
         retainedFrames.endTurn();
         frameBuffers.endTurn();
         memory.endTurn(budget.hasWaiters());
-        if (budget.hasWaiters()) {
-            limitReads(FrameBuffers.MIN_BYTES);
-        }
         // Sockets are written after this call, so the unsent bytes are not known until the next event loop iteration.
         List<ClientConnection> written = sentBefore;
         for (int i = 0; i < written.size(); i++) {
             written.get(i).measure();
+            written.get(i).pauseOrResume();
         }
         written.clear();
         sentBefore = sending;
         sending = written;
     }
 
+    /** Called after a connection has processed received bytes. */
+    void afterRead() {
+        budget.enforce();
+        if (budget.hasWaiters()) {
+            limitReads(FrameBuffers.MIN_BYTES);
+        }
+    }
+
+    int maxReadBytes() {
+        return maxReadBytes;
+    }
+
     /** The first piece of a frame is read before it is known whether the frame must wait for memory. */
     private void limitReads(int maxBytes) {
         if (maxBytes != maxReadBytes) {
             maxReadBytes = maxBytes;
-            connections.forEach(connection -> connection.limitReads(maxBytes));
+            connections.forEach(ClientConnection::limitReads);
             watchDeadlines();
         }
     }
@@ -293,6 +308,10 @@ public final class ConnectionManager {
 
     FrameBuffers frameBuffers() {
         return frameBuffers;
+    }
+
+    RequestScheduler scheduler() {
+        return scheduler;
     }
 
     MemoryBudget budget() {
@@ -389,7 +408,7 @@ public final class ConnectionManager {
             return null;
         }
         connections.add(client);
-        client.limitReads(maxReadBytes);
+        client.limitReads();
         client.metrics().connections().created();
         if (decision != ConnectionAdmission.Decision.LATER) {
             admit(client, decision);
@@ -485,8 +504,8 @@ public final class ConnectionManager {
             limitReads(Integer.MAX_VALUE);
         }
         budget.enforce();
-        env.probes().memoryChecked(budget.usedBytes() - budget.limitBytes(),
-                retainedFrames.isEmpty() ? connections.stream().mapToLong(ClientConnection::leakedBytes).sum() : 0);
+        env.probes().memoryChecked(budget.excessBytes(),
+                connections.stream().mapToLong(ClientConnection::leakedBytes).sum());
     }
 
     private void closeIdle() {

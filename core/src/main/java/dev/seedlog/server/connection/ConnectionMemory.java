@@ -1,5 +1,6 @@
 package dev.seedlog.server.connection;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.FrameMemory;
@@ -82,6 +83,19 @@ final class ConnectionMemory implements FrameMemory {
         buffers.release(buffer);
     }
 
+    /** Keeps a complete frame for a later event loop iteration. */
+    BufferSlice keep(BufferSlice frame) {
+        BufferSlice kept = buffers.keep(frame);
+        frameBytes += kept.buffer().capacity();
+        account.charge(kept.buffer().capacity());
+        return kept;
+    }
+
+    /** Releases a frame that {@link #keep} returned. Its bytes are valid until the end of the event loop iteration. */
+    void releaseKept(BufferSlice frame) {
+        release((MutableDirectBuffer) frame.buffer());
+    }
+
     @Override
     public void later(Runnable callback) {
         buffers.later(callback);
@@ -104,7 +118,7 @@ final class ConnectionMemory implements FrameMemory {
         return account.bytes() - networkBytes - stateBytes;
     }
 
-    /** The buffer of the incomplete frame. */
+    /** The buffer of the incomplete or kept frame. */
     long frameBytes() {
         return frameBytes;
     }

@@ -1,24 +1,22 @@
 package dev.seedlog.server.connection;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.request.RequestOrigin;
+import dev.seedlog.request.memory.MemoryCharge;
+import dev.seedlog.request.memory.Retainable;
+import dev.seedlog.request.memory.RetainedBytes;
 import dev.seedlog.wire.frame.FrameBuffers;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps received request frames alive while other shards process them. A frame that has a dedicated buffer is passed on
  * without copying. A small frame in the shared receive buffer is copied, because that buffer is needed for the next
  * read.
- *
- * <p>The retained bytes count against the memory account of the client that sent them.
  */
 public final class RetainedFrames {
-
     private final FrameBuffers buffers;
-    private final List<RetainedBuffer> ofTurn = new ArrayList<>();
-    private int open;
+    /** The buffer that was retained last in this event loop iteration. Its frame may have more parts. */
+    private @Nullable RetainedBuffer current;
 
     /** Starts with no retained frames. */
     RetainedFrames(FrameBuffers buffers) {
@@ -26,55 +24,49 @@ public final class RetainedFrames {
     }
 
     /**
-     * Request bytes that are retained for use by another shard.
-     *
-     * @param bytes the retained bytes
-     * @param retainedBuffer the buffer reference, which the other shard releases when it has finished
+     * Retains part of the frame that is being handled, and adds its buffer to the request's charge. The other shard may
+     * modify that part.
      */
-    public record RetainedSlice(BufferSlice bytes, RetainedBuffer retainedBuffer) {
-    }
-
-    /** Retains part of a frame for another shard. The frame must have arrived in this event loop iteration. */
-    public RetainedSlice retain(RequestOrigin client, BufferSlice bytes) {
-        for (int i = 0; i < ofTurn.size(); i++) {
-            if (ofTurn.get(i).buffer() == bytes.buffer()) {
-                ofTurn.get(i).retainAgain();
-                return new RetainedSlice(bytes, ofTurn.get(i));
-            }
+    public RetainedBytes retain(MemoryCharge charge, BufferSlice bytes) {
+        if (current != null && current.buffer == bytes.buffer()) {
+            current.retain();
+            return new RetainedBytes(bytes, current);
         }
-        MutableDirectBuffer own = buffers.keepReleased(bytes.buffer());
-        if (own != null) {
-            RetainedBuffer retainedBuffer = begin(client, own);
-            ofTurn.add(retainedBuffer);
-            return new RetainedSlice(bytes, retainedBuffer);
-        }
-        MutableDirectBuffer copy = buffers.take(bytes.lengthBytes());
-        copy.putBytes(0, bytes.buffer(), bytes.offset(), bytes.lengthBytes());
-        return new RetainedSlice(new BufferSlice(copy, 0, bytes.lengthBytes()), begin(client, copy));
-    }
-
-    private RetainedBuffer begin(RequestOrigin client, MutableDirectBuffer buffer) {
-        open++;
-        client.charge(buffer.capacity());
-        return new RetainedBuffer(client, buffer);
-    }
-
-    /** Called when another shard releases its reference to a buffer. */
-    public void returned(RetainedBuffer retainedBuffer) {
-        if (retainedBuffer.returnedByOne()) {
-            open--;
-            retainedBuffer.client().charge(-retainedBuffer.buffer().capacity());
-            buffers.release(retainedBuffer.buffer());
-        }
-    }
-
-    /** Whether all retained buffers have been released. */
-    boolean isEmpty() {
-        return open == 0;
+        BufferSlice kept = buffers.keep(bytes);
+        current = new RetainedBuffer(charge, (MutableDirectBuffer) kept.buffer());
+        return new RetainedBytes(kept, current);
     }
 
     /** Ends the event loop iteration. Frames received in this iteration can no longer be retained. */
     void endTurn() {
-        ofTurn.clear();
+        current = null;
+    }
+
+    /** A buffer that returns to the pool when the last shard has released it. */
+    private final class RetainedBuffer implements Retainable {
+        private final MemoryCharge charge;
+        private final MutableDirectBuffer buffer;
+        private int holders = 1;
+
+        RetainedBuffer(MemoryCharge charge, MutableDirectBuffer buffer) {
+            this.charge = charge;
+            this.buffer = buffer;
+            charge.retain();
+            charge.add(buffer.capacity());
+        }
+
+        @Override
+        public void retain() {
+            holders++;
+        }
+
+        @Override
+        public void release() {
+            if (--holders == 0) {
+                charge.add(-buffer.capacity());
+                charge.release();
+                buffers.release(buffer);
+            }
+        }
     }
 }

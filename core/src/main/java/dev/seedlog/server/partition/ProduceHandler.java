@@ -22,6 +22,7 @@ import dev.seedlog.replica.leader.PendingProduce;
 import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
+import dev.seedlog.request.memory.RetainedBytes;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.server.service.LeaderHints;
 import dev.seedlog.server.service.TransactionProtocol;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * KIP-890) and topic ids (v13, KIP-516).
  *
  * <p>Batches are normally validated and assigned offsets in place in the receive buffer, then written at the end of the
- * event loop iteration. A batch is copied if it must wait, either because it is among the first in a transaction and
+ * event loop iteration. A batch is retained if it must wait, either because it is among the first in a transaction and
  * needs verification by the transaction coordinator, or because it is deferred to a later iteration
  * ({@link DeferredAppends}).
  */
@@ -172,8 +173,8 @@ final class ProduceHandler {
 
         /** Appends records and returns their part, or returns null and sets the part at {@code place} later. */
         private PendingProduce.@Nullable Part appendOrDefer(int place, Grant grant, PartitionLeader leader,
-                BufferSlice records,
-                @Nullable TransactionVerification verification) {
+                BufferSlice records, @Nullable UnverifiedBatch verified) {
+            TransactionVerification verification = verified == null ? null : verified.verification;
             boolean mayAttempt = deferred.mayAttempt(leader);
             if (mayAttempt) {
                 AppendOutcome outcome = verification == null ? leader.append(records, requireAcks(), context.version())
@@ -183,7 +184,8 @@ final class ProduceHandler {
                 }
             }
             undecided++;
-            deferred.add(leader, new DeferredAppends.Batch(context, grant, records, requireAcks(), verification),
+            RetainedBytes retained = verified == null ? context.retain(records) : verified.take();
+            deferred.add(leader, new DeferredAppends.Batch(context, grant, retained, requireAcks(), verification),
                     mayAttempt,
                     outcome -> {
                         parts.set(place, pending.add(leader, outcome));
@@ -197,17 +199,19 @@ final class ProduceHandler {
                 TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.requireLeader();
-            BufferSlice copy = context.holdCopy(records);
+            UnverifiedBatch batch = new UnverifiedBatch(verification, context.retain(records));
+            context.whenAbandoned(batch::release);
             undecided++;
             verification.await(context.guardCallback(error -> {
                 if (lookup.grants().renew(grant) == null) {
                     parts.set(place, pending.addRejected(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
                 } else if (error == ErrorCode.NONE) {
-                    parts.set(place, appendOrDefer(place, grant, leader, copy, verification));
+                    parts.set(place, appendOrDefer(place, grant, leader, batch.bytes(), batch));
                 } else {
                     parts.set(place, pending.addRejected(error,
                             "the transaction coordinator has not confirmed the transaction"));
                 }
+                batch.release();
                 oneDecided();
             }));
             if (verification.beginAsking()) {
@@ -274,6 +278,35 @@ final class ProduceHandler {
         /** The acks of a request that has passed validation. */
         private Acks requireAcks() {
             return requireNonNull(acks);
+        }
+    }
+
+    /** Retains a batch while the transaction coordinator verifies its transaction. */
+    private static final class UnverifiedBatch {
+        private final TransactionVerification verification;
+        /** Null after the records were released or passed on. */
+        private @Nullable RetainedBytes records;
+
+        UnverifiedBatch(TransactionVerification verification, RetainedBytes records) {
+            this.verification = verification;
+            this.records = records;
+        }
+
+        BufferSlice bytes() {
+            return requireNonNull(records).bytes();
+        }
+
+        /** Makes the caller responsible for releasing the records. */
+        RetainedBytes take() {
+            RetainedBytes taken = requireNonNull(records);
+            records = null;
+            return taken;
+        }
+
+        void release() {
+            if (records != null) {
+                take().memory().release();
+            }
         }
     }
 

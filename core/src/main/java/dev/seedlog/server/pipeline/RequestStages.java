@@ -27,18 +27,12 @@ public final class RequestStages {
         return Stream.concat(
                 Stream.of(new QuotaStage(quotas, clock), new AuthorizationStage(authorizer, metadata),
                         new NodeRequestStage(), routing),
-                Stream.of(afterRouting(authorizer, metadata, RequestStage.NONE, audit))).toArray(RequestStage[]::new);
+                Stream.of(afterRouting(authorizer, metadata, audit))).toArray(RequestStage[]::new);
     }
 
-    /**
-     * The stages that run where the request is handled.
-     *
-     * @param metadataGate delays responses until all shards have the metadata that they show
-     */
-    public static RequestStage[] afterRouting(Authorizer authorizer, MetadataView metadata, RequestStage metadataGate,
-            AuditLog audit) {
+    /** The stages that run where the request is handled. */
+    public static RequestStage[] afterRouting(Authorizer authorizer, MetadataView metadata, AuditLog audit) {
         return new RequestStage[] {
-            metadataGate,
             new AccessStage(authorizer, metadata),
             new AuditStage(audit, authorizer, metadata),
         };

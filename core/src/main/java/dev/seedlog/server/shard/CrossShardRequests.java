@@ -4,48 +4,46 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
-import dev.seedlog.env.Clock;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardMessage;
-import dev.seedlog.env.WorkTime;
-import dev.seedlog.request.ClientInfo;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.MemoryBudget;
-import dev.seedlog.request.memory.ResponseBacklog;
 import dev.seedlog.request.memory.ResponseMemory;
 import dev.seedlog.request.memory.ResponseRegions;
-import dev.seedlog.server.connection.RetainedBuffer;
+import dev.seedlog.request.memory.Retainable;
+import dev.seedlog.request.memory.RetainedBytes;
 import dev.seedlog.server.connection.RetainedFrames;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
-import dev.seedlog.wire.message.ProduceResponse;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Sends client requests to other shards, and handles the requests that other shards send to this shard. */
+/** Sends this shard's client requests to other event loops, where {@link IncomingRequests} handles them. */
 public final class CrossShardRequests {
-
-    /** Buffers up to this size go back with the response, so that the other shard is not woken just for them. */
-    private static final int MAX_DEFERRED_BYTES = 128 * 1024;
+    /** How long a shortage of memory delays further large responses. Their requests may be holding that memory. */
+    private static final long MAX_RESPONSE_DELAY_NANOS = Nanos.ofMillis(500);
 
     private final ShardMailbox mailbox;
     private final RequestPipeline own;
-    private final Clock clock;
     private final MemoryBudget budget;
-    private final ResponseBacklog mailed;
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
-    private final List<Long2ObjectHashMap<ForwardedRequest>> served = new ArrayList<>();
-    private final List<List<RetainedBuffer>> borrowed = new ArrayList<>();
+    /** The memory of received responses, by sender. Returning it lets the sender build more responses. */
+    private final Map<Integer, List<Retainable>> received = new TreeMap<>();
+    private final Timer responseDelay;
     @LateInit
     private RetainedFrames retainedFrames;
     private long lastNumber;
-    private boolean closed;
 
     /** A request that another shard handles. */
     private record Asked(RequestContext context, ForwardedRequest.Sender sender) {
@@ -53,29 +51,17 @@ public final class CrossShardRequests {
 
     /**
      * @param own handles requests on this shard without routing
-     * @param clock measures the time that requests of other shards take here
-     * @param budget is charged for the memory that they take here
      */
-    public CrossShardRequests(ShardMailbox mailbox, RequestPipeline own, Clock clock, MemoryBudget budget) {
+    public CrossShardRequests(ShardMailbox mailbox, RequestPipeline own, Timers timers, MemoryBudget budget) {
         this.budget = budget;
-        this.mailed = new ResponseBacklog(budget);
         this.mailbox = mailbox;
         this.own = own;
-        this.clock = clock;
-        for (int i = 0; i <= mailbox.controlLoop(); i++) {
-            served.add(new Long2ObjectHashMap<>());
-            borrowed.add(new ArrayList<>());
-        }
+        this.responseDelay = timers.create("delayed responses", this::returnResponseMemory);
     }
 
     /** Sets the component that retains received frames for other shards. */
     public void setRetainedFrames(RetainedFrames newReservations) {
         retainedFrames = newReservations;
-    }
-
-    /** Stops handling requests, because the logs are closed. */
-    public void close() {
-        closed = true;
     }
 
     /** The received frames that other shards use. */
@@ -100,22 +86,35 @@ public final class CrossShardRequests {
     /**
      * Sends a request, or a part of one, to another shard.
      *
+     * @param buffers the retained buffers that the request refers to
      * @param sender receives the result in a later event loop iteration
      * @return the number for {@link #abandon}
      */
-    long ask(int shard, RequestContext context, WireMessage request, List<RetainedBuffer> retained,
+    long ask(int shard, RequestContext context, WireMessage request, List<Retainable> buffers,
             ForwardedRequest.Sender sender) {
+        return sendPart(shard, context, context.header(), request, buffers, sender);
+    }
+
+    private long sendPart(int shard, RequestContext context, RequestHeader header, WireMessage request,
+            List<Retainable> buffers, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
-        mailbox.send(shard, new RequestMessage.Part(number, context.client(), context.header(), request, retained));
+        // A retained buffer already retains the request's entire charge.
+        mailbox.send(shard, new RequestMessage.Part(number, context.client(), header, request, context.requestBytes(),
+                buffers.isEmpty() ? List.of(retainCharge(context)) : buffers));
         return number;
+    }
+
+    private static Retainable retainCharge(RequestContext context) {
+        context.charge().retain();
+        return context.charge();
     }
 
     /** Forwards the frame of a request to another shard. */
     long forward(int shard, RequestContext context, BufferSlice frame, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
-        RetainedFrames.RetainedSlice retained = retainedFrames.retain(context.connection(), frame);
+        RetainedBytes retained = retainedFrames.retain(context.charge(), frame);
         mailbox.send(shard,
-                new RequestMessage.Frame(number, context.client(), retained.bytes(), retained.retainedBuffer()));
+                new RequestMessage.Frame(number, context.client(), retained.bytes(), List.of(retained.memory())));
         return number;
     }
 
@@ -150,16 +149,16 @@ public final class CrossShardRequests {
             context.whenAbandoned(source::abandon);
             own.serve(source, header, request);
         } else {
-            long number = register(context, sender);
+            long number = sendPart(shard, context, header, request, List.of(), sender);
             context.whenAbandoned(() -> abandon(shard, number));
-            mailbox.send(shard, new RequestMessage.Part(number, context.client(), header, request, List.of()));
         }
     }
 
     /** Cancels a request, because the client has disconnected. */
     void abandon(int shard, long number) {
-        if (asked.remove(number) != null) {
-            mailbox.send(shard, new RequestMessage.Abandon(number));
+        Asked request = asked.remove(number);
+        if (request != null) {
+            mailbox.send(shard, new RequestMessage.Abandon(number, retainCharge(request.context)));
         }
     }
 
@@ -175,39 +174,22 @@ public final class CrossShardRequests {
         return lastNumber;
     }
 
-    /** Handles a message. Returns false if it is not about a request. */
+    /** Handles the result of a request. Returns false for any other message. */
     public boolean onMessage(int from, ShardMessage message) {
-        if (message instanceof RequestMessage mail) {
-            onMail(from, mail);
-            return true;
-        }
-        return false;
-    }
-
-    void onMail(int from, RequestMessage mail) {
-        if (mail instanceof RequestMessage.Part part) {
-            borrowed.get(from).addAll(part.retainedFrames());
-            serve(from, part.number(), part.client(), source -> own.serve(source, part.header(), part.request()));
-        } else if (mail instanceof RequestMessage.Frame whole) {
-            borrowed.get(from).add(whole.retainedBuffer());
-            serve(from, whole.number(), whole.client(), source -> own.serve(source, whole.frame().buffer(),
-                    whole.frame().offset(), whole.frame().lengthBytes()));
-        } else if (mail instanceof RequestMessage.Response response) {
+        if (message instanceof RequestMessage.Response response) {
             deliver(asked.remove(response.number()), response);
-        } else if (mail instanceof RequestMessage.Disconnect end) {
+            if (response.memory() != null) {
+                received.computeIfAbsent(from, any -> new ArrayList<>()).add(response.memory());
+            }
+        } else if (message instanceof RequestMessage.Disconnect end) {
             Asked request = asked.remove(end.number());
             if (request != null) {
                 request.context.resume(() -> request.sender.onDisconnect(end.why()));
             }
-        } else if (mail instanceof RequestMessage.Abandon gone) {
-            ForwardedRequest source = served.get(from).remove(gone.number());
-            if (source != null) {
-                source.abandon();
-            }
-            mailbox.sendWaiting(from);
-        } else if (mail instanceof RequestMessage.Returned back) {
-            back.retainedFrames().forEach(retainedFrames::returned);
+        } else {
+            return false;
         }
+        return true;
     }
 
     private static void deliver(@Nullable Asked request, RequestMessage.Response response) {
@@ -219,58 +201,21 @@ public final class CrossShardRequests {
         }
     }
 
-    /** Handles a request of another shard; not after {@link #close}. */
-    private void serve(int from, long number, ClientInfo client, Consumer<ForwardedRequest> handler) {
-        if (closed) {
+    /** Lets the other event loops send more large responses, unless this shard is low on memory. */
+    public void endTurn() {
+        if (received.isEmpty()) {
             return;
         }
-        WorkTime time = new WorkTime(clock);
-        ForwardedRequest source = ForwardedRequest.of(budget, client, new ForwardedRequest.Sender() {
-            @Override
-            public void onResponse(@Nullable WireMessage response) {
-                ForwardedRequest done = served.get(from).get(number);
-                // The response to a produce is no larger than its request, which is charged.
-                if (response instanceof ProduceResponse || mailed.tryAdd(response, done.version())) {
-                    served.get(from).remove(number);
-                    mailbox.send(from,
-                            new RequestMessage.Response(number, response, time.nanos() + done.otherShardsNanos()));
-                } else {
-                    ResponseRegions.release(response);
-                    onDisconnect(CloseReason.OVER_LIMIT);
-                }
-            }
-
-            @Override
-            public void onDisconnect(CloseReason why) {
-                served.get(from).remove(number);
-                mailbox.send(from, new RequestMessage.Disconnect(number, why));
-            }
-        });
-        served.get(from).put(number, source);
-        handler.accept(source);
-        time.stop();
-        budget.enforce();
-    }
-
-    /** Releases other shards' receive buffers, once this event loop iteration's writes have completed. */
-    public void endTurn() {
-        mailed.clear();
-        for (int shard = 0; shard < borrowed.size(); shard++) {
-            if (!borrowed.get(shard).isEmpty()) {
-                mailbox.sendWithNext(shard, new RequestMessage.Returned(List.copyOf(borrowed.get(shard))));
-                if (served.get(shard).isEmpty() || sizeBytes(borrowed.get(shard)) > MAX_DEFERRED_BYTES) {
-                    mailbox.sendWaiting(shard);
-                }
-                borrowed.get(shard).clear();
-            }
+        if (!budget.isShort()) {
+            returnResponseMemory();
+        } else if (!responseDelay.armed()) {
+            responseDelay.startIn(MAX_RESPONSE_DELAY_NANOS);
         }
     }
 
-    private static long sizeBytes(List<RetainedBuffer> buffers) {
-        long bytes = 0;
-        for (int i = 0; i < buffers.size(); i++) {
-            bytes += buffers.get(i).sizeBytes();
-        }
-        return bytes;
+    private void returnResponseMemory() {
+        responseDelay.stop();
+        received.forEach((shard, memory) -> mailbox.send(shard, new RequestMessage.Returned(memory)));
+        received.clear();
     }
 }

@@ -10,6 +10,10 @@ sealed interface FetchMessage extends ShardMessage {
 
     /** Asks a shard to read its partitions. */
     record Request(long id, ShardFetchRequest request) implements FetchMessage {
+        @Override
+        public long unchargedBytes() {
+            return ELEMENT_BYTES * (2L + request.changed().size() + request.forgotten().size());
+        }
     }
 
     /** The records that a shard has read. The receiver must release them. */

@@ -8,6 +8,9 @@ import java.util.List;
  *
  * @param receipt true if this batch acknowledges the other shard's batches; false if it needs an acknowledgement itself
  * @param mails the messages in order
+ * @param sentBytes the total {@link ShardMessage#unchargedBytes} that the sender has sent to the receiver so far
+ * @param consumedBytes the {@code sentBytes} of the latest batch that the sender has received from the receiver
  */
-record MessageBatch(boolean receipt, List<ShardMessage> mails) implements ShardMessage {
+record MessageBatch(boolean receipt, List<ShardMessage> mails, long sentBytes, long consumedBytes)
+        implements ShardMessage {
 }

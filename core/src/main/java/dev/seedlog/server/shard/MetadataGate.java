@@ -1,8 +1,7 @@
 package dev.seedlog.server.shard;
 
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
@@ -12,7 +11,9 @@ import java.util.function.IntPredicate;
 public final class MetadataGate {
 
     private final long[] seen;
-    private final ArrayDeque<Held> held = new ArrayDeque<>();
+    /** The waiting actions, by their position in the queue. */
+    private final TreeMap<Long, Held> held = new TreeMap<>();
+    private long lastPosition;
     private IntPredicate isHealthy = shard -> true;
     private long shown;
     /** The latest change that removed a topic. */
@@ -20,7 +21,7 @@ public final class MetadataGate {
     private boolean open;
 
     /** An action that waits until all shards have applied a change. */
-    private record Held(long change, BooleanSupplier isAbandoned, Runnable then) {
+    private record Held(long change, Runnable then) {
     }
 
     /** Creates the gate on the control loop. */
@@ -42,7 +43,6 @@ public final class MetadataGate {
     /** Stops waiting for the other shards, which are stalled, unless they have missed the removal of a topic. */
     public void waitOnlyFor(List<Integer> healthyShards) {
         isHealthy = healthyShards::contains;
-        held.removeIf(each -> each.isAbandoned.getAsBoolean());
         passHeld();
     }
 
@@ -52,20 +52,16 @@ public final class MetadataGate {
         passHeld();
     }
 
-    /** Whether an action would have to wait. */
-    public boolean isClosed() {
-        return !open && seenByAll() < shown;
-    }
-
-    /** Whether an action waits. */
-    public boolean isHolding() {
-        return !held.isEmpty();
-    }
-
-    /** Runs an action when all shards have applied the current metadata, which may be immediately. */
-    public void pass(BooleanSupplier isAbandoned, Runnable then) {
-        held.add(new Held(shown, isAbandoned, then));
+    /**
+     * Runs an action when all shards have applied the current metadata, which may be immediately.
+     *
+     * @return cancels the action
+     */
+    public Runnable pass(Runnable then) {
+        long position = ++lastPosition;
+        held.put(position, new Held(shown, then));
         passHeld();
+        return () -> held.remove(position);
     }
 
     /** Runs all waiting actions and opens the gate for good, because the node stops. */
@@ -86,8 +82,8 @@ public final class MetadataGate {
 
     private void passHeld() {
         long all = seenByAll();
-        while (!held.isEmpty() && (open || held.peek().change <= all)) {
-            held.poll().then.run();
+        while (!held.isEmpty() && (open || held.firstEntry().getValue().change <= all)) {
+            held.pollFirstEntry().getValue().then.run();
         }
     }
 }

@@ -4,38 +4,45 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.request.ClientInfo;
-import dev.seedlog.server.connection.RetainedBuffer;
+import dev.seedlog.request.memory.Retainable;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that shards exchange to handle client requests. Unless it is cancelled, each request gets exactly one
+ * Messages that event loops exchange to handle client requests. Unless it is cancelled, each request gets exactly one
  * {@link Response} or {@link Disconnect} with the same request number.
+ *
+ * <p>The sender of a message stays charged for the message's memory. The receiver must not use the {@link Retainable}
+ * objects in a message, except to send each of them back once, in a {@link Returned} message.
  */
 sealed interface RequestMessage extends ShardMessage {
+    /** A request to handle. */
+    sealed interface Request extends RequestMessage {
+        /** The request number assigned by the sender. */
+        long number();
 
-    /**
-     * A decoded request or sub-request.
-     *
-     * @param number the request number assigned by the sender
-     * @param retainedFrames the buffers that the request refers to, valid until the receiver's event loop iteration
-     *     ends
-     */
-    record Part(long number, ClientInfo client, RequestHeader header, WireMessage request,
-            List<RetainedBuffer> retainedFrames)
-            implements RequestMessage {
+        ClientInfo client();
+
+        /** The size of the frame that the client sent; 0 if it is unknown. */
+        int frameBytes();
+
+        /** The memory that the request refers to, which is valid until it is returned. */
+        List<Retainable> memory();
     }
 
-    /**
-     * A complete request in its original encoded form.
-     *
-     * @param number the request number assigned by the sender
-     * @param frame valid until the receiver's event loop iteration ends
-     */
-    record Frame(long number, ClientInfo client, BufferSlice frame, RetainedBuffer retainedBuffer)
-            implements RequestMessage {
+    /** A decoded request or sub-request. */
+    record Part(long number, ClientInfo client, RequestHeader header, WireMessage request, int frameBytes,
+            List<Retainable> memory) implements Request {
+    }
+
+    /** A complete request in its original encoded form. */
+    record Frame(long number, ClientInfo client, BufferSlice frame, List<Retainable> memory) implements Request {
+        @Override
+        public int frameBytes() {
+            return frame.lengthBytes();
+        }
     }
 
     /**
@@ -44,19 +51,21 @@ sealed interface RequestMessage extends ShardMessage {
      * @param number the number of the request
      * @param response the response, whose regions the receiver takes over; null if none is sent
      * @param workNanos the time that the shard has worked on the request
+     * @param memory null for a small response, which the charge for its request covers
      */
-    record Response(long number, @Nullable WireMessage response, long workNanos) implements RequestMessage {
+    record Response(long number, @Nullable WireMessage response, long workNanos, @Nullable Retainable memory)
+            implements RequestMessage {
     }
 
     /** The client's connection must be closed. */
     record Disconnect(long number, CloseReason why) implements RequestMessage {
     }
 
-    /** The client has disconnected. */
-    record Abandon(long number) implements RequestMessage {
+    /** The client has disconnected. The receiver returns the request's memory after dropping the request. */
+    record Abandon(long number, Retainable memory) implements RequestMessage {
     }
 
-    /** Releases receive buffers that the sending shard has finished using. */
-    record Returned(List<RetainedBuffer> retainedFrames) implements RequestMessage {
+    /** Releases memory that the sending event loop has finished using. */
+    record Returned(List<Retainable> memory) implements RequestMessage {
     }
 }

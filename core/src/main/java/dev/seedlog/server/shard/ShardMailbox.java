@@ -12,12 +12,15 @@ import java.util.List;
  * <p>The receiving shard acknowledges message batches. Acknowledgements are piggybacked on the next batch in the
  * opposite direction, and are sent separately only when many batches are unacknowledged. As a result, long-running
  * requests do not occupy mailbox slots, and a shard is rarely woken just for an acknowledgement. If the destination
- * mailbox is full, messages are queued in order and {@link #congested()} tells this shard to stop reading requests.
+ * mailbox is full, messages are queued in order and {@link #congested()} tells this shard to stop reading requests. The
+ * same happens while too many {@linkplain ShardMessage#unchargedBytes uncharged bytes} are queued for one shard.
  */
 public final class ShardMailbox {
 
     /** The limit of messages that wait for the next batch. */
     static final int MAX_WAITING = 16;
+    /** The fraction of the heap for uncharged bytes, which is divided among all pairs of shards. */
+    private static final int UNCHARGED_PART = 32;
 
     /** Receives the messages. */
     @FunctionalInterface
@@ -32,6 +35,7 @@ public final class ShardMailbox {
     private final Route[] routes;
     /** The number of unacknowledged batches, half of the mailbox, at which an acknowledgement is sent alone. */
     private final int maxOwed;
+    private final long maxUnchargedBytes;
 
     /**
      * @param recipient receives the messages
@@ -40,6 +44,7 @@ public final class ShardMailbox {
         this.shards = shards;
         this.recipient = recipient;
         this.maxOwed = Math.max(1, shards.capacity() / 2);
+        this.maxUnchargedBytes = shards.memoryBytes() / UNCHARGED_PART / shards.count() / shards.count();
         this.routes = new Route[shards.controlLoop() + 1];
         for (int i = 0; i < routes.length; i++) {
             routes[i] = new Route();
@@ -63,13 +68,14 @@ public final class ShardMailbox {
 
     /** Sends a message at the end of the event loop iteration, or later if the other shard is congested. */
     public void send(int shard, ShardMessage message) {
-        routes[shard].outgoing.add(message);
+        sendWithNext(shard, message);
         routes[shard].urgent = true;
     }
 
     /** Sends a message with the next batch, whenever that is. The order is kept. */
     public void sendWithNext(int shard, ShardMessage message) {
         routes[shard].outgoing.add(message);
+        routes[shard].sentBytes += message.unchargedBytes();
     }
 
     /** Sends waiting messages at the end of the event loop iteration. */
@@ -89,6 +95,7 @@ public final class ShardMailbox {
     /** Handles a batch. */
     public void onMail(int fromShard, ShardMessage mail) {
         MessageBatch batch = (MessageBatch) mail;
+        routes[fromShard].countBytes(batch);
         if (!batch.receipt()) {
             routes[fromShard].owedReceipts++;
         }
@@ -104,10 +111,10 @@ public final class ShardMailbox {
         }
     }
 
-    /** Whether a mailbox of another shard is full. */
+    /** Whether too many batches or bytes are queued for another shard. */
     public boolean congested() {
         for (Route route : routes) {
-            if (route.full) {
+            if (route.full || route.sentBytes - route.consumedBytes > maxUnchargedBytes) {
                 return true;
             }
         }
@@ -120,18 +127,31 @@ public final class ShardMailbox {
         private int owedReceipts;
         private boolean urgent;
         private boolean full;
+        /** The uncharged bytes sent on this route so far, and the part that the other shard has consumed. */
+        private long sentBytes;
+        private long consumedBytes;
+        /** The uncharged bytes consumed from the other shard so far, and the part that it has been told about. */
+        private long receivedBytes;
+        private long confirmedBytes;
+
+        private void countBytes(MessageBatch received) {
+            consumedBytes = received.consumedBytes();
+            receivedBytes = received.sentBytes();
+            urgent |= receivedBytes - confirmedBytes > maxUnchargedBytes / 2;
+        }
 
         private void endTurn(int shard) {
             if (!urgent && outgoing.size() < MAX_WAITING && owedReceipts < maxOwed) {
                 return;
             }
             if (owedReceipts > 0) {
-                shards.reply(shard, owedReceipts, new MessageBatch(true, outgoing));
+                shards.reply(shard, owedReceipts, new MessageBatch(true, outgoing, sentBytes, receivedBytes));
                 owedReceipts = 0;
-            } else if (!shards.trySend(shard, new MessageBatch(false, outgoing))) {
+            } else if (!shards.trySend(shard, new MessageBatch(false, outgoing, sentBytes, receivedBytes))) {
                 full = true;
                 return;
             }
+            confirmedBytes = receivedBytes;
             full = false;
             urgent = false;
             outgoing = new ArrayList<>();

@@ -11,11 +11,14 @@ public final class ShardWork {
 
     private final ShardMailbox mailbox;
     private final CrossShardRequests requests;
+    private final IncomingRequests incoming;
     private final ConnectionManager clients;
 
-    public ShardWork(ShardMailbox mailbox, CrossShardRequests requests, ConnectionManager clients) {
+    public ShardWork(ShardMailbox mailbox, CrossShardRequests requests, IncomingRequests incoming,
+            ConnectionManager clients) {
         this.mailbox = mailbox;
         this.requests = requests;
+        this.incoming = incoming;
         this.clients = clients;
         requests.setRetainedFrames(clients.retainedFrames());
     }
@@ -26,12 +29,13 @@ public final class ShardWork {
      * @return false if it is about something else
      */
     public boolean onMessage(int from, ShardMessage message) {
-        return requests.onMessage(from, message);
+        return requests.onMessage(from, message) || incoming.onMessage(from, message);
     }
 
     /** Releases other shards' receive buffers, once this event loop iteration's writes have completed. */
     public void endTurn() {
         requests.endTurn();
+        incoming.endTurn();
     }
 
     /**
@@ -44,6 +48,6 @@ public final class ShardWork {
 
     /** Stops handling requests of other shards, because the logs are closed next. */
     public void close() {
-        requests.close();
+        incoming.close();
     }
 }

@@ -6,12 +6,14 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
-import dev.seedlog.server.connection.RetainedBuffer;
-import dev.seedlog.server.connection.RetainedFrames;
+import dev.seedlog.request.memory.ResponseMemory;
+import dev.seedlog.request.memory.Retainable;
+import dev.seedlog.request.memory.RetainedBytes;
 import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -86,10 +88,10 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
         }
 
         private void ask(int shard, Q part) {
-            List<RetainedBuffer> retainedFrames = new ArrayList<>(0);
+            List<Retainable> retainedFrames = new ArrayList<>(0);
             Q retained = splitter.retain(part, bytes -> {
-                RetainedFrames.RetainedSlice taken = requests.retainedFrames().retain(context.connection(), bytes);
-                retainedFrames.add(taken.retainedBuffer());
+                RetainedBytes taken = requests.retainedFrames().retain(context.charge(), bytes);
+                retainedFrames.add(taken.memory());
                 return taken.bytes();
             });
             missing++;
@@ -113,6 +115,9 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
                     numbers[shard] = NOT_ASKED;
                     responseWanted |= response != null;
                     responses.set(shard, (A) response);
+                    if (missing > 1 && shard != requests.self() && !(response instanceof ProduceResponse)) {
+                        context.holdLarge(ResponseMemory.of(response, context.version(), Long.MAX_VALUE));
+                    }
                     arrived();
                 }
 

@@ -13,8 +13,8 @@
  *
  * <p><b>Requests.</b> A request for a single other shard is forwarded as the original frame. A request that involves
  * partitions or groups on several shards is split; each part goes to the regular handler, and the responses are merged.
- * Records for another shard are passed by reference and stay valid for one iteration of that shard's event loop
- * ({@code RetainedFrames}). They count against the client's memory until that shard releases them.
+ * Records for another shard are passed by reference ({@code RetainedFrames}). They count against the
+ * client's memory until that shard releases them, even if the client disconnects ({@code IncomingRequests}).
  *
  * <p><b>Metadata.</b> The control loop sends each committed metadata image to the shards, in order. A response
  * that might reveal new metadata is held until every shard has applied that metadata ({@code MetadataGate}).

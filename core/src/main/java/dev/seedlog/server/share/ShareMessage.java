@@ -2,6 +2,7 @@ package dev.seedlog.server.share;
 
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.share.Acknowledgement;
 import java.util.List;
@@ -21,6 +22,10 @@ sealed interface ShareMessage extends ShardMessage {
     /** Changes the partitions of a session. */
     record Update(long sessionId, ShareMember member, List<TopicPartitionId> added, List<TopicPartitionId> forgotten)
             implements ToPartitions {
+        @Override
+        public long unchargedBytes() {
+            return StateBudget.sizeBytes(member.groupId()) + (long) ELEMENT_BYTES * (added.size() + forgotten.size());
+        }
     }
 
     /** Closes a session. If the member has opened a replacement session, the new session inherits the locks. */
@@ -30,6 +35,11 @@ sealed interface ShareMessage extends ShardMessage {
     /** Applies acknowledgements. The reply is {@link Acknowledged}. */
     record Acknowledge(long callId, ShareMember member,
             SortedMap<TopicPartitionId, List<Acknowledgement>> acknowledgements) implements ToPartitions {
+        @Override
+        public long unchargedBytes() {
+            return StateBudget.sizeBytes(member.groupId())
+                    + ELEMENT_BYTES * acknowledgements.values().stream().mapToLong(each -> 1L + each.size()).sum();
+        }
     }
 
     /**
@@ -67,6 +77,10 @@ sealed interface ShareMessage extends ShardMessage {
 
     /** A member opened a session on the sending shard, replacing any session that it has on the receiving shard. */
     record Opened(ShareSession.Key key) implements ShareMessage {
+        @Override
+        public long unchargedBytes() {
+            return ELEMENT_BYTES + StateBudget.sizeBytes(key.groupId());
+        }
     }
 
     /** Announces the number of sessions that a user now has on the sending shard. */

@@ -2,6 +2,7 @@ package dev.seedlog.wire.frame;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.NodeTotal;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.agrona.BitUtil;
-import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -187,21 +187,22 @@ public final class FrameBuffers implements FrameMemory {
     }
 
     /**
-     * Takes back a buffer that was released in this event loop iteration. The caller has to release it again.
-     *
-     * @return the buffer; null if it was not released in this iteration
+     * Keeps received bytes beyond this event loop iteration, without waiting for memory. The bytes are copied, unless
+     * their buffer was released to this pool in this iteration. The caller must release the buffer of the result.
      */
-    public @Nullable MutableDirectBuffer keepReleased(DirectBuffer buffer) {
+    public BufferSlice keep(BufferSlice bytes) {
         for (int i = freedThisTurn.size() - 1; i >= 0; i--) {
-            if (freedThisTurn.get(i) == buffer) {
-                return freedThisTurn.remove(i);
+            if (freedThisTurn.get(i) == bytes.buffer()) {
+                freedThisTurn.remove(i);
+                return bytes;
             }
         }
-        return null;
+        MutableDirectBuffer copy = take(bytes.lengthBytes());
+        copy.putBytes(0, bytes.buffer(), bytes.offset(), bytes.lengthBytes());
+        return new BufferSlice(copy, 0, bytes.lengthBytes());
     }
 
-    /** Returns a buffer immediately, for bytes that were already received. It counts towards the limit. */
-    public MutableDirectBuffer take(int sizeBytes) {
+    private MutableDirectBuffer take(int sizeBytes) {
         int capacity = capacityFor(sizeBytes);
         ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
         MutableDirectBuffer buffer = freeList == null ? null : freeList.pollLast();
@@ -230,7 +231,7 @@ public final class FrameBuffers implements FrameMemory {
             return;
         }
         for (int i = 0; i < freedThisTurn.size(); i++) {
-            keep(freedThisTurn.get(i));
+            recycle(freedThisTurn.get(i));
         }
         freedThisTurn.clear();
         isReserved = hasWaiters() && !exhausted;
@@ -271,7 +272,7 @@ public final class FrameBuffers implements FrameMemory {
         return usedBytes > 0 && usedBytes >= budgetBytes;
     }
 
-    private void keep(MutableDirectBuffer buffer) {
+    private void recycle(MutableDirectBuffer buffer) {
         int capacity = buffer.capacity();
         usedBytes -= capacity;
         if (!countLargeFrame(-capacity)) {

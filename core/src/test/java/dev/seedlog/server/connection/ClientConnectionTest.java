@@ -166,7 +166,8 @@ class ClientConnectionTest {
         roomy.asked.get(0).respond(ConnectionFixture.response());
         assertTrue(reader.connection.readsPaused, "the client does not read");
         // Another client has all memory for partial frames, so the frame of this one has to wait.
-        ((ClientConnection) roomy.connect("10.0.0.2").handler).charge(roomy.budget.limitBytes() - 2 * largest);
+        ((ClientConnection) roomy.connect("10.0.0.2").handler).openCharge()
+                .add(roomy.budget.limitBytes() - 2 * largest);
         reader.send(ByteBuffer.allocate(1_000).putInt(largest).array());
 
         reader.connection.rejecting = false;

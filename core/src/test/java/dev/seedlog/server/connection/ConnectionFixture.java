@@ -18,6 +18,7 @@ import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -89,7 +90,8 @@ public final class ConnectionFixture {
         }).needsNoPermission().handledBy((context, request) -> asked.add(context));
         RequestPipeline pipeline = new RequestPipeline(apis, UnexpectedFailures.passedTo(failures::add));
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), network, null, null, Faults.NONE, Probes.NONE);
-        host = new ConnectionManager(env, limits, budget, pipeline,
+        host = new ConnectionManager(env, limits, budget, RequestScheduler.ofShard(clock, timers, Probes.NONE),
+                pipeline,
                 new ConnectionCounts(network, limits, Integer.MAX_VALUE), sasl.apply(env), ListenerPrincipals.NONE);
         host.listen("PLAINTEXT", new HostPort("here", 9_092), false);
     }

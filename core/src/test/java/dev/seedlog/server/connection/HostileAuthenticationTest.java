@@ -77,6 +77,7 @@ class HostileAuthenticationTest {
             ConnectionFixture.Client client = fixture.connect("10.0.0." + i % 200);
             client.send(choose(1, "PLAIN"), say("\u0000" + (i % 2 == 0 ? "alice" : "user-" + i) + "\u0000guess-" + i));
             guessing.add(client);
+            fixture.clock.tick();
         }
         fixture.passMillis(DELAY_MS - 1);
         guessing.forEach(client -> assertEquals(List.of(1), client.responded()));

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
+import dev.seedlog.request.memory.MemoryCharge;
+import dev.seedlog.request.memory.RetainedBytes;
 import dev.seedlog.wire.frame.FrameBuffers;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,6 +23,7 @@ class RetainedFramesTest {
     private final RetainedFrames retainedFrames = new RetainedFrames(buffers);
     private final ConnectionFixture fixture = new ConnectionFixture();
     private final ClientConnection client = (ClientConnection) fixture.connect("10.0.0.1").handler;
+    private final MemoryCharge charge = client.openCharge();
 
     /** A frame in a receive buffer of its own. */
     private MutableDirectBuffer ownFrame() {
@@ -36,11 +40,11 @@ class RetainedFramesTest {
     @Test
     void passesOnALargeFrameWithoutACopy() {
         BufferSlice bytes = new BufferSlice(ownFrame(), 10, 20);
-        RetainedFrames.RetainedSlice retained = retainedFrames.retain(client, bytes);
+        RetainedBytes retained = retainedFrames.retain(charge, bytes);
         assertSame(bytes, retained.bytes());
         endTurn();
         assertEquals(SIZE, buffers.usedBytes(), "a lent buffer is not reused");
-        retainedFrames.returned(retained.retainedBuffer());
+        retained.memory().release();
         endTurn();
         assertEquals(0, buffers.usedBytes());
     }
@@ -48,13 +52,13 @@ class RetainedFramesTest {
     @Test
     void releasesASharedFrameAfterTheLastReturn() {
         MutableDirectBuffer frame = ownFrame();
-        RetainedFrames.RetainedSlice one = retainedFrames.retain(client, new BufferSlice(frame, 0, 5));
-        RetainedFrames.RetainedSlice other = retainedFrames.retain(client, new BufferSlice(frame, 5, 5));
-        assertSame(one.retainedBuffer(), other.retainedBuffer());
-        retainedFrames.returned(one.retainedBuffer());
+        RetainedBytes one = retainedFrames.retain(charge, new BufferSlice(frame, 0, 5));
+        RetainedBytes other = retainedFrames.retain(charge, new BufferSlice(frame, 5, 5));
+        assertSame(one.memory(), other.memory());
+        one.memory().release();
         endTurn();
         assertEquals(SIZE, buffers.usedBytes());
-        retainedFrames.returned(other.retainedBuffer());
+        other.memory().release();
         endTurn();
         assertEquals(0, buffers.usedBytes());
     }
@@ -62,19 +66,20 @@ class RetainedFramesTest {
     @Test
     void aFrameInTheReceiveSlabIsCopied() {
         UnsafeBuffer slab = new UnsafeBuffer(new byte[] {1, 2, 3, 4});
-        RetainedFrames.RetainedSlice retained = retainedFrames.retain(client, new BufferSlice(slab, 1, 2));
+        RetainedBytes retained = retainedFrames.retain(charge, new BufferSlice(slab, 1, 2));
         assertNotSame(slab, retained.bytes().buffer());
         slab.setMemory(0, 4, (byte) 9);
         assertEquals(BufferSlice.of(new byte[] {2, 3}), retained.bytes());
     }
 
     @Test
-    void reservedBytesAreChargedToTheirClient() {
+    void retainedBytesStayChargedAfterTheClientDisconnects() {
         long before = fixture.budget.usedBytes();
-        RetainedBuffer retainedBuffer = retainedFrames
-                .retain(client, new BufferSlice(new UnsafeBuffer(new byte[SIZE]), 0, SIZE)).retainedBuffer();
+        RetainedBytes retained = retainedFrames.retain(charge, BufferSlice.of(new byte[SIZE]));
         assertEquals(before + SIZE, fixture.budget.usedBytes());
-        retainedFrames.returned(retainedBuffer);
-        assertEquals(before, fixture.budget.usedBytes());
+        client.close(CloseReason.OVER_LIMIT);
+        assertEquals(SIZE, fixture.budget.usedBytes());
+        retained.memory().release();
+        assertEquals(0, fixture.budget.usedBytes());
     }
 }

@@ -1,10 +1,16 @@
 package dev.seedlog.server.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Probes;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.FakeClock;
@@ -12,28 +18,37 @@ import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
-import dev.seedlog.wire.message.HeartbeatRequest;
-import dev.seedlog.wire.message.HeartbeatResponse;
 import dev.seedlog.wire.message.RequestHeader;
+import dev.seedlog.wire.message.SyncGroupRequest;
+import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Shard 0 has a client whose request belongs to shard 1. */
+/** Shard 0 has the clients, whose requests belong to shard 1. */
 class CrossShardRequestsTest {
-
-    private static final long NANOS_PER_MS = 1_000_000;
+    private static final int BUDGET_BYTES = 1_000_000;
+    private static final int REQUEST_BYTES = 1_000;
+    /** More than one user may have in transit. */
+    private static final WireMessage LARGE_RESPONSE =
+            SyncGroupResponse.builder().assignment(BufferSlice.of(new byte[BUDGET_BYTES / 10])).build();
 
     private final FakeClock clock = new FakeClock();
+    private final TimerQueue timers = new TimerQueue(clock);
     private final Mailboxes[] mailboxes = Mailboxes.ofTwo();
-    private final ShardMailbox[] shardMailboxes = {mailbox(0), mailbox(1)};
-    private final CrossShardRequests[] shards = {requests(0), requests(1)};
+    private final List<String> handled = new ArrayList<>();
     private final List<WireMessage> responses = new ArrayList<>();
+    private final Shard sender = new Shard(0);
+    private final Shard owner = new Shard(1);
+    private Consumer<RequestContext> handler = context -> context.respond(LARGE_RESPONSE);
     private final ForwardedRequest.Sender client = new ForwardedRequest.Sender() {
         @Override
         public void onResponse(WireMessage response) {
@@ -46,43 +61,138 @@ class CrossShardRequestsTest {
         }
     };
 
-    private ShardMailbox mailbox(int shard) {
-        return new ShardMailbox(mailboxes[shard],
-                (from, message) -> shards[shard].onMail(from, (RequestMessage) message));
-    }
-
-    /** Each request takes 3 ms here, and 4 ms on another shard. */
-    private CrossShardRequests requests(int shard) {
-        ApiTable apis = new ApiTable();
-        apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).needsNoPermission().handledBy((context, request) -> {
+    @Test
+    void responsesReturnTheTimeSpentOnOtherShards() {
+        handler = context -> {
             clock.advanceMillis(3);
-            context.addOtherShard(4 * NANOS_PER_MS);
-            context.respond(HeartbeatResponse.builder().build());
-        });
-        return new CrossShardRequests(shardMailboxes[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()),
-                clock,
-                new MemoryBudget(1_000_000, new TimerQueue(clock), Probes.NONE));
-    }
-
-    private void turn(int shard) {
-        while (!mailboxes[shard].in.isEmpty()) {
-            shardMailboxes[shard].onMail(1 - shard, mailboxes[shard].take());
-        }
-        shards[shard].endTurn();
-        shardMailboxes[shard].endTurn();
+            context.addOtherShard(Nanos.ofMillis(4));
+            context.respond(LARGE_RESPONSE);
+        };
+        ForwardedRequest request = send("alice");
+        run(sender, owner);
+        assertEquals(1, responses.size());
+        assertEquals(Nanos.ofMillis(7), request.otherShardsNanos());
     }
 
     @Test
-    void responsesReturnTheTimeSpentOnOtherShards() {
-        ForwardedRequest origin = new ForwardedRequest(
-                new ClientInfo(Principal.ANONYMOUS, new HostPort("10.0.0.1", 4_000), "PLAINTEXT"), client);
-        RequestContext context = new RequestContext(origin, Api.HEARTBEAT, RequestHeader.builder()
-                .requestApiKey(Api.HEARTBEAT.id()).requestApiVersion((short) 4).clientId("test").build());
-        shards[0].ask(1, context, HeartbeatRequest.builder().build(), List.of(), client);
-        turn(0);
-        turn(1);
-        turn(0);
-        assertEquals(1, responses.size());
-        assertEquals(7 * NANOS_PER_MS, context.otherShardsNanos());
+    void aQueuedRequestStaysChargedAndIsHandledAfterItsClientDisconnects() {
+        send("alice").abandon();
+        run(sender);
+        assertEquals(REQUEST_BYTES, sender.budget.usedBytes());
+        run(sender, owner);
+        assertEquals(List.of("alice"), handled);
+        assertEquals(0, sender.budget.usedBytes() + owner.budget.usedBytes());
+    }
+
+    @Test
+    void aWaitingRequestStaysChargedUntilTheOtherShardHasDroppedIt() {
+        handler = context -> {};
+        ForwardedRequest request = send("alice");
+        run(sender, owner);
+        assertEquals(0, sender.budget.retainedBytes(), "a waiting request can be evicted");
+        request.abandon();
+        run(sender);
+        assertEquals(REQUEST_BYTES, sender.budget.usedBytes());
+        run(sender, owner);
+        assertEquals(0, sender.budget.usedBytes());
+    }
+
+    @Test
+    void responsesInTransitDelayOnlyTheirOwnUser() {
+        List.of("alice", "alice", "alice", "bob").forEach(this::send);
+        run(sender);
+        run(owner);
+        assertEquals(List.of("alice", "bob"), handled);
+        assertTrue(owner.budget.usedBytes() >= BUDGET_BYTES / 5);
+        run(sender, owner);
+        assertEquals(4, responses.size());
+        assertEquals(0, owner.budget.usedBytes());
+    }
+
+    @Test
+    void aRequestThatWaitedForLongIsAuthorizedAgainOrDroppedWithItsClient() {
+        send("alice");
+        send("alice").abandon();
+        send("alice");
+        run(sender);
+        run(owner);
+        clock.advanceMillis(1_000);
+        run(sender, owner);
+        assertEquals(List.of("alice", "alice, authorized again"), handled);
+        assertEquals(0, sender.budget.retainedBytes());
+    }
+
+    @Test
+    void unchargedMessagesCongestTheMailboxUntilTheyAreConsumed() {
+        sender.mailbox.send(1, new ShardMessage() {
+            @Override
+            public long unchargedBytes() {
+                return Shards.DEFAULT_MEMORY_BYTES / 100;
+            }
+        });
+        run(sender);
+        assertTrue(sender.mailbox.congested());
+        run(sender, owner);
+        assertFalse(sender.mailbox.congested());
+    }
+
+    private ForwardedRequest send(String user) {
+        ForwardedRequest origin = ForwardedRequest.of(sender.budget, null,
+                new ClientInfo(new Principal("User", user), new HostPort("10.0.0.1", 4_000), "PLAINTEXT"), client);
+        RequestContext context = new RequestContext(origin, Api.SYNC_GROUP, RequestHeader.builder()
+                .requestApiKey(Api.SYNC_GROUP.id()).requestApiVersion((short) 4).clientId("test").build());
+        origin.begin(context);
+        context.hold(REQUEST_BYTES);
+        long number = sender.outgoing.ask(1, context, SyncGroupRequest.builder().build(), List.of(), client);
+        context.whenAbandoned(() -> sender.outgoing.abandon(1, number));
+        return origin;
+    }
+
+    /** Runs the given shards until they are idle. */
+    private void run(Shard... shards) {
+        for (int i = 0; i < 20; i++) {
+            clock.advanceMillis(1);
+            timers.expire();
+            Stream.of(shards).forEach(Shard::turn);
+        }
+    }
+
+    private final class Shard {
+        private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES, timers, Probes.NONE);
+        private final ShardMailbox mailbox;
+        private final CrossShardRequests outgoing;
+        private final IncomingRequests incoming;
+
+        Shard(int number) {
+            mailbox = new ShardMailbox(mailboxes[number], this::onMessage);
+            outgoing = new CrossShardRequests(mailbox, pipeline(""), timers, budget);
+            incoming = new IncomingRequests(mailbox,
+                    new IncomingRequests.Pipelines(pipeline(""), pipeline(", authorized again")), clock, budget,
+                    RequestScheduler.ofShard(clock, timers, Probes.NONE), null);
+        }
+
+        private RequestPipeline pipeline(String suffix) {
+            ApiTable apis = new ApiTable();
+            apis.serve(Api.SYNC_GROUP, SyncGroupRequest::read).needsNoPermission().handledBy((context, request) -> {
+                handled.add(context.client().requirePrincipal().name() + suffix);
+                handler.accept(context);
+            });
+            return new RequestPipeline(apis, UnexpectedFailures.forbidden());
+        }
+
+        private void onMessage(int from, ShardMessage message) {
+            outgoing.onMessage(from, message);
+            incoming.onMessage(from, message);
+        }
+
+        void turn() {
+            Mailboxes own = mailboxes[mailbox.self()];
+            while (!own.in.isEmpty()) {
+                mailbox.onMail(1 - mailbox.self(), own.take());
+            }
+            outgoing.endTurn();
+            incoming.endTurn();
+            mailbox.endTurn();
+        }
     }
 }

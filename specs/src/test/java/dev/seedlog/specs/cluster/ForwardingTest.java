@@ -14,6 +14,7 @@ import dev.seedlog.env.contract.Script;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.forwarding.ControllerLocation;
+import dev.seedlog.forwarding.Envelope;
 import dev.seedlog.forwarding.ForwardedQuorumCalls;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -25,6 +26,7 @@ import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
+import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -43,12 +45,14 @@ import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DescribeQuorumRequest;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
 import dev.seedlog.wire.message.EnvelopeRequest;
+import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.RequestHeader;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Requests of a broker to a controller whose responses cannot be encoded, cannot be read, or do not arrive. */
@@ -119,7 +123,7 @@ class ForwardingTest {
             public MetadataImage image() {
                 return image;
             }
-        }, 9_000));
+        }, 9_000, RequestScheduler.ofShard(env.clock(), env.timers(), Probes.NONE)));
         world.runFor(SECOND / 100);
     }
 
@@ -211,11 +215,9 @@ class ForwardingTest {
         apis.serve(Api.ENVELOPE, EnvelopeRequest::read).needsNoPermission()
                 .handledBy((context, request) -> context.connection().reject("too large"));
         start();
-        ClientInfo alice = new ClientInfo(Principal.ANONYMOUS, new HostPort("127.0.0.1", 1), "CLIENTS");
         broker.submit(env -> {
             for (int i = 0; i < 8; i++) {
-                RequestContext client = new RequestContext(new ForwardedRequest(alice, null), Api.CREATE_TOPICS,
-                        RequestHeader.builder().build());
+                RequestContext client = requestOf("alice");
                 ask("large", channels.requests(), new ClientCall<>(CreateTopicsHandler.CALL, client),
                         CreateTopicsRequest.builder().build());
             }
@@ -230,7 +232,7 @@ class ForwardingTest {
     void aClientsRequestIsNotDecidedByOutdatedAclsWhenItsNodeBecomesTheController() {
         start();
         remote = null;
-        RequestContext client = new RequestContext(null, Api.CREATE_TOPICS, RequestHeader.builder().build());
+        RequestContext client = requestOf("alice");
         var call = new ClientCall<>(CreateTopicsHandler.CALL, client);
         CreateTopicsRequest request = CreateTopicsRequest.builder().build();
         broker.submit(env -> ask("before", channels.requests(), call, request));
@@ -255,11 +257,33 @@ class ForwardingTest {
                 outcomes.stream().sorted().toList());
     }
 
+    private static RequestContext requestOf(String user) {
+        ClientInfo client = new ClientInfo(new Principal("User", user), new HostPort("127.0.0.1", 1), "CLIENTS");
+        return new RequestContext(new ForwardedRequest(client, null), Api.CREATE_TOPICS,
+                RequestHeader.builder().build());
+    }
+
+    @Test
+    void oneUserCannotOccupyAllChannels() {
+        apis.serve(Api.ENVELOPE, EnvelopeRequest::read).needsNoPermission().handledBy((context, request) -> {
+            if (Envelope.clientOf(request, context.client()).user().equals("User:bob")) {
+                context.respond(EnvelopeResponse.ofError(ErrorCode.INVALID_REQUEST));
+            }
+        });
+        start();
+        broker.submit(env -> Stream.concat(Collections.nCopies(20, "alice").stream(), Stream.of("bob"))
+                .forEach(user -> ask(user, channels.requests(),
+                        new ClientCall<>(CreateTopicsHandler.CALL, requestOf(user)),
+                        CreateTopicsRequest.builder().build())));
+        world.runFor(SECOND / 10);
+        assertEquals(List.of("bob " + ErrorCode.INVALID_REQUEST), outcomes);
+    }
+
     @Test
     void theRequestOfAClientThatHasLeftDoesNotWaitForAController() {
         start();
         remote = null;
-        RequestContext client = new RequestContext(null, Api.CREATE_TOPICS, RequestHeader.builder().build());
+        RequestContext client = requestOf("alice");
         broker.submit(env -> {
             ask("left", channels.requests(), new ClientCall<>(CreateTopicsHandler.CALL, client),
                     CreateTopicsRequest.builder().build());

@@ -114,8 +114,8 @@ class ClientMemoryTest extends SingleNodeTest {
             cluster.runFor(Duration.ofMillis(100));
             assertTrue(metric("Used") <= BUDGET_BYTES * shards());
         }
-        assertTrue(metric("Evictions") > 0);
         assertIsServedInPieces(client);
+        assertTrue(metric("Evictions") > 0);
     }
 
     @Test

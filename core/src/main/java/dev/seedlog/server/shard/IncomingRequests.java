@@ -1,0 +1,377 @@
+package dev.seedlog.server.shard;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.WorkTime;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.ForwardedRequest;
+import dev.seedlog.request.RequestScheduler;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.MemoryCharge;
+import dev.seedlog.request.memory.ResponseMemory;
+import dev.seedlog.request.memory.ResponseRegions;
+import dev.seedlog.request.memory.Retainable;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.pipeline.RequestPipeline;
+import dev.seedlog.server.pipeline.RequestStage;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ProduceRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the client requests that shards send to this event loop through {@link CrossShardRequests}.
+ *
+ * <p>Memory is bounded in both directions without rejecting anything. A request is charged on the sending shard until
+ * this event loop returns its memory, so that shard stops reading requests if this event loop falls behind. A large
+ * response is charged here until the sending shard has memory for it, and a user's later requests from that shard wait
+ * while too many response bytes are in transit. Those requests have not built their responses yet.
+ *
+ * <p>Produce requests are handled immediately. Other requests from one user and shard are handled in order, when the
+ * {@link RequestScheduler} allows it. No request waits for this event loop's own retained requests, so two shards
+ * cannot deadlock.
+ */
+public final class IncomingRequests {
+    /** Produce frames up to this size go back with the response, so that the sender is not woken just for them. */
+    private static final int MAX_DEFERRED_BYTES = 128 * 1024;
+    private static final int SMALL_RESPONSE_BYTES = 4 * 1024;
+    /** The fraction of the budget for responses to one user on one shard. It fits into that shard's headroom. */
+    private static final int USER_WINDOW_PART = 16;
+    /** A request that has waited for so long is authorized again, or dropped if its client has disconnected. */
+    private static final long STALE_NANOS = Nanos.ofSeconds(1);
+
+    private final ShardMailbox mailbox;
+    private final Pipelines pipelines;
+    private final Clock clock;
+    private final MemoryBudget budget;
+    private final RequestScheduler scheduler;
+    private final @Nullable MetadataGate gate;
+    private final List<Source> sources = new ArrayList<>();
+    /** The memory of the large responses that shards have not taken over yet. */
+    private long transitBytes;
+    private boolean closed;
+
+    /**
+     * Handles requests on this event loop, without routing.
+     *
+     * @param authorized for requests whose request-wide permissions the sending shard has just checked
+     * @param authorizing checks those permissions again
+     */
+    public record Pipelines(RequestPipeline authorized, RequestPipeline authorizing) {
+        /** Creates both pipelines from a complete table. */
+        public static Pipelines of(ApiTable apis, RequestStage authorization, RequestFailures failures) {
+            ApiTable checked = new ApiTable();
+            checked.addAll(apis.definitions(), apis, authorization);
+            return new Pipelines(new RequestPipeline(apis, failures), new RequestPipeline(checked, failures));
+        }
+    }
+
+    /** @param gate delays the control loop's responses; null on a shard */
+    public IncomingRequests(ShardMailbox mailbox, Pipelines pipelines, Clock clock, MemoryBudget budget,
+            RequestScheduler scheduler, @Nullable MetadataGate gate) {
+        this.mailbox = mailbox;
+        this.pipelines = pipelines;
+        this.clock = clock;
+        this.budget = budget;
+        this.scheduler = scheduler;
+        this.gate = gate;
+        for (int shard = 0; shard < mailbox.count(); shard++) {
+            sources.add(new Source(shard));
+        }
+    }
+
+    /** Stops handling requests, because the logs are closed. */
+    public void close() {
+        closed = true;
+    }
+
+    /** Handles a request, a cancellation or returned memory. Returns false for any other message. */
+    public boolean onMessage(int from, ShardMessage message) {
+        if (message instanceof RequestMessage.Request request) {
+            sources.get(from).accept(request);
+        } else if (message instanceof RequestMessage.Abandon abandon) {
+            sources.get(from).abandon(abandon);
+        } else if (message instanceof RequestMessage.Returned returned) {
+            returned.memory().forEach(Retainable::release);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns memory to the sending shards, once this event loop iteration's writes have completed. */
+    public void endTurn() {
+        for (int shard = 0; shard < sources.size(); shard++) {
+            sources.get(shard).returnMemory();
+        }
+    }
+
+    /** A shard that sends requests. */
+    private final class Source {
+        private final int shard;
+        /** The requests without a response, by number. */
+        private final Long2ObjectHashMap<Call> calls = new Long2ObjectHashMap<>();
+        /** The queues of the users who have waiting requests or responses in transit. */
+        private final Map<String, UserQueue> users = new LinkedHashMap<>();
+        /** The queues that wait for the shard to take over responses. */
+        private final Set<UserQueue> blocked = new LinkedHashSet<>();
+        /** The memory to return at the end of this iteration, and the size of its Produce frames. */
+        private final List<Retainable> finished = new ArrayList<>();
+        private long finishedBytes;
+        private boolean mayDeferReturn = true;
+        private long shardTransitBytes;
+
+        Source(int shard) {
+            this.shard = shard;
+        }
+
+        void accept(RequestMessage.Request request) {
+            Call call = new Call(this, request);
+            calls.put(request.number(), call);
+            if (call.isProduce) {
+                call.start();
+            } else {
+                queueOf(request.client()).add(call);
+            }
+        }
+
+        UserQueue queueOf(ClientInfo client) {
+            return users.computeIfAbsent(client.user(), user -> new UserQueue(this, user));
+        }
+
+        void abandon(RequestMessage.Abandon message) {
+            Call call = calls.remove(message.number());
+            if (call != null && call.waiting == null) {
+                call.drop();
+            }
+            finished.add(message.memory());
+            mayDeferReturn = false;
+        }
+
+        void returnMemory() {
+            if (!finished.isEmpty()) {
+                mailbox.sendWithNext(shard, new RequestMessage.Returned(List.copyOf(finished)));
+                if (!mayDeferReturn || calls.isEmpty() || finishedBytes > MAX_DEFERRED_BYTES) {
+                    mailbox.sendWaiting(shard);
+                }
+                finished.clear();
+                finishedBytes = 0;
+                mayDeferReturn = true;
+            }
+        }
+    }
+
+    /** One user's waiting requests from one shard. */
+    private final class UserQueue implements RequestScheduler.Task {
+        private final Source source;
+        private final String user;
+        private final ArrayDeque<Call> calls = new ArrayDeque<>(1);
+        private long userTransitBytes;
+
+        UserQueue(Source source, String user) {
+            this.source = source;
+            this.user = user;
+        }
+
+        void add(Call call) {
+            calls.add(call);
+            if (calls.size() == 1 && !scheduler.tryRun(this)) {
+                schedule();
+            }
+        }
+
+        @Override
+        public int run() {
+            int requestBytes =
+                    !calls.isEmpty() && hasResponseMemory() && hasRequestMemory() ? calls.remove().start() : 0;
+            schedule();
+            return requestBytes;
+        }
+
+        private boolean hasRequestMemory() {
+            return calls.isEmpty() || calls.element().frameBytes <= MemoryBudget.SMALL_REQUEST_BYTES
+                    || budget.mayDecodeLargeRequest(user);
+        }
+
+        /** A shard without responses in transit is always served, so that a stalled shard cannot block it. */
+        private boolean hasResponseMemory() {
+            return userTransitBytes <= budget.limitBytes() / USER_WINDOW_PART
+                    && source.shardTransitBytes <= Math.max(0, budget.limitBytes() / 2 - transitBytes);
+        }
+
+        void schedule() {
+            if (calls.isEmpty()) {
+                if (userTransitBytes == 0) {
+                    source.users.remove(user, this);
+                }
+            } else if (!hasRequestMemory()) {
+                budget.awaitAdmission(this, this::hasRequestMemory, this::schedule);
+            } else if (hasResponseMemory()) {
+                scheduler.enqueue(user, this);
+            } else {
+                source.blocked.add(this);
+            }
+        }
+
+        void addTransitBytes(long bytes) {
+            userTransitBytes += bytes;
+            source.shardTransitBytes += bytes;
+            transitBytes += bytes;
+        }
+    }
+
+    /** The memory of a large response, from its creation until the connection's shard takes it over. */
+    private static final class ResponseInTransit implements Retainable {
+        private final UserQueue queue;
+        private final MemoryCharge charge;
+        private final long bytes;
+
+        ResponseInTransit(UserQueue queue, MemoryCharge charge, long bytes) {
+            this.queue = queue;
+            this.charge = charge;
+            this.bytes = bytes;
+            charge.add(bytes);
+        }
+
+        @Override
+        public void retain() {
+            charge.retain();
+            queue.addTransitBytes(bytes);
+        }
+
+        @Override
+        public void release() {
+            charge.release();
+            queue.addTransitBytes(-bytes);
+            List<UserQueue> blocked = List.copyOf(queue.source.blocked);
+            queue.source.blocked.clear();
+            blocked.forEach(UserQueue::schedule);
+            queue.schedule();
+        }
+    }
+
+    /** One request. Counts the holders of the sending shard's memory on this event loop. */
+    private final class Call implements ForwardedRequest.Sender, Retainable {
+        private final Source source;
+        private final long number;
+        private final long arrivedNanos = clock.nanoTime();
+        private final boolean isProduce;
+        private final int frameBytes;
+        private final List<Retainable> memory;
+        private final ForwardedRequest origin;
+        /** Null once the request has started. */
+        private RequestMessage.@Nullable Request waiting;
+        @LateInit
+        private WorkTime time;
+        private int holders = 1;
+        /** Both are set when the response enters the gate. */
+        private Runnable leaveGate = () -> {};
+        private @Nullable Retainable gatedMemory;
+
+        Call(Source source, RequestMessage.Request request) {
+            this.source = source;
+            this.number = request.number();
+            this.isProduce = request instanceof RequestMessage.Part part && part.request() instanceof ProduceRequest;
+            this.frameBytes = request.frameBytes();
+            this.memory = request.memory();
+            this.origin = ForwardedRequest.of(budget, this, request.client(), this);
+            this.waiting = request;
+        }
+
+        /** Handles the request and returns its size. As in Kafka, a client may disconnect right after sending. */
+        int start() {
+            RequestMessage.Request request = requireNonNull(waiting);
+            waiting = null;
+            boolean isAbandoned = !source.calls.containsKey(number);
+            boolean isStale = clock.nanoTime() - arrivedNanos >= STALE_NANOS;
+            if (!closed && !(isAbandoned && isStale)) {
+                time = new WorkTime(clock);
+                serve(request, isStale ? pipelines.authorizing() : pipelines.authorized());
+                time.stop();
+            }
+            if (isAbandoned) {
+                origin.abandon();
+            }
+            release();
+            budget.enforce();
+            return frameBytes;
+        }
+
+        private void serve(RequestMessage.Request request, RequestPipeline pipeline) {
+            if (request instanceof RequestMessage.Part part) {
+                pipeline.serve(origin, part.header(), part.request());
+            } else if (request instanceof RequestMessage.Frame whole) {
+                pipeline.serve(origin, whole.frame().buffer(), whole.frame().offset(), frameBytes);
+            }
+        }
+
+        @Override
+        public void retain() {
+            holders++;
+        }
+
+        @Override
+        public void release() {
+            if (--holders == 0) {
+                source.finished.addAll(memory);
+                source.finishedBytes += frameBytes;
+                source.mayDeferReturn &= isProduce && source.calls.containsKey(number);
+            }
+        }
+
+        @Override
+        public void onResponse(@Nullable WireMessage response) {
+            if (!source.calls.containsKey(number)) {
+                ResponseRegions.release(response);
+                return;
+            }
+            // The response to a Produce request is no larger than the decoded request, which is charged.
+            long bytes = isProduce ? 0 : ResponseMemory.of(response, origin.version(), budget.limitBytes());
+            Retainable inTransit = null;
+            if (bytes > SMALL_RESPONSE_BYTES) {
+                inTransit = new ResponseInTransit(source.queueOf(origin.client()), origin.openCharge(), bytes);
+                inTransit.retain();
+            }
+            var message =
+                    new RequestMessage.Response(number, response, time.nanos() + origin.otherShardsNanos(), inTransit);
+            if (gate == null) {
+                send(message);
+            } else {
+                leaveGate = gate.pass(() -> send(message));
+                gatedMemory = inTransit;
+            }
+        }
+
+        @Override
+        public void onDisconnect(CloseReason why) {
+            send(new RequestMessage.Disconnect(number, why));
+        }
+
+        private void send(RequestMessage result) {
+            source.calls.remove(number);
+            mailbox.send(source.shard, result);
+        }
+
+        /** Drops a request that has started, or its response if that waits in the gate. */
+        void drop() {
+            origin.abandon();
+            leaveGate.run();
+            if (gatedMemory != null) {
+                gatedMemory.release();
+            }
+        }
+    }
+}

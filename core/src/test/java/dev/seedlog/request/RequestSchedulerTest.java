@@ -1,0 +1,102 @@
+package dev.seedlog.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.TimerQueue;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequestSchedulerTest implements Clock {
+    private final TimerQueue timers = new TimerQueue(this);
+    private final RequestScheduler control = RequestScheduler.ofControlLoop(this, timers, Probes.NONE);
+    private final List<String> ran = new ArrayList<>();
+    private long iterationNanos;
+    private long workNanos;
+
+    @Test
+    void anIterationRunsOneExpensiveRequestAndUsersAlternate() {
+        enqueue("mallory", 100, 50);
+        enqueue("alice", 2, 0);
+        assertEquals(List.of("mallory"), iterate(0));
+        assertEquals(List.of("alice", "alice", "mallory"), iterate(0));
+    }
+
+    @Test
+    void requestsWithoutMeasurableCostAreLimitedByNumber() {
+        enqueue("mallory", 100, 0);
+        assertEquals(32, iterate(0).size());
+        assertEquals(iterationNanos, timers.nextDeadlineNanos(), "another iteration follows immediately");
+    }
+
+    @Test
+    void theControlPlaneHasTimeToItselfAfterAVeryLongRequest() {
+        enqueue("mallory", 2, 400);
+        assertEquals(1, iterate(0).size());
+        assertEquals(List.of(), iterate(99));
+        assertEquals(1, iterate(1).size());
+    }
+
+    @Test
+    void aShardRunsRequestsImmediatelyUnlessItsSliceIsUsedOrOthersWait() {
+        RequestScheduler shard = RequestScheduler.ofShard(this, timers, Probes.NONE);
+        assertTrue(shard.tryRun(task("mallory", 10)));
+        assertFalse(shard.tryRun(task("alice", 0)));
+        shard.enqueue("alice", task("alice", 0));
+        iterationNanos = workNanos;
+        assertFalse(shard.tryRun(task("mallory", 10)));
+        assertEquals(List.of("alice"), iterate(0));
+    }
+
+    @Test
+    void aCancelledTaskDoesNotRun() {
+        RequestScheduler.Task task = task("alice", 0);
+        control.enqueue("alice", task);
+        control.cancel("alice", task);
+        assertEquals(List.of(), iterate(0));
+    }
+
+    private void enqueue(String user, int count, long costMs) {
+        for (int i = 0; i < count; i++) {
+            control.enqueue(user, task(user, costMs));
+        }
+    }
+
+    private RequestScheduler.Task task(String user, long costMs) {
+        return () -> {
+            ran.add(user);
+            workNanos += Nanos.ofMillis(costMs);
+            return 0;
+        };
+    }
+
+    /** Runs an event loop iteration after some idle time, and returns the users of the requests that ran. */
+    private List<String> iterate(long idleMs) {
+        workNanos += Nanos.ofMillis(idleMs) + 1;
+        iterationNanos = workNanos;
+        ran.clear();
+        timers.expire();
+        control.runQueued();
+        return ran;
+    }
+
+    @Override
+    public long nanoTime() {
+        return iterationNanos;
+    }
+
+    @Override
+    public long workNanos() {
+        return workNanos;
+    }
+
+    @Override
+    public long epochMillis() {
+        return 0;
+    }
+}
