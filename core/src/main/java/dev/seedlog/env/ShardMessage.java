@@ -7,7 +7,7 @@ public interface ShardMessage {
 
     /**
      * The estimated memory of a message whose size a client controls, but which no request retains, such as a change to
-     * a session. The sending shard stops reading requests while too many of these bytes are queued.
+     * a session. The sending shard delays fetch and share requests while too many of these bytes are queued.
      */
     default long unchargedBytes() {
         return 0;

@@ -113,8 +113,8 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
                         NodeListeners.limits(config, config.config()),
                         NodeLimits.of(env, config).connections(ProcessRole.BROKER)));
         this.others = new WorkerShards(mailbox, directories, admission);
-        this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, admission,
-                others, control.logLevels(), RequestScheduler.ofControlLoop(env.clock(), env.timers(), env.probes()));
+        this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, others,
+                control.logLevels(), RequestScheduler.ofControlLoop(env.clock(), env.timers(), env.probes()));
         this.metadata = new NodeQuorum(parts, observer, this::onMetadata, this::fail);
         this.startup = new StartupReporter(env.clock(), env.timers(), this::waitingFor,
                 what -> observer.startWaits(config.nodeId(), what));

@@ -19,13 +19,17 @@ import dev.seedlog.server.shard.ShardMailbox;
  * @param codecs the compression codecs of the shard
  * @param directories the log directories of the node
  * @param listeners the addresses of the node
- * @param admission limits the client connections of all shards
  * @param workers the other shards
  * @param logLevels the node's logger levels
  * @param scheduler runs all client requests on the control loop
  */
 record NodeParts(NodeConfig config, ShardEnv env, Codecs codecs, NodeDirectories directories, NodeListeners listeners,
-        ConnectionRates admission, WorkerShards workers, LogLevels logLevels, RequestScheduler scheduler) {
+        WorkerShards workers, LogLevels logLevels, RequestScheduler scheduler) {
+
+    /** Limits the client connections of all shards. */
+    ConnectionRates admission() {
+        return workers.admission();
+    }
 
     /** Sends messages to other shards. */
     ShardMailbox mailbox() {

@@ -44,6 +44,7 @@ public final class RequestContext {
     private final RequestHeader header;
     private final int requestBytes;
 
+    private boolean isOfNode;
     private boolean responded;
     private @Nullable WireMessage response;
     /** Null while there is no action. */
@@ -121,6 +122,16 @@ public final class RequestContext {
     /** The connection, or the shard that forwarded the request. */
     public RequestOrigin connection() {
         return connection;
+    }
+
+    /** Gives the request and its connection priority, because the request was authorized with CLUSTER_ACTION. */
+    public void markAsNode() {
+        isOfNode = true;
+        connection.markAsNode();
+    }
+
+    public boolean isOfNode() {
+        return isOfNode;
     }
 
     /** The times for metrics; null on a shard that handles the request for another one. */

@@ -23,8 +23,8 @@ import java.util.Set;
  * <p>Time is measured rather than estimated, so that the limit also covers costs that no handler declares. Each request
  * has a minimum cost, which makes the limit effective in simulation, where work takes almost no time.
  *
- * <p>Requests from authorized nodes are not scheduled. Neither are Produce requests, whose work {@code TurnBudget}
- * limits. Callers charge the memory of their waiting tasks.
+ * <p>Requests from authorized nodes are not scheduled. Produce requests, whose record processing {@code TurnBudget}
+ * limits, are scheduled only in a long iteration. Callers charge the memory of their waiting tasks.
  */
 public final class RequestScheduler {
     private static final long SLICE_NANOS = Nanos.ofMillis(8);
@@ -81,6 +81,11 @@ public final class RequestScheduler {
         }
         run(task);
         return true;
+    }
+
+    /** Whether the current iteration has already taken many times as long as a slice. */
+    public boolean isIterationLong() {
+        return clock.workNanos() - clock.nanoTime() > LONG_ITERATION_NANOS;
     }
 
     /** Runs a task later, after the same user's earlier tasks. Has no effect if the task is already waiting. */

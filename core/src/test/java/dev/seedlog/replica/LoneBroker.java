@@ -7,6 +7,7 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.LogWorld;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.CompressionLevels;
@@ -20,6 +21,7 @@ import dev.seedlog.replica.leader.TopicSettings;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
@@ -50,13 +52,17 @@ public final class LoneBroker {
         LogDirectories directories = new LogDirectories(List.of(world.directory));
         Replication replication = new Replication(0, "", NO_PROPOSALS, DirectoryReports.NONE,
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> {}));
-        return new ReplicaManager(brokerId, directories, configs(minInsyncReplicas, () -> false),
+        ProducerBudget producers = new ProducerBudget(producerBytes, clock);
+        ReplicaManager replicas = new ReplicaManager(brokerId, directories, configs(minInsyncReplicas, () -> false),
                 clock,
                 new LeaderAppender(clock, Probes.NONE, codecs,
                         new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
-                        new ProducerBudget(producerBytes, clock)),
+                        producers),
                 PartitionOwners.ONLY, replication,
                 new DirectoryMoves(directories, DirectoryReports.NONE, Config.of(List.of()), clock, timers));
+        producers.countIn(() -> replicas.all().stream().map(Replica::log).filter(Objects::nonNull)
+                .map(PartitionLog::producers).toList());
+        return replicas;
     }
 
     /** The default configuration of topics, except for these. */

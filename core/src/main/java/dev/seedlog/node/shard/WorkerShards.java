@@ -14,6 +14,7 @@ import dev.seedlog.node.startup.NodeDirectories;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.server.admission.ConnectionAdmission;
+import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.shard.MetadataGate;
 import dev.seedlog.server.shard.ShardMailbox;
@@ -35,7 +36,7 @@ public final class WorkerShards {
 
     private final ShardMailbox mailbox;
     private final NodeDirectories directories;
-    private final ConnectionAdmission admission;
+    private final ConnectionRates admission;
     private final MetadataGate gate;
     private final List<ShardMetadataFeed> feeds;
     /** The progress of each worker that is still recovering logs. */
@@ -51,7 +52,7 @@ public final class WorkerShards {
     /** Whether a fatal error has occurred, so that only ResponsesFlushed counts as an acknowledgement. */
     private boolean failing;
 
-    public WorkerShards(ShardMailbox mailbox, NodeDirectories directories, ConnectionAdmission admission) {
+    public WorkerShards(ShardMailbox mailbox, NodeDirectories directories, ConnectionRates admission) {
         this.mailbox = mailbox;
         this.directories = directories;
         this.admission = admission;
@@ -119,6 +120,10 @@ public final class WorkerShards {
     /** Delays responses about new metadata until all shards have applied it. */
     public MetadataGate gate() {
         return gate;
+    }
+
+    public ConnectionRates admission() {
+        return admission;
     }
 
     /** Tells the workers to start serving clients. */

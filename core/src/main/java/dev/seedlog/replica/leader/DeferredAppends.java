@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues produced batches that cannot be processed within the work limit ({@link TurnBudget}) of the event loop
- * iteration in which they arrive. Later batches for the same partition queue behind them, to preserve order. 
+ * iteration in which they arrive. Later batches for the same partition queue behind them, to preserve order.
  *
  * <p>A queued batch retains its request's memory, and is appended even if the client disconnects. A producer with
  * acks=0 may disconnect immediately after sending.

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}. 
+ * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}.
  *
  * <p>Part of the memory may be <em>retained</em> by queued work ({@link Retainable}). Closing the account releases
  * everything except the retained memory, which counts against the budget and the user until it is really free.
@@ -137,6 +137,11 @@ public final class MemoryAccount {
     /** Whether the user may start a request of this size, given the memory that the user's queued work retains. */
     public boolean mayStartRequest(int requestBytes) {
         return budget.mayStartRequest(this, requestBytes);
+    }
+
+    /** Whether a new request of this size must queue behind the requests that already wait for admission. */
+    public boolean mustQueue(int requestBytes) {
+        return budget.mustQueue(this, requestBytes);
     }
 
     /** Counts already charged bytes in {@link DecodedRequests}. */

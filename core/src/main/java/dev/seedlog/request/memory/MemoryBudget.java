@@ -246,9 +246,22 @@ public final class MemoryBudget {
         return decoded;
     }
 
-    /** Whether a new request of this size must queue behind waiting requests, which it could otherwise starve. */
-    public boolean mustQueue(int requestBytes) {
-        return requestBytes > SMALL_REQUEST_BYTES && !admissions.isEmpty();
+    /** A user who is close to the allowance must not overtake waiting requests, which could otherwise starve. */
+    boolean mustQueue(MemoryAccount account, int requestBytes) {
+        return requestBytes > SMALL_REQUEST_BYTES && !admissions.isEmpty() && !account.isOfNode()
+                && retainedByUser.getOrDefault(account.user(), 0L) >= (limitBytes - usedBytes()) / HEADROOM_PART;
+    }
+
+    /** Whether memory is so low that connections should avoid reading bytes that would have to wait. */
+    public boolean isContended() {
+        return !waiters.isEmpty() || !admissions.isEmpty() && usedBytes() > limitBytes / 2;
+    }
+
+    /** Checks the conditions of {@link #awaitAdmission} in the next event loop iteration. */
+    public void retryAdmissions() {
+        if (!admissions.isEmpty() && !wake.armed()) {
+            wake.startIn(0);
+        }
     }
 
     /** Without an authorizer any client can claim to be a node, so the protection must end somewhere. */
@@ -296,9 +309,7 @@ public final class MemoryBudget {
     public void awaitAdmission(Object waiter, BooleanSupplier isAdmitted, Runnable then) {
         probes.hit("memory.admission-waited");
         admissions.put(waiter, new Admission(isAdmitted, then));
-        if (!wake.armed()) {
-            wake.startIn(0);
-        }
+        retryAdmissions();
         if (!retry.armed()) {
             retry.startIn(RETRY_NANOS);
         }
@@ -312,6 +323,7 @@ public final class MemoryBudget {
 
     /** Runs when the first account waits, and then periodically, because memory stalls as time passes. */
     private void evictStalled() {
+        waiters.removeIf(waiter -> waiter.account.isClosed());
         if (hasWaiters()) {
             retry.startIn(RETRY_NANOS);
         }

@@ -91,6 +91,7 @@ public final class ConnectionManager {
     private int maxReadBytes = Integer.MAX_VALUE;
     private boolean holding;
     private boolean heldBack;
+    private boolean areSessionsHeldBack;
 
     /** For a node with one shard. */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
@@ -189,7 +190,20 @@ public final class ConnectionManager {
         }
     }
 
+    /** Delays or resumes the clients' fetch and share requests, because too many session changes are queued. */
+    public void holdBackSessions(boolean hold) {
+        if (hold != areSessionsHeldBack) {
+            areSessionsHeldBack = hold;
+            budget.retryAdmissions();
+        }
+    }
+
+    boolean areSessionsHeldBack() {
+        return areSessionsHeldBack;
+    }
+
     private void pauseOrResumeAll() {
+        budget.retryAdmissions();
         new ArrayList<>(connections).forEach(ClientConnection::pauseOrResume);
     }
 
@@ -238,7 +252,7 @@ public final class ConnectionManager {
     /** Called after a connection has processed received bytes. */
     void afterRead() {
         budget.enforce();
-        if (budget.hasWaiters()) {
+        if (budget.isContended()) {
             limitReads(FrameBuffers.MIN_BYTES);
         }
     }
@@ -500,7 +514,7 @@ public final class ConnectionManager {
 
     private void closeStalled() {
         new ArrayList<>(connections).forEach(ClientConnection::checkDeadlines);
-        if (!budget.hasWaiters()) {
+        if (!budget.isContended()) {
             limitReads(Integer.MAX_VALUE);
         }
         budget.enforce();

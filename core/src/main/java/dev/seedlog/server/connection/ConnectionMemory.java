@@ -85,7 +85,7 @@ final class ConnectionMemory implements FrameMemory {
 
     /** Keeps a complete frame for a later event loop iteration. */
     BufferSlice keep(BufferSlice frame) {
-        BufferSlice kept = buffers.keep(frame);
+        BufferSlice kept = buffers.keep(frame, 0);
         frameBytes += kept.buffer().capacity();
         account.charge(kept.buffer().capacity());
         return kept;

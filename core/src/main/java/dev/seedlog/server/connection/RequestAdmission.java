@@ -44,7 +44,7 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     /** Starts a request that has just been received, or makes it wait. */
     void onFrame(BufferSlice frame) {
-        if (!hasMemory(frame) || !account.isOfNode() && host.budget().mustQueue(frame.lengthBytes())) {
+        if (!hasMemory(frame) || account.mustQueue(frame.lengthBytes())) {
             waiting = memory.keep(frame);
             awaitMemory();
         } else if (!isScheduled(frame)) {
@@ -63,7 +63,7 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     void onUnmuted() {
         if (state == State.THROTTLED) {
-            run();
+            proceed();
         }
     }
 
@@ -102,20 +102,41 @@ final class RequestAdmission implements RequestScheduler.Task {
     }
 
     private boolean hasMemory(BufferSlice frame) {
-        return !host.holding() && account.mayStartRequest(frame.lengthBytes())
-                && (frame.lengthBytes() <= MemoryBudget.SMALL_REQUEST_BYTES || !isScheduled(frame)
+        if (host.holding() || !account.mayStartRequest(frame.lengthBytes())) {
+            return false;
+        }
+        Api api = apiOf(frame);
+        if (account.isOfNode() || api == Api.PRODUCE) {
+            return true;
+        }
+        boolean changesSession = api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE;
+        return !(changesSession && host.areSessionsHeldBack())
+                && (frame.lengthBytes() <= MemoryBudget.SMALL_REQUEST_BYTES
                         || host.budget().mayDecodeLargeRequest(connection.user()));
     }
 
+    /** Delaying a Produce request can cost a copy, so it is only delayed if the iteration has become very long. */
     private boolean isScheduled(BufferSlice frame) {
-        return !account.isOfNode() && frame.lengthBytes() >= Short.BYTES
-                && frame.buffer().getShort(frame.offset(), ByteOrder.BIG_ENDIAN) != Api.PRODUCE.id();
+        return !account.isOfNode() && (apiOf(frame) != Api.PRODUCE || host.scheduler().isIterationLong());
+    }
+
+    private static @Nullable Api apiOf(BufferSlice frame) {
+        return frame.lengthBytes() < Short.BYTES ? null
+                : Api.forId(frame.buffer().getShort(frame.offset(), ByteOrder.BIG_ENDIAN));
     }
 
     private void awaitMemory() {
         BufferSlice frame = requireNonNull(waiting);
         state = State.AWAITING_MEMORY;
-        host.budget().awaitAdmission(account, () -> hasMemory(frame), isScheduled(frame) ? this::awaitTime : this::run);
+        host.budget().awaitAdmission(account, () -> hasMemory(frame), this::proceed);
+    }
+
+    private void proceed() {
+        if (isScheduled(requireNonNull(waiting))) {
+            awaitTime();
+        } else {
+            run();
+        }
     }
 
     /** A node's first requests must not wait behind clients on another listener that have the same address. */

@@ -1,6 +1,7 @@
 package dev.seedlog.server.connection;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.MemoryCharge;
 import dev.seedlog.request.memory.Retainable;
 import dev.seedlog.request.memory.RetainedBytes;
@@ -17,6 +18,8 @@ public final class RetainedFrames {
     private final FrameBuffers buffers;
     /** The buffer that was retained last in this event loop iteration. Its frame may have more parts. */
     private @Nullable RetainedBuffer current;
+    /** The position for the next part in {@link #current}, if the parts are copied. */
+    private int copiedBytes;
 
     /** Starts with no retained frames. */
     RetainedFrames(FrameBuffers buffers) {
@@ -25,15 +28,22 @@ public final class RetainedFrames {
 
     /**
      * Retains part of the frame that is being handled, and adds its buffer to the request's charge. The other shard may
-     * modify that part.
+     * modify that part. All parts of a frame use the same buffer, because a frame can have thousands of tiny parts.
      */
-    public RetainedBytes retain(MemoryCharge charge, BufferSlice bytes) {
-        if (current != null && current.buffer == bytes.buffer()) {
-            current.retain();
-            return new RetainedBytes(bytes, current);
+    public RetainedBytes retain(RequestContext request, BufferSlice bytes) {
+        if (current == null || current.charge != request.charge()) {
+            BufferSlice kept = buffers.keep(bytes, request.requestBytes());
+            current = new RetainedBuffer(request.charge(), (MutableDirectBuffer) kept.buffer());
+            copiedBytes = bytes.lengthBytes();
+            return new RetainedBytes(kept, current);
         }
-        BufferSlice kept = buffers.keep(bytes);
-        current = new RetainedBuffer(charge, (MutableDirectBuffer) kept.buffer());
+        BufferSlice kept = bytes;
+        if (bytes.buffer() != current.buffer) {
+            current.buffer.putBytes(copiedBytes, bytes.buffer(), bytes.offset(), bytes.lengthBytes());
+            kept = new BufferSlice(current.buffer, copiedBytes, bytes.lengthBytes());
+            copiedBytes += bytes.lengthBytes();
+        }
+        current.retain();
         return new RetainedBytes(kept, current);
     }
 

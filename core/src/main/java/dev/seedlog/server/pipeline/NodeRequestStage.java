@@ -23,7 +23,7 @@ public final class NodeRequestStage implements RequestStage {
                 .findFirst().orElse(null);
         return ofNodes == null ? next : (context, request) -> {
             if (requireNonNull(ofNodes.resourceName()).apply(request) != null) {
-                context.connection().markAsNode();
+                context.markAsNode();
             }
             requireNonNull(next).handle(context, request);
         };

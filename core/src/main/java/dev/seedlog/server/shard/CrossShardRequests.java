@@ -99,8 +99,8 @@ public final class CrossShardRequests {
             List<Retainable> buffers, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
         // A retained buffer already retains the request's entire charge.
-        mailbox.send(shard, new RequestMessage.Part(number, context.client(), header, request, context.requestBytes(),
-                buffers.isEmpty() ? List.of(retainCharge(context)) : buffers));
+        mailbox.send(shard, new RequestMessage.Part(number, context.client(), context.isOfNode(), header, request,
+                context.requestBytes(), buffers.isEmpty() ? List.of(retainCharge(context)) : buffers));
         return number;
     }
 
@@ -112,9 +112,9 @@ public final class CrossShardRequests {
     /** Forwards the frame of a request to another shard. */
     long forward(int shard, RequestContext context, BufferSlice frame, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
-        RetainedBytes retained = retainedFrames.retain(context.charge(), frame);
-        mailbox.send(shard,
-                new RequestMessage.Frame(number, context.client(), retained.bytes(), List.of(retained.memory())));
+        RetainedBytes retained = retainedFrames.retain(context, frame);
+        mailbox.send(shard, new RequestMessage.Frame(number, context.client(), context.isOfNode(), retained.bytes(),
+                List.of(retained.memory())));
         return number;
     }
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * response is charged here until the sending shard has memory for it, and a user's later requests from that shard wait
  * while too many response bytes are in transit. Those requests have not built their responses yet.
  *
- * <p>Produce requests are handled immediately. Other requests from one user and shard are handled in order, when the
+ * <p>Produce requests and requests between nodes are handled immediately. Other requests from one user and shard are handled in order, when the
  * {@link RequestScheduler} allows it. No request waits for this event loop's own retained requests, so two shards
  * cannot deadlock.
  */
@@ -50,7 +50,7 @@ public final class IncomingRequests {
     private static final int SMALL_RESPONSE_BYTES = 4 * 1024;
     /** The fraction of the budget for responses to one user on one shard. It fits into that shard's headroom. */
     private static final int USER_WINDOW_PART = 16;
-    /** A request that has waited for so long is authorized again, or dropped if its client has disconnected. */
+    /** A request that has waited for so long is dropped if its client has disconnected. */
     private static final long STALE_NANOS = Nanos.ofSeconds(1);
 
     private final ShardMailbox mailbox;
@@ -68,7 +68,7 @@ public final class IncomingRequests {
      * Handles requests on this event loop, without routing.
      *
      * @param authorized for requests whose request-wide permissions the sending shard has just checked
-     * @param authorizing checks those permissions again
+     * @param authorizing checks those permissions again, for requests that have waited
      */
     public record Pipelines(RequestPipeline authorized, RequestPipeline authorizing) {
         /** Creates both pipelines from a complete table. */
@@ -141,7 +141,7 @@ public final class IncomingRequests {
         void accept(RequestMessage.Request request) {
             Call call = new Call(this, request);
             calls.put(request.number(), call);
-            if (call.isProduce) {
+            if (call.isProduce || request.isOfNode()) {
                 call.start();
             } else {
                 queueOf(request.client()).add(call);
@@ -299,7 +299,7 @@ public final class IncomingRequests {
             boolean isStale = clock.nanoTime() - arrivedNanos >= STALE_NANOS;
             if (!closed && !(isAbandoned && isStale)) {
                 time = new WorkTime(clock);
-                serve(request, isStale ? pipelines.authorizing() : pipelines.authorized());
+                serve(request, clock.nanoTime() != arrivedNanos ? pipelines.authorizing() : pipelines.authorized());
                 time.stop();
             }
             if (isAbandoned) {

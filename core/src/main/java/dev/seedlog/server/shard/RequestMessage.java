@@ -25,6 +25,9 @@ sealed interface RequestMessage extends ShardMessage {
 
         ClientInfo client();
 
+        /** Whether the request requires CLUSTER_ACTION, and was authorized. */
+        boolean isOfNode();
+
         /** The size of the frame that the client sent; 0 if it is unknown. */
         int frameBytes();
 
@@ -33,12 +36,13 @@ sealed interface RequestMessage extends ShardMessage {
     }
 
     /** A decoded request or sub-request. */
-    record Part(long number, ClientInfo client, RequestHeader header, WireMessage request, int frameBytes,
-            List<Retainable> memory) implements Request {
+    record Part(long number, ClientInfo client, boolean isOfNode, RequestHeader header, WireMessage request,
+            int frameBytes, List<Retainable> memory) implements Request {
     }
 
     /** A complete request in its original encoded form. */
-    record Frame(long number, ClientInfo client, BufferSlice frame, List<Retainable> memory) implements Request {
+    record Frame(long number, ClientInfo client, boolean isOfNode, BufferSlice frame, List<Retainable> memory)
+            implements Request {
         @Override
         public int frameBytes() {
             return frame.lengthBytes();

@@ -12,8 +12,7 @@ import java.util.List;
  * <p>The receiving shard acknowledges message batches. Acknowledgements are piggybacked on the next batch in the
  * opposite direction, and are sent separately only when many batches are unacknowledged. As a result, long-running
  * requests do not occupy mailbox slots, and a shard is rarely woken just for an acknowledgement. If the destination
- * mailbox is full, messages are queued in order and {@link #congested()} tells this shard to stop reading requests. The
- * same happens while too many {@linkplain ShardMessage#unchargedBytes uncharged bytes} are queued for one shard.
+ * mailbox is full, messages are queued in order and {@link #congested()} tells this shard to stop reading requests.
  */
 public final class ShardMailbox {
 
@@ -111,10 +110,20 @@ public final class ShardMailbox {
         }
     }
 
-    /** Whether too many batches or bytes are queued for another shard. */
+    /** Whether too many {@linkplain ShardMessage#unchargedBytes uncharged bytes} are queued for any other shard. */
+    public boolean hasTooManyUnchargedBytes() {
+        for (Route route : routes) {
+            if (route.sentBytes - route.consumedBytes > maxUnchargedBytes) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a mailbox of another shard is full. */
     public boolean congested() {
         for (Route route : routes) {
-            if (route.full || route.sentBytes - route.consumedBytes > maxUnchargedBytes) {
+            if (route.full) {
                 return true;
             }
         }

@@ -44,6 +44,7 @@ public final class ShardWork {
      */
     public void mailLeft() {
         clients.holdBack(mailbox.congested());
+        clients.holdBackSessions(mailbox.hasTooManyUnchargedBytes());
     }
 
     /** Stops handling requests of other shards, because the logs are closed next. */

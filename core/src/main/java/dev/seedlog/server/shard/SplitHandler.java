@@ -90,7 +90,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
         private void ask(int shard, Q part) {
             List<Retainable> retainedFrames = new ArrayList<>(0);
             Q retained = splitter.retain(part, bytes -> {
-                RetainedBytes taken = requests.retainedFrames().retain(context.charge(), bytes);
+                RetainedBytes taken = requests.retainedFrames().retain(context, bytes);
                 retainedFrames.add(taken.memory());
                 return taken.bytes();
             });

@@ -189,15 +189,17 @@ public final class FrameBuffers implements FrameMemory {
     /**
      * Keeps received bytes beyond this event loop iteration, without waiting for memory. The bytes are copied, unless
      * their buffer was released to this pool in this iteration. The caller must release the buffer of the result.
+     *
+     * @param minCapacityBytes the minimum size of the buffer for a copy, so that the caller can add more bytes
      */
-    public BufferSlice keep(BufferSlice bytes) {
+    public BufferSlice keep(BufferSlice bytes, int minCapacityBytes) {
         for (int i = freedThisTurn.size() - 1; i >= 0; i--) {
             if (freedThisTurn.get(i) == bytes.buffer()) {
                 freedThisTurn.remove(i);
                 return bytes;
             }
         }
-        MutableDirectBuffer copy = take(bytes.lengthBytes());
+        MutableDirectBuffer copy = take(Math.max(bytes.lengthBytes(), minCapacityBytes));
         copy.putBytes(0, bytes.buffer(), bytes.offset(), bytes.lengthBytes());
         return new BufferSlice(copy, 0, bytes.lengthBytes());
     }

@@ -113,6 +113,44 @@ class MemoryBudgetTest {
         assertEquals(List.of("mallory evicted"), events);
     }
 
+    @Test
+    void retainedMemoryDelaysItsUserEvenOnANewConnection() {
+        Holder first = new Holder("mallory", 0);
+        MemoryCharge queued = new MemoryCharge(first.account);
+        queued.add(3_000);
+        queued.retain();
+        first.account.close();
+        MemoryAccount second = new Holder("mallory", 0).account;
+        assertFalse(second.mayStartRequest(2_000));
+        assertTrue(second.mayStartRequest(100), "heartbeats continue");
+        assertTrue(new Holder("alice", 0).account.mayStartRequest(2_000));
+        queued.release();
+        assertTrue(second.mayStartRequest(2_000));
+        assertEquals(0, budget.usedBytes());
+    }
+
+    @Test
+    void largeRequestsThatWaitForEachOtherAreOnlyDelayedBriefly() {
+        MemoryCharge joins = new MemoryCharge(new Holder("alice", 0).account);
+        joins.add(5_000);
+        joins.countAsLargeRequest();
+        assertFalse(budget.mayDecodeLargeRequest("alice"));
+        assertTrue(budget.mayDecodeLargeRequest("bob"));
+        passMillis(3_000);
+        assertTrue(budget.mayDecodeLargeRequest("alice"));
+    }
+
+    @Test
+    void anAccountCanCloseWhileItWaits() {
+        new Holder("mallory", 7_000);
+        new Holder("alice", 0).await(1_000);
+        Holder departed = new Holder("bob", 0);
+        departed.await(1_000);
+        departed.account.close();
+        passMillis(1);
+        assertEquals(List.of("mallory evicted", "alice served"), events);
+    }
+
     private void passMillis(long millis) {
         clock.advanceMillis(millis);
         timers.expire();

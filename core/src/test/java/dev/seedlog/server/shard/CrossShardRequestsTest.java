@@ -48,6 +48,7 @@ class CrossShardRequestsTest {
     private final List<WireMessage> responses = new ArrayList<>();
     private final Shard sender = new Shard(0);
     private final Shard owner = new Shard(1);
+    private boolean isOfNode;
     private Consumer<RequestContext> handler = context -> context.respond(LARGE_RESPONSE);
     private final ForwardedRequest.Sender client = new ForwardedRequest.Sender() {
         @Override
@@ -110,6 +111,16 @@ class CrossShardRequestsTest {
     }
 
     @Test
+    void requestsBetweenNodesDoNotWait() {
+        send("broker");
+        isOfNode = true;
+        send("broker");
+        run(sender);
+        run(owner);
+        assertEquals(2, handled.size());
+    }
+
+    @Test
     void aRequestThatWaitedForLongIsAuthorizedAgainOrDroppedWithItsClient() {
         send("alice");
         send("alice").abandon();
@@ -123,7 +134,7 @@ class CrossShardRequestsTest {
     }
 
     @Test
-    void unchargedMessagesCongestTheMailboxUntilTheyAreConsumed() {
+    void unchargedMessagesAreCountedUntilTheyAreConsumed() {
         sender.mailbox.send(1, new ShardMessage() {
             @Override
             public long unchargedBytes() {
@@ -131,9 +142,9 @@ class CrossShardRequestsTest {
             }
         });
         run(sender);
-        assertTrue(sender.mailbox.congested());
+        assertTrue(sender.mailbox.hasTooManyUnchargedBytes());
         run(sender, owner);
-        assertFalse(sender.mailbox.congested());
+        assertFalse(sender.mailbox.hasTooManyUnchargedBytes());
     }
 
     private ForwardedRequest send(String user) {
@@ -143,6 +154,9 @@ class CrossShardRequestsTest {
                 .requestApiKey(Api.SYNC_GROUP.id()).requestApiVersion((short) 4).clientId("test").build());
         origin.begin(context);
         context.hold(REQUEST_BYTES);
+        if (isOfNode) {
+            context.markAsNode();
+        }
         long number = sender.outgoing.ask(1, context, SyncGroupRequest.builder().build(), List.of(), client);
         context.whenAbandoned(() -> sender.outgoing.abandon(1, number));
         return origin;

@@ -109,10 +109,12 @@ class ClientMemoryTest extends SingleNodeTest {
 
     @Test
     void clientsThatNeverReadAreEvicted() {
-        for (int i = 0; i < 3 * shards(); i++) {
+        for (int i = 0; i < 10 * shards(); i++) {
             neverReading(describeBroker(1), 40);
             cluster.runFor(Duration.ofMillis(100));
-            assertTrue(metric("Used") <= BUDGET_BYTES * shards());
+            assertTrue(metric("Available") > 0, "the shards stay within their budgets");
+            // The usage includes the responses that are in transit from the control loop.
+            assertTrue(metric("Used") <= BUDGET_BYTES * shards() + BUDGET_BYTES / 2);
         }
         assertIsServedInPieces(client);
         assertTrue(metric("Evictions") > 0);

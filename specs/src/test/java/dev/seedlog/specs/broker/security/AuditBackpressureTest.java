@@ -200,11 +200,13 @@ class AuditBackpressureTest extends SingleNodeTest {
 
     @Test
     void aDisconnectCancelsTheDelayedRequests() {
-        long applied = flood();
+        writer.fillOrdinarySpace();
+        alice.send(Api.DELETE_RECORDS, 2, deletion(0, 1));
+        cluster.runFor(A_WHILE);
         alice.close();
         cluster.runFor(A_WHILE);
         catchUp();
-        assertEquals(applied, deletions());
+        assertEquals(0, deletions());
     }
 
     @Test

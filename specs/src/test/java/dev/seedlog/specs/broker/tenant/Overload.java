@@ -90,6 +90,8 @@ record Overload(Request request, User user, Set<Condition> conditions) {
         addPairs(all, User.UNAUTHENTICATED, Request.of(Api.API_VERSIONS));
         addPairs(all, User.WITHOUT_ACLS, metadata);
         addPairs(all, User.WITHOUT_ACLS, Request.of(Api.FETCH).withManyPartitions());
+        addPairs(all, User.WITHOUT_ACLS, Request.of(Api.PRODUCE)
+                .with(Payload.of(BufferSlice.of(new byte[1])), "records").withManyPartitions());
         addPairs(all, User.TENANT, metadata);
         addPairs(all, User.TENANT, Request.of(Api.PRODUCE).named("of 900 kB", 100).with(batch, "records")
                 .with((short) 1, "acks"));
