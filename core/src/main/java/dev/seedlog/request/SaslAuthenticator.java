@@ -1,5 +1,6 @@
 package dev.seedlog.request;
 
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 
@@ -12,8 +13,6 @@ public interface SaslAuthenticator {
     /** The client sends a message of the mechanism. */
     void authenticate(RequestContext context, SaslAuthenticateRequest request);
 
-    /**
-     * Fails authentication if the client sends ApiVersions in the middle of the exchange; otherwise runs {@code serve}.
-     */
-    void apiVersions(RequestContext context, Runnable serve);
+    /** Sends the response to an ApiVersions request, or closes the connection if the request is out of sequence. */
+    void apiVersions(RequestContext context, ApiVersionsResponse response);
 }

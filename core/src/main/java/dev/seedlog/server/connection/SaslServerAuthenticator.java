@@ -16,6 +16,7 @@ import dev.seedlog.server.metrics.AuthenticationMetrics;
 import dev.seedlog.server.sasl.SaslExchange;
 import dev.seedlog.server.sasl.SaslListener;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * Runs SASL authentication for one client connection. With the built-in mechanisms, invalid credentials always get the
  * same response after the same delay, which slows down password guessing and does not reveal why authentication failed.
  * A session can have a limited lifetime, in which case the client must re-authenticate before it expires (KIP-368).
+ *
+ * <p>As in Kafka, a client sends an optional ApiVersions request, one SaslHandshake request, and then the mechanism's
+ * messages. Re-authentication starts at SaslHandshake. Any other sequence closes the connection, so that a client
+ * without a valid session cannot accumulate responses.
  */
 final class SaslServerAuthenticator implements SaslAuthenticator {
 
@@ -36,6 +41,8 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     private static final long SHORTEST_SESSION_NANOS = Nanos.ofSeconds(1);
     /** An exchange keeps up to three copies of a message, with two bytes a character. This leaves a margin. */
     private static final int MESSAGE_COPIES = 12;
+    /** A client retries ApiVersions after an error such as UNSUPPORTED_VERSION. Kafka does not limit the retries. */
+    private static final int MAX_API_VERSIONS_ATTEMPTS = 3;
 
     private final ClientConnection connection;
     private final ConnectionIdentity identity;
@@ -48,6 +55,7 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     private @Nullable Principal principal;
     private boolean canReauthenticate;
     private boolean hasReauthenticated;
+    private int apiVersionsAttemptsLeft = MAX_API_VERSIONS_ATTEMPTS;
     private long exchangedBytes;
     private long startNanos;
     private long authenticatedNanos;
@@ -122,7 +130,7 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
                 .mechanisms(listener.mechanismNames());
         boolean again = state == AuthenticationState.AUTHENTICATED && sessionNanos != NEVER;
         if (state != AuthenticationState.HANDSHAKE && !again) {
-            context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build());
+            rejectOutOfSequence(context, response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build());
             return;
         }
         // A client may choose only among sasl.enabled.mechanisms.
@@ -153,7 +161,8 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     @Override
     public void authenticate(RequestContext context, SaslAuthenticateRequest request) {
         if (state != AuthenticationState.MESSAGES) {
-            context.respond(SaslAuthenticateResponse.builder().errorCode(ErrorCode.ILLEGAL_SASL_STATE.code())
+            rejectOutOfSequence(context, SaslAuthenticateResponse.builder()
+                    .errorCode(ErrorCode.ILLEGAL_SASL_STATE.code())
                     .errorMessage("SaslAuthenticate is only expected after SaslHandshake").build());
             return;
         }
@@ -171,12 +180,29 @@ final class SaslServerAuthenticator implements SaslAuthenticator {
     }
 
     @Override
-    public void apiVersions(RequestContext context, Runnable serve) {
-        if (state == AuthenticationState.MESSAGES) {
-            fail("the client sent ApiVersions after SaslHandshake",
-                    () -> context.respond(ApiVersionsResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE)));
+    public void apiVersions(RequestContext context, ApiVersionsResponse response) {
+        if (state == AuthenticationState.HANDSHAKE && apiVersionsAttemptsLeft > 0) {
+            apiVersionsAttemptsLeft = response.errorCode() == ErrorCode.NONE.code() ? 0 : apiVersionsAttemptsLeft - 1;
+            context.respond(response);
+        } else if (isInSession()) {
+            context.respond(response);
         } else {
-            serve.run();
+            rejectOutOfSequence(context, ApiVersionsResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE));
+        }
+    }
+
+    private boolean isInSession() {
+        return state == AuthenticationState.AUTHENTICATED && isValid(host.nanoTime());
+    }
+
+    /** Only a client with a valid session stays connected. */
+    private void rejectOutOfSequence(RequestContext context, WireMessage error) {
+        if (isInSession()) {
+            context.respond(error);
+        } else if (state == AuthenticationState.MESSAGES) {
+            fail("the client sent " + context.api() + " after SaslHandshake", () -> context.respond(error));
+        } else {
+            connection.reject("unexpected " + context.api() + " request before authentication");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
+import dev.seedlog.request.SaslAuthenticator;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -84,7 +85,12 @@ public final class RequestPipeline {
             RequestContext context = new RequestContext(connection, api, RequestHeader.builder()
                     .requestApiKey(api.id()).correlationId(request.correlationId()).build());
             connection.begin(context);
-            context.respond(unsupportedVersion(row.definition()));
+            SaslAuthenticator authentication = connection.authentication();
+            if (authentication == null) {
+                context.respond(unsupportedVersion(row.definition()));
+            } else {
+                authentication.apiVersions(context, unsupportedVersion(row.definition()));
+            }
         } else {
             throw new InvalidRequestException("version " + request.version() + " of " + api + " is not served");
         }

@@ -66,24 +66,22 @@ public final class ApiVersionsHandler {
     private void handle(RequestContext context, ApiVersionsRequest request) {
         SaslAuthenticator authentication = context.connection().authentication();
         if (authentication == null) {
-            respond(context, request);
+            context.respond(response(context, request));
         } else {
-            authentication.apiVersions(context, () -> respond(context, request));
+            authentication.apiVersions(context, response(context, request));
         }
     }
 
-    private void respond(RequestContext context, ApiVersionsRequest request) {
+    private ApiVersionsResponse response(RequestContext context, ApiVersionsRequest request) {
         boolean named = CLIENT_TEXT.matcher(request.clientSoftwareName()).matches()
                 && CLIENT_TEXT.matcher(request.clientSoftwareVersion()).matches();
         boolean hasHalfAnIdentity = (request.clusterId() == null) != (request.nodeId() == NO_NODE);
         if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named || hasHalfAnIdentity) {
-            context.respond(ApiVersionsResponse.ofError(ErrorCode.INVALID_REQUEST));
-            return;
+            return ApiVersionsResponse.ofError(ErrorCode.INVALID_REQUEST);
         }
         if (broker != null && request.clusterId() != null
                 && !broker.equals(new ClusterIdentity(request.clusterId(), request.nodeId()))) {
-            context.respond(ApiVersionsResponse.ofError(ErrorCode.REBOOTSTRAP_REQUIRED));
-            return;
+            return ApiVersionsResponse.ofError(ErrorCode.REBOOTSTRAP_REQUIRED);
         }
         if (named) {
             context.connection().software(
@@ -95,9 +93,9 @@ public final class ApiVersionsHandler {
         metadata.image().features().withLevel(SupportedFeatures.KRAFT, (short) features.kraftVersion().getAsInt())
                 .finalized().forEach((feature, level) -> finalized.add(ApiVersionsResponse.FinalizedFeatureKey.builder()
                         .name(feature).maxVersionLevel(level).minVersionLevel(level).build()));
-        context.respond(ApiVersionsResponse.builder().apiKeys(versions)
+        return ApiVersionsResponse.builder().apiKeys(versions)
                 .supportedFeatures(supported(context.version() >= FIRST_VERSION_WITH_LEVEL_0))
-                .finalizedFeatures(finalized).finalizedFeaturesEpoch(features.epoch().getAsLong()).build());
+                .finalizedFeatures(finalized).finalizedFeaturesEpoch(features.epoch().getAsLong()).build();
     }
 
     private List<ApiVersionsResponse.SupportedFeatureKey> supported(boolean knowsLevel0) {

@@ -110,6 +110,8 @@ class HostileAuthenticationTest {
             assertEquals(0, fixture.asked.size(), "no request was served");
             assertEquals(0, fixture.host.connectionCount());
         }
+        // The shared deadline check stays armed for up to a second after the last connection.
+        fixture.passMillis(1_000);
         fixture.host.flushAudit();
         assertNull(fixture.timers.nextDeadlineNanos() == Long.MAX_VALUE ? null : "a timer is left");
     }

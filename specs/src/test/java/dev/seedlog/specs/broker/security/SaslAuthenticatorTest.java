@@ -91,6 +91,68 @@ class SaslAuthenticatorTest extends SingleNodeTest {
     }
 
     @Test
+    void apiVersionsSucceedsOnlyOnceBeforeAuthentication() {
+        assertEquals(ErrorCode.NONE.code(), apiVersionsError(0));
+        sendApiVersions(0);
+        assertClosedWithoutResponse();
+    }
+
+    @Test
+    void apiVersionsCanBeRetriedAfterAnUnsupportedVersion() {
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), apiVersionsError(99));
+        assertEquals(ErrorCode.NONE.code(), apiVersionsError(0));
+        assertEquals(0, authenticate(client, "alice", "secret").errorCode());
+        assertEquals(ErrorCode.NONE.code(), apiVersionsError(0));
+    }
+
+    @Test
+    void apiVersionsRetriesAreLimited() {
+        for (int i = 0; i < 3; i++) {
+            assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), apiVersionsError(99));
+        }
+        sendApiVersions(99);
+        assertClosedWithoutResponse();
+    }
+
+    @Test
+    void apiVersionsClosesAnExpiredSession() {
+        restartWith("connections.max.reauth.ms", "1000");
+        authenticate(client, "alice", "secret");
+        cluster.runFor(Duration.ofSeconds(2));
+        sendApiVersions(0);
+        assertClosedWithoutResponse();
+    }
+
+    @Test
+    void saslAuthenticateBeforeTheHandshakeClosesTheConnection() {
+        client.send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder().build());
+        assertClosedWithoutResponse();
+    }
+
+    @Test
+    void aSecondHandshakeFailsTheAuthentication() {
+        choose(client, 1, "PLAIN");
+        assertEquals(ErrorCode.ILLEGAL_SASL_STATE.code(), choose(client, 1, "PLAIN").errorCode());
+        assertClosedWithoutResponse();
+    }
+
+    private void sendApiVersions(int version) {
+        byte[] frame = WireClient.frame(Api.API_VERSIONS, 0, 1, ApiVersionsRequest.builder().build());
+        client.sendRaw(ByteBuffer.wrap(frame).putShort(Integer.BYTES + Short.BYTES, (short) version).array());
+    }
+
+    private short apiVersionsError(int version) {
+        sendApiVersions(version);
+        return client.receive(Api.API_VERSIONS, 0, ApiVersionsResponse::read).errorCode();
+    }
+
+    private void assertClosedWithoutResponse() {
+        cluster.runFor(Duration.ofSeconds(1));
+        assertTrue(client.isClosed());
+        assertFalse(client.hasResponse());
+    }
+
+    @Test
     void aClientThatHasAuthenticatedIsServed() {
         assertEquals(0, authenticate(client, "alice", "secret").errorCode());
         assertTrue(isServed(client));
@@ -225,10 +287,9 @@ class SaslAuthenticatorTest extends SingleNodeTest {
         authenticate(client, "alice", "secret");
         WireClient silent = node.connect();
         WireClient talking = node.connect();
-        for (int second = 0; second < 4; second++) {
-            talking.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(), ApiVersionsResponse::read);
-            cluster.runFor(Duration.ofSeconds(1));
-        }
+        cluster.runFor(Duration.ofSeconds(3));
+        choose(talking, 1, "PLAIN");
+        cluster.runFor(Duration.ofSeconds(1));
         assertFalse(silent.isClosed());
         cluster.runFor(Duration.ofSeconds(3));
         assertTrue(silent.isClosed() && talking.isClosed());
