@@ -71,6 +71,15 @@ public interface Connection {
     }
 
     /**
+     * Sets whether the kernel's socket buffers are kept small, unless the operator has configured their sizes. A buffer
+     * is limited only after substantial traffic in its direction, and then stays limited. A connection that is exempted
+     * during its first few requests is therefore unaffected.
+     */
+    default void limitSocketBuffers(boolean isLimited) {
+        // Only real sockets have kernel buffers.
+    }
+
+    /**
      * Receives the next {@code length} bytes directly into {@code target}, to avoid a copy of a large frame. {@link
      * ConnectionHandler#onBytes} is called with that buffer. Later bytes arrive as usual.
      */

@@ -61,7 +61,7 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
 
     /** Kafka's sample configuration repeats the default, so that value does not count as the operator's choice. */
     private static int bufferBytes(int configured) {
-        return configured == KAFKA_BUFFER_BYTES ? -1 : configured;
+        return configured == KAFKA_BUFFER_BYTES ? SocketSettings.UNSET : Math.max(-1, configured);
     }
 
     /** The default shard count: half the cores on a small host, otherwise all but two; fewer if the heap is small. */

@@ -23,7 +23,9 @@ class RealNodeOptionsTest {
 
     @Test
     void socketsAndShardsAreAsConfigured() {
-        assertEquals(new SocketSettings(-1, -1, 50), options(new TreeMap<>()).sockets());
+        assertEquals(SocketSettings.DEFAULT, options(new TreeMap<>()).sockets());
+        assertEquals(new SocketSettings(-1, SocketSettings.UNSET, 50),
+                options(new TreeMap<>(Map.of("socket.send.buffer.bytes", "-1"))).sockets());
         RealNodeOptions options = options(new TreeMap<>(Map.of("socket.send.buffer.bytes", "7",
                 "socket.receive.buffer.bytes", "8", "socket.listen.backlog.size", "9", "seedlog.shards", "5")));
         assertEquals(new SocketSettings(7, 8, 9), options.sockets());

@@ -149,6 +149,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void markAsNode() {
         account.markAsNode();
+        connection.limitSocketBuffers(false);
         limitReads();
     }
 

@@ -423,6 +423,7 @@ public final class ConnectionManager {
         }
         connections.add(client);
         client.limitReads();
+        connection.limitSocketBuffers(true);
         client.metrics().connections().created();
         if (decision != ConnectionAdmission.Decision.LATER) {
             admit(client, decision);

@@ -44,6 +44,14 @@ class ClientConnectionTest {
     }
 
     @Test
+    void socketBuffersAreLimitedUntilThePeerIsKnownToBeANode() {
+        client.send(ConnectionFixture.ask(1));
+        assertTrue(client.connection.areSocketBuffersLimited);
+        fixture.asked.get(0).connection().markAsNode();
+        assertFalse(client.connection.areSocketBuffersLimited);
+    }
+
+    @Test
     void aRequestGetsAResponseOnce() {
         client.send(ConnectionFixture.ask(1));
         fixture.asked.get(0).respond(ConnectionFixture.response());

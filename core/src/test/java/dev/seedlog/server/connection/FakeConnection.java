@@ -18,6 +18,7 @@ public final class FakeConnection implements Connection {
     private final List<byte[]> sent = new ArrayList<>();
     boolean rejecting;
     boolean readsPaused;
+    boolean areSocketBuffersLimited;
     long queuedBytes;
     public CloseReason closedWhy;
     boolean closedAfterSends;
@@ -63,6 +64,11 @@ public final class FakeConnection implements Connection {
         }
         sent.add(frame.toByteArray());
         return true;
+    }
+
+    @Override
+    public void limitSocketBuffers(boolean isLimited) {
+        areSocketBuffersLimited = isLimited;
     }
 
     @Override

@@ -34,6 +34,7 @@ class RealConnection implements Connection, SelectableConnection {
     private final long id;
     private final HostPort remote;
     private final SendQueue sends;
+    private final SocketBufferLimit bufferLimit;
     private HostPort local = SocketAddresses.UNKNOWN;
     private @Nullable ConnectionHandler handler;
     private ConnectionState state = ConnectionState.NEW;
@@ -77,6 +78,7 @@ class RealConnection implements Connection, SelectableConnection {
         this.attempts = attempts;
         this.handler = handler;
         this.sends = new SendQueue(buffers.arena());
+        this.bufferLimit = new SocketBufferLimit(sockets.settings());
         this.flushQueued = true;
     }
 
@@ -89,6 +91,7 @@ class RealConnection implements Connection, SelectableConnection {
         this.remote = SocketAddresses.of(accepted.getRemoteAddress());
         this.local = SocketAddresses.of(accepted.getLocalAddress());
         this.sends = new SendQueue(buffers.arena());
+        this.bufferLimit = new SocketBufferLimit(sockets.settings());
         this.key = sockets.register(accepted, 0, this);
         become(ConnectionState.OPEN);
     }
@@ -138,6 +141,7 @@ class RealConnection implements Connection, SelectableConnection {
             sendRejected = true;
             return false;
         }
+        bufferLimit.onQueued(message.sizeBytes());
         sends.append(message);
         flushLater();
         return true;
@@ -158,6 +162,11 @@ class RealConnection implements Connection, SelectableConnection {
     @Override
     public void limitReads(int maxBytes) {
         maxReadBytes = maxBytes;
+    }
+
+    @Override
+    public void limitSocketBuffers(boolean isLimited) {
+        bufferLimit.setEnabled(isLimited);
     }
 
     @Override
@@ -264,6 +273,7 @@ class RealConnection implements Connection, SelectableConnection {
         try {
             read = toTarget ? channel.read(buffers.views().once(requireNonNull(target), from, targetLeft))
                     : buffers.slab().read(channel, maxReadBytes);
+            bufferLimit.afterRead(channel, read);
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
             return;
@@ -291,7 +301,9 @@ class RealConnection implements Connection, SelectableConnection {
 
     private void discard() {
         try {
-            if (channel.read(buffers.discarded()) < 0) {
+            int read = channel.read(buffers.discarded());
+            bufferLimit.afterRead(channel, read);
+            if (read < 0) {
                 close(CloseReason.DONE);
             }
         } catch (IOException e) {
@@ -377,6 +389,7 @@ class RealConnection implements Connection, SelectableConnection {
     private void send() {
         long before = sends.queuedBytes();
         try {
+            bufferLimit.beforeWrite(channel);
             blocked = !flush(sends, output);
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
@@ -487,6 +500,10 @@ class RealConnection implements Connection, SelectableConnection {
 
     final ConnectionState state() {
         return state;
+    }
+
+    final SocketBufferLimit bufferLimit() {
+        return bufferLimit;
     }
 
     final ConnectionHandler handler() {

@@ -8,17 +8,20 @@ import java.util.concurrent.TimeUnit;
 /**
  * The socket options.
  *
- * @param sendBufferBytes {@code socket.send.buffer.bytes}; -1 for the system's default
- * @param receiveBufferBytes {@code socket.receive.buffer.bytes}; -1 for the system's default
+ * @param sendBufferBytes {@code socket.send.buffer.bytes}, -1 for unlimited autotuning, or {@link #UNSET}
+ * @param receiveBufferBytes {@code socket.receive.buffer.bytes}, -1 for unlimited autotuning, or {@link #UNSET}
  * @param backlog {@code socket.listen.backlog.size}
  * @param handshakeNanos the TLS handshake timeout, measured from the first byte
  */
 public record SocketSettings(int sendBufferBytes, int receiveBufferBytes, int backlog, long handshakeNanos) {
 
+    /** A buffer size that the operator has not chosen: autotuning, subject to {@link SocketBufferLimit}. */
+    public static final int UNSET = -2;
+
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** The system's own buffer sizes, which it adapts to each connection, and a backlog of 50. */
-    public static final SocketSettings DEFAULT = new SocketSettings(-1, -1, 50);
+    public static final SocketSettings DEFAULT = new SocketSettings(UNSET, UNSET, 50);
 
     /** Options with a limit of 30 seconds for handshakes. */
     public SocketSettings(int sendBufferBytes, int receiveBufferBytes, int backlog) {

@@ -91,7 +91,7 @@ final class TlsConnection extends RealConnection {
 
     @Override
     SocketOutput outputTo(SocketChannel socket) {
-        tls = new TlsSession(sockets, context, socket, this::readAgain);
+        tls = new TlsSession(sockets, context, socket, bufferLimit(), this::readAgain);
         return tls;
     }
 

@@ -41,6 +41,7 @@ final class TlsSession implements SocketOutput {
     private final TlsBuffers buffers;
     private final TlsContext context;
     private final SocketChannel channel;
+    private final SocketBufferLimit bufferLimit;
     private final Runnable onTasksDone;
     private final SocketOutput socket;
     /** Encrypted bytes that the socket did not take yet. */
@@ -59,12 +60,14 @@ final class TlsSession implements SocketOutput {
      *
      * @param onTasksDone runs on the shard when {@link #receive} can continue the handshake
      */
-    TlsSession(ShardSockets sockets, TlsContext context, SocketChannel channel, Runnable onTasksDone) {
+    TlsSession(ShardSockets sockets, TlsContext context, SocketChannel channel, SocketBufferLimit bufferLimit,
+            Runnable onTasksDone) {
         this.sockets = sockets;
         this.slab = sockets.buffers().slab();
         this.buffers = sockets.buffers().tls();
         this.context = context;
         this.channel = channel;
+        this.bufferLimit = bufferLimit;
         this.onTasksDone = onTasksDone;
         this.socket = new PlainOutput(channel);
         this.unsent = new SendQueue(buffers.unsent());
@@ -147,6 +150,7 @@ final class TlsSession implements SocketOutput {
         }
         ended |= !buffers.read(channel);
         in.flip();
+        bufferLimit.afterRead(channel, in.remaining());
         if (engine == null && in.hasRemaining()) {
             engine = context.serverEngine();
             engine.beginHandshake();
@@ -276,6 +280,7 @@ final class TlsSession implements SocketOutput {
         ByteBuffer out = buffers.sent();
         SSLEngineResult result = requireEngine().wrap(NOTHING, 0, 1, out);
         unsent.append(buffers.sentBytes(), 0, out.position());
+        bufferLimit.onQueued(out.position());
         return result.bytesProduced() > 0;
     }
 
