@@ -44,7 +44,8 @@ final class PartitionApis {
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, ProduceRequest::transactionalId)
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfCharged)
                 .needs(AclOperation.WRITE, ResourceType.TOPIC)
-                .countsAs(QuotaClass.PRODUCE).exemptsFromQuotas(QuotaChargedField::isIn)
+                .countsAs(QuotaClass.PRODUCE)
+                .exemptsFromQuotasOn(shard.node().interBrokerListenerName().orElseThrow(), QuotaChargedField::isIn)
                 .failsWith(ProduceHandler::failed)
                 .handledBy(new ProduceHandler(partitions, shard.metadata(), shard.env().timers(), shard.verifier(),
                         new DeferredAppends(shard.replicas().appender(), shard.turnBudget(), partitions.grants()),

@@ -1,8 +1,9 @@
 package dev.seedlog.server.pipeline;
 
+import dev.seedlog.request.ClientInfo;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.wire.WireMessage;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /**
  * The quota that an API's requests count towards.
@@ -11,5 +12,5 @@ import java.util.function.Predicate;
  * @param exempt tests whether a request is exempt from the quota because it comes from another node
  * @param <Q> the request's type
  */
-public record ApiQuota<Q extends WireMessage>(QuotaClass kind, Predicate<Q> exempt) {
+public record ApiQuota<Q extends WireMessage>(QuotaClass kind, BiPredicate<ClientInfo, Q> exempt) {
 }

@@ -2,6 +2,7 @@ package dev.seedlog.server.pipeline;
 
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
+import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.request.RequestReader;
 import dev.seedlog.server.quota.QuotaClass;
@@ -12,6 +13,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ public final class ApiRow<Q extends WireMessage> {
     private short highestVersion;
     private RequestOwner<Q> owner = new RequestOwner.OnControlLoop<>(false);
     private QuotaClass quota = QuotaClass.REQUEST_TIME;
-    private Predicate<Q> exempt = request -> false;
+    private BiPredicate<ClientInfo, Q> exempt = (client, request) -> false;
     private FailureResponse<Q> failure = (request, version, error) -> null;
 
     /**
@@ -135,7 +137,13 @@ public final class ApiRow<Q extends WireMessage> {
 
     /** Exempts requests of other nodes from quotas. */
     public ApiRow<Q> exemptsFromQuotas(Predicate<Q> ofOtherNode) {
-        exempt = ofOtherNode;
+        exempt = (client, request) -> ofOtherNode.test(request);
+        return this;
+    }
+
+    /** Exempts requests of other nodes from quotas, but only on this listener. */
+    public ApiRow<Q> exemptsFromQuotasOn(String listenerName, Predicate<Q> ofOtherNode) {
+        exempt = (client, request) -> ofOtherNode.test(request) && client.listenerName().equals(listenerName);
         return this;
     }
 

@@ -41,7 +41,7 @@ public final class QuotaStage implements RequestStage {
             return next;
         }
         return (context, request) -> {
-            LimitedClient client = api.quota().exempt().test(request) ? null : quotas.find(context);
+            LimitedClient client = api.quota().exempt().test(context.client(), request) ? null : quotas.find(context);
             if (client == null) {
                 requireNonNull(next).handle(context, request);
             } else if (request instanceof FetchRequest fetch && client.isFetchExhausted()) {

@@ -10,6 +10,8 @@ import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.QuotaChargedField;
 import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
 import dev.seedlog.wire.message.AddPartitionsToTxnResponse;
 import dev.seedlog.wire.message.AlterClientQuotasRequest;
@@ -88,6 +90,20 @@ class ClientQuotasTest extends SingleNodeTest {
             assertEquals(request * BATCH_RECORDS, again.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION,
                     ProduceResponse::read).responses().get(0).partitionResponses().get(0).baseOffset(), "in order");
         }
+    }
+
+    @Test
+    void aProducerCannotClaimToBeChargedAlreadyOnAClientListener() {
+        String listeners = "CLIENTS://broker:9092,NODES://broker:9094";
+        restartWith("listeners", listeners + ",CONTROLLER://broker:9093", "advertised.listeners", listeners,
+                "listener.security.protocol.map", "CLIENTS:PLAINTEXT,NODES:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "inter.broker.listener.name", "NODES");
+        createTopic("t", 1);
+        alter("client-id", CLIENT_ID, "producer_byte_rate", 100);
+
+        ProduceRequest charged =
+                request().toBuilder().unknownTaggedFields(Extension.fields(new QuotaChargedField())).build();
+        assertTrue(client.call(Api.PRODUCE, 12, charged, ProduceResponse::read).throttleTimeMs() > 0);
     }
 
     @Test
