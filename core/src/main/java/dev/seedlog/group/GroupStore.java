@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Holds all groups of one coordinator, by group id. A group id belongs to only one group type at a time. */
@@ -85,8 +86,9 @@ public final class GroupStore {
     }
 
     /** The groups for ListGroups. */
-    public List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types) {
+    public List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types, Predicate<String> isVisible) {
         return all().stream().filter(group -> types.accepts(group.typeName()) && states.accepts(group.stateName()))
+                .filter(group -> isVisible.test(group.id()))
                 .map(group -> ListGroupsResponse.ListedGroup.builder().groupId(group.id())
                         .protocolType(Objects.requireNonNullElse(group.protocolType(), ""))
                         .groupState(group.stateName()).groupType(group.typeName()).build())

@@ -216,7 +216,7 @@ final class GroupScenario {
     }
 
     List<String> list(List<String> states, List<String> types) {
-        var reply = submit(groups -> groups.list(new NameFilter(states), new NameFilter(types)));
+        var reply = submit(groups -> groups.list(new NameFilter(states), new NameFilter(types), id -> true));
         return reply.response().stream().map(ListGroupsResponse.ListedGroup::groupId).toList();
     }
 

@@ -173,7 +173,8 @@ class ProducerFencingTest {
     }
 
     private int listed(ListTransactionsRequest request) {
-        return scenario.submit(coordinator -> coordinator.list(new TransactionFilter(request))).response().size();
+        return scenario.submit(coordinator -> coordinator.list(new TransactionFilter(request, id -> true))).response()
+                .size();
     }
 
     private static void assertConcurrent(RecordingReply<InitProducerIdResponse> reply) {

@@ -142,9 +142,10 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
         };
     }
 
-    /** ListGroups. */
-    public Command<GroupRecord, List<ListGroupsResponse.ListedGroup>> list(NameFilter states, NameFilter types) {
-        return at -> Decision.read(groups.list(states, types));
+    /** ListGroups. {@code isVisible} tests whether the client may see a group id. */
+    public Command<GroupRecord, List<ListGroupsResponse.ListedGroup>> list(NameFilter states, NameFilter types,
+            Predicate<String> isVisible) {
+        return at -> Decision.read(groups.list(states, types, isVisible));
     }
 
     /** DeleteGroups. */

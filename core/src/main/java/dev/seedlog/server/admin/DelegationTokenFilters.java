@@ -3,13 +3,19 @@ package dev.seedlog.server.admin;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.request.Principal;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.pipeline.AccessFilter;
+import dev.seedlog.server.pipeline.PartialRequest;
 import dev.seedlog.server.security.ClientAccess;
-import dev.seedlog.server.service.ResponseFilter;
 import dev.seedlog.wire.message.CreateDelegationTokenRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
+import dev.seedlog.wire.message.DescribeDelegationTokenRequest.DescribeDelegationTokenOwner;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
-import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
+import dev.seedlog.wire.metadata.DelegationTokenRecord;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Authorization filters for the delegation token APIs (KIP-48, KIP-373). */
 public final class DelegationTokenFilters {
@@ -31,27 +37,35 @@ public final class DelegationTokenFilters {
             };
 
     /** DESCRIBE on each token, or DESCRIBE_TOKENS on its owner. Owners, requesters and renewers need neither. */
-    public static final ResponseFilter<DescribeDelegationTokenRequest, DescribeDelegationTokenResponse> DESCRIBE =
-            (access, response) -> response.toBuilder().tokens(response.tokens().stream()
-                    .filter(token -> isOfClient(access.principal(), token) || mayDescribe(access, token)).toList())
-                    .build();
+    public static final AccessFilter<DescribeDelegationTokenRequest> DESCRIBE =
+            (context, request, access, next, failure) -> describe(context, request, access, next);
 
     private DelegationTokenFilters() {
     }
 
-    private static boolean isOfClient(Principal client, DescribedDelegationToken token) {
-        return is(client, token.principalType(), token.principalName())
-                || is(client, token.tokenRequesterPrincipalType(), token.tokenRequesterPrincipalName())
-                || token.renewers().stream().anyMatch(each -> is(client, each.principalType(), each.principalName()));
+    /** Narrows the request to the owners of visible tokens, so that the handler does not compute every token's HMAC. */
+    private static void describe(RequestContext context, DescribeDelegationTokenRequest request, ClientAccess access,
+            RequestHandler<DescribeDelegationTokenRequest> next) {
+        String client = access.principal().inAcls();
+        List<DelegationTokenRecord> visible = DescribeDelegationTokenHandler.requested(access.image(), request)
+                .filter(token -> isOfClient(client, token) || mayDescribe(access, token)).toList();
+        Set<String> visibleIds = new TreeSet<>(visible.stream().map(DelegationTokenRecord::tokenId).toList());
+        List<DescribeDelegationTokenOwner> owners = visible.stream().map(token -> Principal.parse(token.owner()))
+                .map(owner -> DescribeDelegationTokenOwner.builder().principalType(owner.type())
+                        .principalName(owner.name()).build())
+                .toList();
+        PartialRequest.<DescribeDelegationTokenRequest, DescribeDelegationTokenResponse>handle(context,
+                request.toBuilder().owners(owners).build(), next, response -> response.toBuilder().tokens(
+                        response.tokens().stream().filter(token -> visibleIds.contains(token.tokenId())).toList())
+                        .build());
     }
 
-    private static boolean is(Principal client, String type, String name) {
-        return client.type().equals(type) && client.name().equals(name);
+    private static boolean isOfClient(String client, DelegationTokenRecord token) {
+        return client.equals(token.owner()) || client.equals(token.requester()) || token.renewers().contains(client);
     }
 
-    private static boolean mayDescribe(ClientAccess access, DescribedDelegationToken token) {
+    private static boolean mayDescribe(ClientAccess access, DelegationTokenRecord token) {
         return access.has(AclOperation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.tokenId())
-                || access.has(AclOperation.DESCRIBE_TOKENS, ResourceType.USER,
-                        new Principal(token.principalType(), token.principalName()).inAcls());
+                || access.has(AclOperation.DESCRIBE_TOKENS, ResourceType.USER, token.owner());
     }
 }

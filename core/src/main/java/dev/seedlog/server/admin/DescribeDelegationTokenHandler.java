@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
@@ -16,6 +17,7 @@ import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.sasl.DelegationTokenKey;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +45,17 @@ final class DescribeDelegationTokenHandler {
         } else if (key == null) {
             context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));
         } else {
-            Set<String> users = request.owners() == null ? null : new TreeSet<>(request.owners().stream()
-                    .map(user -> new Principal(user.principalType(), user.principalName()).inAcls()).toList());
             context.respond(DescribeDelegationTokenResponse.builder().tokens(
-                    metadata.image().security().tokens().values().stream()
-                            .filter(token -> users == null || isOfAny(token, users))
-                            .map(token -> described(token, context.version())).toList())
+                    requested(metadata.image(), request).map(token -> described(token, context.version())).toList())
                     .build());
         }
+    }
+
+    /** The tokens that a request selects, regardless of authorization. */
+    static Stream<DelegationTokenRecord> requested(MetadataImage image, DescribeDelegationTokenRequest request) {
+        Set<String> users = request.owners() == null ? null : new TreeSet<>(request.owners().stream()
+                .map(user -> new Principal(user.principalType(), user.principalName()).inAcls()).toList());
+        return image.security().tokens().values().stream().filter(token -> users == null || isOfAny(token, users));
     }
 
     private static boolean isOfAny(DelegationTokenRecord token, Set<String> users) {

@@ -8,7 +8,12 @@ import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
+import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.server.security.Permission;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.wire.ErrorCode;
@@ -24,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Handles the group admin APIs:
@@ -42,8 +48,11 @@ public final class GroupAdminHandlers {
 
     private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateChanges shareStates;
+    private final Authorizer authorizer;
 
-    GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges shareStates) {
+    GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges shareStates,
+            Authorizer authorizer) {
+        this.authorizer = authorizer;
         this.shareStates = shareStates;
         this.coordinators = coordinators;
     }
@@ -98,7 +107,13 @@ public final class GroupAdminHandlers {
                 parts -> context.respond(listed(parts)));
         NameFilter states = new NameFilter(request.statesFilter());
         NameFilter types = new NameFilter(request.typesFilter());
-        coordinators.submitToAll(groups -> groups.list(states, types),
+        // Avoids building entries that GroupFilters.LIST would remove.
+        ClientInfo client = context.client();
+        Predicate<String> isVisible =
+                authorizer.isAllowed(client, AclOperation.DESCRIBE, ResourceType.CLUSTER, Permission.CLUSTER_NAME)
+                        ? id -> true
+                        : id -> authorizer.isAllowed(client, AclOperation.DESCRIBE, ResourceType.GROUP, id);
+        coordinators.submitToAll(groups -> groups.list(states, types, isVisible),
                 () -> context.guard(part(responses.next(GroupAdminHandlers::notListed))));
         responses.allAsked();
     }

@@ -3,9 +3,12 @@ package dev.seedlog.server.txn;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.security.AclOperation;
+import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.ClientPattern;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.txn.TransactionFilter;
 import dev.seedlog.txn.TransactionRecord;
@@ -33,9 +36,11 @@ public final class TransactionAdminHandlers {
 
     private final CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators;
     private final TurnBudget budget;
+    private final Authorizer authorizer;
 
     public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionStateMachine> coordinators,
-            TurnBudget budget) {
+            TurnBudget budget, Authorizer authorizer) {
+        this.authorizer = authorizer;
         this.coordinators = coordinators;
         this.budget = budget;
     }
@@ -81,7 +86,9 @@ public final class TransactionAdminHandlers {
                 new PendingIdFilter(context, pattern, all, budget).begin();
             }
         });
-        TransactionFilter filter = new TransactionFilter(request);
+        // Avoids building and matching entries that TransactionFilters.LIST would remove.
+        TransactionFilter filter = new TransactionFilter(request,
+                id -> authorizer.isAllowed(context.client(), AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
         coordinators.submitToAll(machine -> machine.list(filter), () -> context
                 .guard(part(responses.next(rejection -> ListTransactionsResponse.ofError(rejection.error())))));
         responses.allAsked();

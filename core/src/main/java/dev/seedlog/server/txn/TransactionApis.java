@@ -68,7 +68,7 @@ final class TransactionApis {
                 .failsWith(WriteTxnMarkersHandler::failed)
                 .handledBy(new WriteTxnMarkersHandler(shard.partitions(), groups, shard.env().timers(),
                         shard.env().probes())::handle);
-        registerListing(apis, new TransactionAdminHandlers(transactions, shard.turnBudget()));
+        registerListing(apis, new TransactionAdminHandlers(transactions, shard.turnBudget(), shard.authorizer()));
     }
 
     private static void registerListing(ApiTable apis, TransactionAdminHandlers admin) {

@@ -2,6 +2,7 @@ package dev.seedlog.specs.broker.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
@@ -32,10 +33,16 @@ import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
+import dev.seedlog.wire.message.InitProducerIdRequest;
+import dev.seedlog.wire.message.InitProducerIdResponse;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
+import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.ListGroupsResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
+import dev.seedlog.wire.message.ListTransactionsRequest;
+import dev.seedlog.wire.message.ListTransactionsResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceRequest;
@@ -52,6 +59,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +140,45 @@ class AclTest extends SingleNodeTest {
         assertEquals(0, create(alice, "a"));
         forbid(admin, "a");
         assertEquals(DENIED, create(alice, "a"));
+    }
+
+    @Test
+    void groupsAreAuthorizedBeforeTheyAreListed() {
+        WireClient admin = withReadableTopics();
+        loadGroupCoordinator(admin);
+        allow(admin, GROUP, "7", READ);
+        assertHiddenEntriesAreNotBuilt(
+                id -> admin.call(Api.JOIN_GROUP, 3,
+                        join().toBuilder().groupId(id).sessionTimeoutMs(600_000).build(), JoinGroupResponse::read),
+                user -> user.call(Api.LIST_GROUPS, 4, ListGroupsRequest.builder().build(), ListGroupsResponse::read)
+                        .groups());
+    }
+
+    @Test
+    void transactionsAreAuthorizedBeforeTheyAreListed() {
+        WireClient admin = withReadableTopics();
+        admin.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("t").keyType((byte) 1).build(),
+                FindCoordinatorResponse::read);
+        cluster.runFor(Duration.ofSeconds(1));
+        allow(admin, TRANSACTIONAL_ID, "7", WRITE);
+        assertHiddenEntriesAreNotBuilt(
+                id -> admin.call(Api.INIT_PRODUCER_ID, 1, InitProducerIdRequest.builder().transactionalId(id)
+                        .transactionTimeoutMs(1_000).build(), InitProducerIdResponse::read),
+                user -> user.call(Api.LIST_TRANSACTIONS, 0, ListTransactionsRequest.builder().build(),
+                        ListTransactionsResponse::read).transactionStates());
+    }
+
+    /** Alice may see only the entry "7". */
+    private void assertHiddenEntriesAreNotBuilt(Consumer<String> create, Function<WireClient, List<?>> list) {
+        int count = 500;
+        WireClient alice = authenticate("alice");
+        long emptyBytes = Allocations.leastBytes(() -> list.apply(alice));
+        IntStream.range(0, count).mapToObj(Integer::toString).forEach(create);
+
+        assertEquals(count, list.apply(authenticate("admin")).size());
+        assertEquals(1, list.apply(alice).size());
+        long bytesPerEntry = (Allocations.leastBytes(() -> list.apply(alice)) - emptyBytes) / count;
+        assertTrue(bytesPerEntry < 64, bytesPerEntry + " bytes per hidden entry");
     }
 
     @Test

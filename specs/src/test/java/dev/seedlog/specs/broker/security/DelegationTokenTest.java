@@ -300,6 +300,22 @@ class DelegationTokenTest extends SingleNodeTest {
     }
 
     @Test
+    void tokensAreAuthorizedBeforeTheyAreDescribed() {
+        restartWith("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users", "User:admin;User:ANONYMOUS");
+        WireClient alice = authenticate("alice");
+        WireClient bob = authenticate("bob");
+        long emptyBytes = Allocations.leastBytes(() -> describe(bob, "alice"));
+        int count = 50;
+        for (int i = 0; i < count; i++) {
+            create(alice);
+        }
+
+        long bytesPerToken = (Allocations.leastBytes(() -> describe(bob, "alice")) - emptyBytes) / count;
+        assertTrue(bytesPerToken < 1_000, bytesPerToken + " bytes per hidden token");
+    }
+
+    @Test
     void oneUserCannotUseUpTheSpaceForTokens() {
         restartWith("seedlog.metadata.max.bytes", "640000");
         WireClient alice = authenticate("alice");
