@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  * response is charged here until the sending shard has memory for it, and a user's later requests from that shard wait
  * while too many response bytes are in transit. Those requests have not built their responses yet.
  *
- * <p>Produce requests and requests between nodes are handled immediately. Other requests from one user and shard are handled in order, when the
- * {@link RequestScheduler} allows it. No request waits for this event loop's own retained requests, so two shards
- * cannot deadlock.
+ * <p>Produce requests and requests between nodes are handled immediately. Other requests from one user and shard are
+ * handled in order, when the {@link RequestScheduler} allows it. No request waits for this event loop's own retained
+ * requests, so two shards cannot deadlock.
  */
 public final class IncomingRequests {
     /** Produce frames up to this size go back with the response, so that the sender is not woken just for them. */
