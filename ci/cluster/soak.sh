@@ -2,6 +2,8 @@
 # A node with a heap of 256 MB serves paced clients while hostile ones attack its memory, with and without TLS, over
 # loopback. No paced request may fail, and the node must be as small afterwards as before. It must stay below 1 GB of
 # resident memory, and restart with everything that a tenant has stored. ci/cluster/soak has the clients.
+# After the attack, valid requests overload the node for half as long, while busy loops compete for the CPU. The broker
+# must never be fenced.
 #
 #   ci/cluster/soak.sh          one minute, on eight shards
 #   ci/cluster/soak.sh 600      ten minutes
@@ -59,9 +61,10 @@ bin/seedlog --version # builds it, if need be
 export KAFKA_HEAP_OPTS=-Xmx256m
 mkdir "$work/bucket"
 node_start "$work" "${ports[0]}" "${ports[2]}" "${overrides[@]}"
-timeout $((seconds + 300)) python3 -B ci/cluster/soak/soak.py "$seconds" "$(cat "$work/pid")" \
+timeout $((seconds * 3 / 2 + 300)) python3 -B ci/cluster/soak/soak.py "$seconds" "$(cat "$work/pid")" \
     "${ports[0]}" "${ports[1]}" \
     "${ports[3]}" "$work/certificate.pem" || node_fail "$work" "the node did not withstand the hostile clients"
+if grep -m 5 'has fenced this broker' "$work/err"; then node_fail "$work" "the broker was fenced"; fi
 node_kill9 "$work"
 node_start_again "$work"
 timeout 120 python3 -B ci/cluster/soak/tenant.py "${ports[0]}" \

@@ -74,6 +74,11 @@ def produce(topic, partition, records):
         string(topic) + array([pack('i', partition) + sized(records)])]))
 
 
+def produced(response, topic):
+    """The error code and the offset in the response to a produce for one partition."""
+    return struct.unpack_from('>hq', response, len(array([string(topic) + array([pack('i', 0)])])))
+
+
 def fetch(topic, partitions, offset=0, wait_ms=0, min_bytes=1, new_session=False):
     return frame(FETCH, 7, pack('iiiibii', -1, wait_ms, min_bytes, 50 << 20, 0, 0, 0 if new_session else -1) + array([
         string(topic) + array(pack('iqqi', partition, offset, -1, 1 << 20) for partition in partitions)]) + array([]))
@@ -103,6 +108,10 @@ class Listener:
 def call(connection, request):
     """Sends a request, and returns its response without the header."""
     connection.sendall(request)
+    return read_response(connection)
+
+
+def read_response(connection):
     return read(connection, struct.unpack('>i', read(connection, 4))[0])[4:]
 
 

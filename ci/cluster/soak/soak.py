@@ -4,16 +4,16 @@ Arguments: seconds, the node's process id, its ports without TLS, with TLS and f
 """
 import http.client
 import os
-import struct
 import subprocess
 import sys
 import threading
 import time
 
 import attacks
+import overload
 import tenant
 from protocol import (CREATE_ACLS, CREATE_TOPICS, TOPIC, Listener, array, batch, call, fetch, frame, log_in, pack,
-                      produce, string)
+                      produce, produced, string)
 
 MB = 1 << 20
 PACED_USER = PACED_TOPIC = 'alice'
@@ -62,11 +62,6 @@ class PacedClient(threading.Thread):
         return 'paced client %s: %d writes and reads; median %d ms, 99%% %d ms, max %d ms' % (
             self.listener.name, len(ordered), *(1000 * ordered[(len(ordered) - 1) * percent // 100]
                                                 for percent in (50, 99, 100)))
-
-
-def produced(response, topic):
-    """The error code and the offset in the response to a produce for one partition."""
-    return struct.unpack_from('>hq', response, len(array([string(topic) + array([pack('i', 0)])])))
 
 
 def create_topics(listener):
@@ -126,6 +121,20 @@ def attack(seconds, listeners, metrics, paced):
     attackers = [attacks.Attacker(listener, *each, stopped) for listener in listeners for each in attacks.ATTACKS]
     attackers += [attacks.Attacker(listeners[0], tenant.compression_bombs, 5, tenant.SHARDS, stopped),
                   attacks.Attacker(metrics, tenant.unread_scrapes, 1.5, 8, stopped)]
+    run_attackers(seconds, attackers, stopped, paced)
+
+
+def flood(seconds, listener, paced):
+    stopped = threading.Event()
+    with overload.busy_cores():
+        run_attackers(seconds, overload.attackers(listener, stopped), stopped, paced)
+    print('responses under overload: %s' % dict(overload.responses))
+    if not all(overload.responses.values()):
+        sys.exit('an API was never served under overload')
+
+
+def run_attackers(seconds, attackers, stopped, paced):
+    earlier = {client: len(client.latencies) for client in paced}
     for attacker in attackers:
         attacker.start()
     check_for(seconds, paced)
@@ -133,20 +142,26 @@ def attack(seconds, listeners, metrics, paced):
     stopped.set()
     for attacker in attackers:
         attacker.join(30)
-    print('%d attempts of %d attackers' % (sum(attacker.attempts for attacker in attackers), len(attackers)))
+    slowest = max(max(client.latencies[count:], default=0) for client, count in earlier.items())
+    print('%d attempts of %d attackers; the slowest paced write and read took %d ms' % (
+        sum(attacker.attempts for attacker in attackers), len(attackers), 1000 * slowest))
 
 
 def main(seconds, pid, plain_port, tls_port, metrics_port, certificate):
     listeners = [Listener('without TLS', int(plain_port)), Listener('with TLS', int(tls_port), certificate)]
     create_topics(listeners[0])
+    overload.create_topics(listeners[0])
     stopped = threading.Event()
     paced = [PacedClient(listener, partition, stopped) for partition, listener in enumerate(listeners)]
     for client in paced:
         client.start()
     tenant.store_large_state(listeners[0])
+    overload.warm_up(listeners[0])
     check_for(WARM_UP_SECONDS, paced)
     before = measure(pid, int(metrics_port))
     attack(int(seconds), listeners, Listener('metrics', int(metrics_port)), paced)
+    attack_evictions = scrape_metrics(int(metrics_port))['evictions']
+    flood(int(seconds) / 2, listeners[0], paced)
     for _ in range(SETTLE_SECONDS // 15):
         check_for(15, paced)
         after = measure(pid, int(metrics_port))
@@ -157,7 +172,7 @@ def main(seconds, pid, plain_port, tls_port, metrics_port, certificate):
     check_resident_memory(pid)
     if grown(before, after):
         sys.exit('the node has grown: ' + ', '.join(grown(before, after)))
-    if after['evictions'] == 0:
+    if attack_evictions == 0:
         sys.exit('the attackers never reached the memory budget')
 
 
