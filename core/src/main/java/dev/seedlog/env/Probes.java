@@ -40,14 +40,9 @@ public interface Probes {
         // Only the simulator ends its run.
     }
 
-    /**
-     * A memory budget was enforced. This is reported once a second while it has work.
-     *
-     * @param excessBytes the memory above the limit; negative below it
-     * @param leakedBytes the memory that is charged for requests on connections that have none
-     */
-    default void memoryChecked(long excessBytes, long leakedBytes) {
-        // Only the simulator checks the accounts.
+    /** The hooks for the memory and the work of client requests. */
+    default LoadProbes load() {
+        return LoadProbes.NONE;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.FetchProbes;
+import dev.seedlog.env.LoadProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.simworld.engine.SimContext;
@@ -16,7 +17,7 @@ public final class SimProbes {
     private final SimContext context;
     private final Map<String, long[]> counts = new TreeMap<>();
     private LogObserver logs = LogObserver.NONE;
-    private MemoryObserver memory = MemoryObserver.NONE;
+    private Function<SimNode, LoadProbes> loadObservers = node -> LoadProbes.NONE;
     private OffsetObserver offsets = (node, directory, endOffset, highWatermark) -> {};
     private Function<SimNode, FetchProbes> fetchObservers = node -> FetchProbes.NONE;
 
@@ -62,9 +63,9 @@ public final class SimProbes {
         fetchObservers = factory;
     }
 
-    /** Sets the observer of all memory budgets. */
-    public void observeMemory(MemoryObserver observer) {
-        memory = observer;
+    /** Sets the factory that creates a load observer for each process. */
+    public void observeLoad(Function<SimNode, LoadProbes> factory) {
+        loadObservers = factory;
     }
 
     /**
@@ -93,15 +94,27 @@ public final class SimProbes {
     Probes of(SimNode node) {
         return new Probes() {
             private FetchProbes fetches = FetchProbes.NONE;
+            private LoadProbes load = LoadProbes.NONE;
             private int incarnation = -1;
 
             @Override
             public FetchProbes fetches() {
+                observeProcess();
+                return fetches;
+            }
+
+            @Override
+            public LoadProbes load() {
+                observeProcess();
+                return load;
+            }
+
+            private void observeProcess() {
                 if (incarnation != node.incarnation()) {
                     incarnation = node.incarnation();
                     fetches = fetchObservers.apply(node);
+                    load = loadObservers.apply(node);
                 }
-                return fetches;
             }
 
             @Override
@@ -112,11 +125,6 @@ public final class SimProbes {
             @Override
             public void happened(Event event) {
                 context.observer().onEvent(node.name(), event);
-            }
-
-            @Override
-            public void memoryChecked(long excessBytes, long leakedBytes) {
-                memory.memoryChecked(node, excessBytes, leakedBytes);
             }
 
             @Override

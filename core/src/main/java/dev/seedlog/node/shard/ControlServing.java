@@ -2,6 +2,7 @@ package dev.seedlog.node.shard;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
@@ -31,6 +32,7 @@ import java.util.function.BiFunction;
  */
 public final class ControlServing {
     private final ApiTable localApis = new ApiTable();
+    private final Probes probes;
     private final TurnBudget turns;
     private final AuditLog audit;
     private final MemoryBudget memory;
@@ -40,6 +42,7 @@ public final class ControlServing {
     /** @param service creates the service with the handlers */
     public ControlServing(ShardEnv env, NodeConfig config, MetadataView metadata, ShardMailbox mailbox,
             MetadataGate gate, RequestScheduler scheduler, BiFunction<TurnBudget, AuditLog, BrokerService> service) {
+        probes = env.probes();
         turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
         audit = new AuditLog(env);
@@ -67,6 +70,7 @@ public final class ControlServing {
 
     public void endTurn() {
         turns.endTurn();
+        probes.load().controlRequestsStarted(requests.startedThisTurn());
         requests.endTurn();
     }
 

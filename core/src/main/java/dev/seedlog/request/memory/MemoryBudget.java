@@ -279,6 +279,7 @@ public final class MemoryBudget {
         closedBytes += account.isClosed() ? bytes : 0;
         if (moreRetainedBytes != 0) {
             retainedBytes += moreRetainedBytes;
+            probes.load().retainedMemoryChanged(moreRetainedBytes, retainedBytes);
             retainedByUser.merge(account.retainingUser(), moreRetainedBytes,
                     (before, more) -> before + more == 0 ? null : before + more);
         }

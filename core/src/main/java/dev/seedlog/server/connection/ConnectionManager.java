@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +71,8 @@ public final class ConnectionManager {
     private final Timer deadlineCheck;
     private final List<ListenerShare> listeners = new ArrayList<>();
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    private final LongSupplier connectionFrameBytes =
+            () -> connections.stream().mapToLong(each -> each.memory().frameBytes()).sum();
     private final UnidentifiedConnections strangers = new UnidentifiedConnections();
     /** The strangers on the listener of brokers for which no other connection was closed yet. */
     private final Set<ClientConnection> aboveLimit = new LinkedHashSet<>();
@@ -237,6 +240,7 @@ public final class ConnectionManager {
     public void endTurn() {
         retainedFrames.endTurn();
         frameBuffers.endTurn();
+        env.probes().load().buffersRecycled(frameBuffers.usedBytes(), budget.retainedBytes(), connectionFrameBytes);
         memory.endTurn(budget.hasWaiters());
         // Sockets are written after this call, so the unsent bytes are not known until the next event loop iteration.
         List<ClientConnection> written = sentBefore;
@@ -519,7 +523,7 @@ public final class ConnectionManager {
             limitReads(Integer.MAX_VALUE);
         }
         budget.enforce();
-        env.probes().memoryChecked(budget.excessBytes(),
+        env.probes().load().memoryChecked(budget.excessBytes(),
                 connections.stream().mapToLong(ClientConnection::leakedBytes).sum());
     }
 

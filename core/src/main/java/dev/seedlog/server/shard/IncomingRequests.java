@@ -62,6 +62,7 @@ public final class IncomingRequests {
     private final List<Source> sources = new ArrayList<>();
     /** The memory of the large responses that shards have not taken over yet. */
     private long transitBytes;
+    private int startedThisTurn;
     private boolean closed;
 
     /**
@@ -112,8 +113,14 @@ public final class IncomingRequests {
         return true;
     }
 
+    /** The number of requests that this event loop iteration has started. */
+    public int startedThisTurn() {
+        return startedThisTurn;
+    }
+
     /** Returns memory to the sending shards, once this event loop iteration's writes have completed. */
     public void endTurn() {
+        startedThisTurn = 0;
         for (int shard = 0; shard < sources.size(); shard++) {
             sources.get(shard).returnMemory();
         }
@@ -295,6 +302,7 @@ public final class IncomingRequests {
         int start() {
             RequestMessage.Request request = requireNonNull(waiting);
             waiting = null;
+            startedThisTurn++;
             boolean isAbandoned = !source.calls.containsKey(number);
             boolean isStale = clock.nanoTime() - arrivedNanos >= STALE_NANOS;
             if (!closed && !(isAbandoned && isStale)) {

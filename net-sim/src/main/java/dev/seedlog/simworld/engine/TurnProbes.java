@@ -2,6 +2,7 @@ package dev.seedlog.simworld.engine;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.FetchProbes;
+import dev.seedlog.env.LoadProbes;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.Event;
 import java.util.ArrayDeque;
@@ -31,8 +32,8 @@ public final class TurnProbes implements Probes {
     }
 
     @Override
-    public void memoryChecked(long excessBytes, long leakedBytes) {
-        node.memoryChecked(excessBytes, leakedBytes);
+    public LoadProbes load() {
+        return node.load();
     }
 
     @Override

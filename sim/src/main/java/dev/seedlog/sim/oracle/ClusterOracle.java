@@ -44,6 +44,7 @@ import dev.seedlog.simworld.engine.HostEvent;
 import dev.seedlog.simworld.engine.WorldObserver;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,8 @@ public final class ClusterOracle {
     private final RecoveryCheck recovery;
     private final ObjectStoreAudit store;
     private final EventRate rate;
+    /** The watch of each node's latest process, by node name. */
+    private final Map<String, LoadWatch> loads = new TreeMap<>();
     /** False for scenarios, which may disable or throttle the log cleaner. */
     private final boolean hasPlannedWorkload;
     private @Nullable ThrottleWatch throttles;
@@ -125,7 +128,11 @@ public final class ClusterOracle {
         recovery = new RecoveryCheck(cluster, replicas);
         store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
-        world.probes().observeMemory(new MemoryWatch(recorder));
+        world.probes().observeLoad(node -> {
+            LoadWatch watch = new LoadWatch(node, recorder);
+            loads.put(node.name(), watch);
+            return watch;
+        });
         world.probes().observeFetches(node -> new StarvationWatch(node.name(), cluster.named(node.name())
                 .map(server -> Integer.parseInt(server.setting(RunSettings.SHARDS, "1"))).orElse(1), recorder));
     }
@@ -283,6 +290,7 @@ public final class ClusterOracle {
             }
             store.check(recovery.recovering(members));
             members.forEach(this::checkNativeMemory);
+            members.forEach(this::checkRetainedMemory);
             if (hasPlannedWorkload) {
                 members.forEach(new CleanerCheck(world, recorder)::check);
             }
@@ -293,6 +301,15 @@ public final class ClusterOracle {
         if (!world.runUntil(() -> server.node().total(NodeTotal.NATIVE_CODECS) == 0, MAX_BATCH_NANOS)) {
             recorder.broken("memory-leaked", Scope.of(Subject.node(server.node().name())),
                     server.node() + " still reserves native codec memory after all clients have stopped");
+        }
+    }
+
+    /** Eviction cannot free retained memory, so a leak would eventually block its user forever. */
+    private void checkRetainedMemory(ServerNode server) {
+        LoadWatch load = loads.get(server.node().name());
+        if (load != null && !world.runUntil(() -> load.retainedBytes() <= 0, MAX_BATCH_NANOS)) {
+            recorder.broken("memory-leaked", Scope.of(Subject.node(server.node().name())), server.node()
+                    + " still retains " + load.retainedBytes() + " bytes after all clients have stopped");
         }
     }
 

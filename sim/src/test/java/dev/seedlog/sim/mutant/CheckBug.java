@@ -1,6 +1,7 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.replica.fetch.PlantedGrantBugs;
+import dev.seedlog.request.memory.PlantedMemoryBugs;
 import dev.seedlog.server.sasl.PlantedAuthenticationBugs;
 import dev.seedlog.server.service.PlantedAccessBugs;
 import dev.seedlog.sim.plan.BalancerGenerator;
@@ -187,6 +188,15 @@ enum CheckBug {
     /** The memory of a request stays charged after its response. */
     REQUEST_NEVER_RELEASED("memory-leaked", VerdictOfSeed.NONE,
             Bug.in("request.RequestContext", "release/0", PlantedBugs.Nothing.class)),
+    /** Closing a connection releases the charge for buffers that other event loops still use. */
+    RETAINED_MEMORY_RELEASED("memory-uncharged", VerdictOfSeed.NONE,
+            Bug.in("request.memory.MemoryAccount", "close/0", PlantedMemoryBugs.NothingRetained.class)),
+    /** A large response stays charged to the event loop that built it. */
+    RESPONSE_NEVER_RELEASED("memory-leaked", VerdictOfSeed.NONE,
+            Bug.in("server.shard.IncomingRequests$ResponseInTransit", "release/0", PlantedBugs.Nothing.class)),
+    /** An event loop iteration handles all queued client requests. */
+    UNLIMITED_TIME_SLICE("control-loop-flooded", VerdictOfSeed.NONE,
+            Bug.in("request.RequestScheduler", "run/1", PlantedRequestBugs.NoTimeSpent.class)),
     /** Any client may continue any fetch session. */
     SESSION_OF_ANY_USER("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSession", "belongsTo/1", PlantedBugs.Always.class)),
@@ -346,7 +356,7 @@ enum CheckBug {
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);
-            case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES ->
+            case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES, RETAINED_MEMORY_RELEASED, UNLIMITED_TIME_SLICE ->
                     OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
             case CHECKSUM_IGNORED, VALIDATED_TOPIC_CREATED, LABEL_VALUES_OMITTED, BROKER_EPOCH_IGNORED ->
                     OptionalClient.of(plan).contains(OptionalClient.FUZZER);

@@ -34,6 +34,17 @@ final class PlantedRequestBugs {
         }
     }
 
+    /** Forgets the time that a request has taken. */
+    static final class NoTimeSpent {
+        private NoTimeSpent() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.FieldValue(value = "spentNanos", readOnly = false) long spentNanos) {
+            spentNanos = 0;
+        }
+    }
+
     /** Replaces the broker epoch in a request with the registered epoch. */
     static final class CurrentBrokerEpoch {
         private CurrentBrokerEpoch() {

@@ -137,6 +137,8 @@ public enum RunSituation implements Situation {
     UNAUTHORIZED_WRITE("a user with changing ACLs produced without permission", "acl-ignored"),
     CURRENT_PASSWORD_TRIED("a user authenticated with the current password", "authentication-rejected"),
     MEMORY_EXHAUSTED("requests or responses exceeded a memory budget", "memory-exceeded", "memory-leaked"),
+    ADMISSION_WAITED("a request waited for queued work to release memory", "memory-uncharged"),
+    REQUESTS_DEFERRED("client requests waited for another event loop iteration", "control-loop-flooded"),
     BOMB_REJECTED("a share group rejected a compression bomb", "memory-leaked"),
     PRODUCER_LIMIT_REACHED("a marker arrived at the producer id limit", "state-limit-exceeded");
 

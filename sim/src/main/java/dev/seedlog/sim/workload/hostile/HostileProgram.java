@@ -51,6 +51,7 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new ProducerFlood());
         actions.add(new OversizedState());
         actions.add(new ZombieRequests());
+        actions.add(new RequestFlood());
         return actions;
     }
 

@@ -1,0 +1,78 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.env.LoadProbes;
+import dev.seedlog.env.NodeTotal;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.simworld.SimNode;
+import java.util.function.LongSupplier;
+
+/**
+ * Checks that the memory and the work of client requests are bounded in one process, and reports the first violation.
+ *
+ * <p>A budget that misses some memory still appears to be within its limit. Charges are therefore also compared with
+ * the buffers that the pool has handed out. Likewise, requests are counted where they start, not in the scheduler.
+ */
+final class LoadWatch implements LoadProbes {
+
+    private static final int MAX_CONTROL_LOOP_REQUESTS = 32;
+
+    private final SimNode node;
+    private final Recorder recorder;
+    /** The memory that queued work retains in all budgets of the process. */
+    private long processRetainedBytes;
+    private boolean hasReported;
+
+    LoadWatch(SimNode node, Recorder recorder) {
+        this.node = node;
+        this.recorder = recorder;
+    }
+
+    long retainedBytes() {
+        return processRetainedBytes;
+    }
+
+    @Override
+    public void memoryChecked(long excessBytes, long leakedBytes) {
+        if (excessBytes > 0) {
+            broken("memory-exceeded", "stays " + excessBytes + " bytes above its memory budget");
+        } else if (leakedBytes != 0) {
+            broken("memory-leaked", "charges " + leakedBytes + " bytes for complete requests");
+        }
+    }
+
+    @Override
+    public void retainedMemoryChanged(long moreBytes, long totalBytes) {
+        processRetainedBytes += moreBytes;
+        if (totalBytes < 0) {
+            broken("memory-uncharged", "released " + -totalBytes + " bytes more than its queued work had retained");
+        }
+    }
+
+    @Override
+    public void buffersRecycled(long usedBytes, long retainedBytes, LongSupplier connectionBytes) {
+        if (usedBytes > retainedBytes) {
+            // Very large buffers are reserved from the node's heap instead of a budget.
+            long chargedBytes = retainedBytes + connectionBytes.getAsLong() + node.total(NodeTotal.RESERVATIONS);
+            if (usedBytes > chargedBytes) {
+                broken("memory-uncharged",
+                        "uses " + usedBytes + " bytes of request buffers, but charges only " + chargedBytes);
+            }
+        }
+    }
+
+    @Override
+    public void controlRequestsStarted(int count) {
+        if (count > MAX_CONTROL_LOOP_REQUESTS) {
+            broken("control-loop-flooded", "started " + count + " client requests in one control loop iteration");
+        }
+    }
+
+    private void broken(String kind, String what) {
+        if (!hasReported) {
+            hasReported = true;
+            recorder.broken(kind, Scope.of(Subject.node(node.name())), node + " " + what);
+        }
+    }
+}
