@@ -40,6 +40,8 @@ public final class ControllerHost implements ControllerGateway {
 
     private static final int MAX_RESPONSES_WAITING = 10_000;
     private static final int READS_PER_TURN = 4;
+    /** Client requests can be expensive, so only a few may be decided together after the linger time. */
+    private static final int MAX_GATHERED_CLIENT_REQUESTS = 2;
     private static final long NANOS_PER_MS = 1_000_000L;
 
     private final ShardEnv env;
@@ -55,6 +57,7 @@ public final class ControllerHost implements ControllerGateway {
     private final Timer linger;
     /** Commands that are waiting for the linger timer. */
     private final ArrayDeque<Runnable> gathered = new ArrayDeque<>();
+    private int gatheredClientRequests;
     /** Receives all requests. Applies the policy plugins, if there are any. */
     private ControllerGateway requests = this::submitRequest;
     /** The offset of the next record to replay into the controller. */
@@ -193,6 +196,10 @@ public final class ControllerHost implements ControllerGateway {
     private <Q extends WireMessage, A extends WireMessage> void submitRequest(ControllerCall<Q, A> call, short version,
             Q request, long timeoutMs, Reply<A> reply) {
         submit(active -> active.command(call, request, version), timeoutMs, reply, call.api() == Api.BROKER_HEARTBEAT);
+        if (call.client() != null && !gathered.isEmpty() && ++gatheredClientRequests > MAX_GATHERED_CLIENT_REQUESTS) {
+            linger.stop();
+            decideGathered();
+        }
     }
 
     /** Submits an internal command, which originates on this node rather than in a client request. */
@@ -231,6 +238,7 @@ public final class ControllerHost implements ControllerGateway {
     }
 
     private void decideGathered() {
+        gatheredClientRequests = 0;
         for (Runnable waiting = gathered.poll(); waiting != null; waiting = gathered.poll()) {
             waiting.run();
         }

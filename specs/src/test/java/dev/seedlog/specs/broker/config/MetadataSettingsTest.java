@@ -88,6 +88,14 @@ class MetadataSettingsTest extends SingleNodeTest {
         assertTrue(client.hasResponse());
     }
 
+    @Test
+    void clientRequestsDoNotPileUpDuringTheLingerTime() {
+        restartWith("controller.quorum.append.linger.ms", "3000");
+        List.of("a", "b", "c").forEach(name -> client.send(Api.CREATE_TOPICS, 7, creation(name)));
+        cluster.runFor(Duration.ofMillis(300));
+        assertTrue(client.hasResponse());
+    }
+
     private static CreateTopicsRequest creation(String name) {
         return CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(CreateTopicsRequest.CreatableTopic
                 .builder().name(name).numPartitions(1).replicationFactor((short) 1).build())).build();
