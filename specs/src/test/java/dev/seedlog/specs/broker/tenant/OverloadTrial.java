@@ -186,9 +186,16 @@ final class OverloadTrial implements IoObserver {
 
     /** Leaves out the flooding client's send queues, and the bytes that are in transit on the network. */
     private RetainedMemory reachableMemory() {
-        return new RetainedMemory(cluster.driver,
-                object -> object instanceof Connection connection && connection.local().host().equals(Flood.HOST)
-                        || object instanceof Runnable && object.getClass().getName().contains("SimConnection$"));
+        return new RetainedMemory(cluster.driver, OverloadTrial::isOutsideNodes);
+    }
+
+    private static boolean isOutsideNodes(Object object) {
+        if (object instanceof Connection connection) {
+            // A wrapper has no local address while it resolves a host name.
+            return object.getClass().getName().endsWith("SimConnection")
+                    && connection.local().host().equals(Flood.HOST);
+        }
+        return object instanceof Runnable && object.getClass().getName().contains("SimConnection$");
     }
 
     private void measureMemory() {
