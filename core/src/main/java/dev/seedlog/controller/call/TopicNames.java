@@ -16,6 +16,11 @@ public final class TopicNames {
     private TopicNames() {
     }
 
+    /** Shortens an invalid name for an error message that is repeated for each partition. */
+    public static String abbreviate(String name) {
+        return name.length() <= MAX_LENGTH ? name : name.substring(0, MAX_LENGTH) + "...";
+    }
+
     /** Describes the error in a name, or returns null. */
     public static @Nullable String problem(String name) {
         if (name.isEmpty()) {

@@ -8,6 +8,7 @@ import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.SimpleControllerCall;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.controller.placement.NewPartitions;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -100,7 +101,7 @@ public final class AlterPartitionReassignmentsHandler {
             PartitionImage partition = topic == null ? null : topic.partition(asked.partitionIndex());
             if (topic == null || partition == null) {
                 throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                        "There is no partition " + name + "-" + asked.partitionIndex() + ".");
+                        "There is no partition " + TopicNames.abbreviate(name) + "-" + asked.partitionIndex() + ".");
             }
             if (!requested.add(new TopicPartitionId(topic.id(), asked.partitionIndex()))) {
                 // Two changes that are based on the same state could combine into an assignment that nobody requested.

@@ -6,6 +6,7 @@ import dev.seedlog.controller.call.CallContext;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.RecordList;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -83,7 +84,7 @@ public final class ElectLeadersHandler {
         PartitionImage partition = topic == null ? null : topic.partition(partitionId);
         if (partition == null) {
             return result(partitionId, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                    "There is no partition " + name + "-" + partitionId);
+                    "There is no partition " + TopicNames.abbreviate(name) + "-" + partitionId);
         }
         boolean satisfied = type == PREFERRED ? partition.leader() == partition.preferredLeader()
                 : partition.hasLeader();

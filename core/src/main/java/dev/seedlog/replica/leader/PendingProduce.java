@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingProduce extends PendingParts<PendingProduce.Part> {
 
+    /** A tiny compressed batch can have many invalid records, so the limit applies to all batches together. */
+    private static final int MAX_DEFECTS = 100;
+
     private final Acks acks;
+    private int defects;
 
     /**
      * @param onComplete called once, when all partitions are finished
@@ -48,7 +52,9 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
 
     /** Adds the result of an append. */
     public Part add(@Nullable PartitionLeader leader, AppendOutcome outcome) {
-        return add(new Part(leader, outcome,
+        AppendOutcome kept = outcome.withMaxDefects(MAX_DEFECTS - defects);
+        defects += kept.defects().size();
+        return add(new Part(leader, kept,
                 acks == Acks.ALL && outcome.error() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER));
     }
 

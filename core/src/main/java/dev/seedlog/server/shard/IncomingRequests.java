@@ -346,7 +346,7 @@ public final class IncomingRequests {
                 ResponseRegions.release(response);
                 return;
             }
-            // The response to a Produce request is no larger than the decoded request, which is charged.
+            // The response to a Produce request is about as large as the decoded request, which is charged.
             long bytes = isProduce ? 0 : ResponseMemory.of(response, origin.version(), budget.limitBytes());
             Retainable inTransit = null;
             if (bytes > SMALL_RESPONSE_BYTES) {
