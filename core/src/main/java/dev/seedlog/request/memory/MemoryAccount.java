@@ -38,6 +38,8 @@ public final class MemoryAccount {
     private long decodedBytes;
     private @Nullable AccountReservation reservation;
     private int waiters;
+    /** The size to which the account may grow during {@link #grant}; otherwise 0. */
+    private long grantedTotalBytes;
     private boolean ofNode;
 
     MemoryAccount(MemoryBudget budget, Owner owner) {
@@ -111,7 +113,16 @@ public final class MemoryAccount {
 
     /** Like {@link #hasSpace}, for a single buffer, which is reserved from the node's heap if it is large. */
     public boolean mayAllocate(long bufferBytes) {
-        return budget.needsReservation(bufferBytes) ? reservation().hasSpace(bufferBytes) : hasSpace(bufferBytes);
+        return budget.needsReservation(bufferBytes) ? reservation().hasSpace(bufferBytes)
+                : bytes + bufferBytes <= grantedTotalBytes || hasSpace(bufferBytes);
+    }
+
+    /** Ends a wait. The callback may allocate the awaited bytes even if the budget is still short. */
+    void grant(long awaitedBytes, Runnable onSpace) {
+        waiters--;
+        grantedTotalBytes = bytes + awaitedBytes;
+        onSpace.run();
+        grantedTotalBytes = 0;
     }
 
     /** Whether so many bytes may be allocated. With 0 bytes: whether the budget is not short for this account. */
@@ -176,9 +187,9 @@ public final class MemoryAccount {
         }
     }
 
-    /** Counts the calls of {@link #await} that have not been called back. */
-    void waits(int change) {
-        waiters += change;
+    /** Counts a call of {@link #await}. */
+    void beginWait() {
+        waiters++;
     }
 
     boolean isWaiting() {

@@ -57,6 +57,7 @@ public final class MemoryBudget {
     private static final int RESERVE_PART = 8;
     private static final int REQUEST_PART = 4;
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
+    private static final int OVERDUE_RETRIES = 5;
     private static final int REPORTED_PART = 16;
     private static final long MIN_RESERVATION_BYTES = 1024 * 1024;
 
@@ -84,11 +85,13 @@ public final class MemoryBudget {
     /** The part of {@link #retainedBytes} in closed accounts. */
     private long closedBytes;
     private long evictions;
+    /** Counts the periodic checks of the waiters, to tell how long each has waited. */
+    private long retries;
     private @Nullable NodeHeap heap;
     private long reportedBytes;
 
     /** An account that is waiting for the given number of bytes to become available. */
-    private record Waiter(MemoryAccount account, long bytes, Runnable onSpace) {
+    private record Waiter(MemoryAccount account, long bytes, Runnable onSpace, long sinceRetry) {
     }
 
     /** A request that waits to be started. */
@@ -294,8 +297,8 @@ public final class MemoryBudget {
 
     void await(MemoryAccount account, long bytes, Runnable onSpace) {
         probes.hit("memory.waited");
-        account.waits(1);
-        waiters.add(new Waiter(account, bytes, onSpace));
+        account.beginWait();
+        waiters.add(new Waiter(account, bytes, onSpace, retries));
         if (!retry.armed()) {
             retry.startIn(0);
         }
@@ -341,8 +344,24 @@ public final class MemoryBudget {
         } else if (restingExcess > 0) {
             evict(survey.largest(Usage::restingBytes, restingExcess));
         }
-        serveWaiters(waiter -> survey.userBytes(waiter.account) + waiter.bytes <= spareBytes
-                && usedBytes() + waiter.bytes <= shortBytes + spareBytes);
+        serveSmallUsers(survey);
+        retries++;
+    }
+
+    /**
+     * Keeps a large user's backlog from starving other users, who may use the spare memory. If one user dominates the
+     * budget, users with less than half as much may also exceed the limit a little after half a second, which evicts
+     * the dominant user.
+     */
+    private void serveSmallUsers(MemorySurvey survey) {
+        long dominantBytes = survey.maxUserBytes() > limitBytes / REQUEST_PART ? survey.maxUserBytes() : 0;
+        long untilBytes = usedBytes() + spareBytes;
+        serveWaiters(waiter -> {
+            long userBytes = survey.userBytes(waiter.account) + waiter.bytes;
+            return userBytes <= spareBytes && usedBytes() + waiter.bytes <= shortBytes + spareBytes
+                    || userBytes <= dominantBytes / 2 && usedBytes() < untilBytes
+                            && retries - waiter.sinceRetry >= OVERDUE_RETRIES;
+        });
     }
 
     private void evict(List<MemoryAccount> victims) {
@@ -378,8 +397,7 @@ public final class MemoryBudget {
             }
             if (waiter.bytes == 0 ? !isExhausted()
                     : waiter.account.mayAllocate(waiter.bytes) || fitsIntoSpare.test(waiter)) {
-                waiter.account.waits(-1);
-                waiter.onSpace.run();
+                waiter.account.grant(waiter.bytes, waiter.onSpace);
             } else {
                 waiters.add(waiter);
             }

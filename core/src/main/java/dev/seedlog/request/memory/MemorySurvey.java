@@ -67,6 +67,11 @@ final class MemorySurvey {
         return account.isOfNode() ? 0 : userBytes.getOrDefault(account.owner().user(), 0L);
     }
 
+    /** The memory of the user who has the most. */
+    long maxUserBytes() {
+        return userBytes.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+
     /** The sum of a kind of memory. */
     long total(ToLongFunction<Usage> kind) {
         return usages.stream().mapToLong(kind).sum();

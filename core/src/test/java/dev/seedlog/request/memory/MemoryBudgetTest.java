@@ -141,6 +141,16 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void aDominantUsersBacklogDoesNotStarveAnotherUser() {
+        new Holder("mallory", 7_900).moving = true;
+        new Holder("alice", 0).await(1_000);
+        for (int i = 0; i < 7; i++) {
+            passMillis(100);
+        }
+        assertEquals(List.of("alice served", "mallory evicted"), events);
+    }
+
+    @Test
     void anAccountCanCloseWhileItWaits() {
         new Holder("mallory", 7_000);
         new Holder("alice", 0).await(1_000);
@@ -169,6 +179,7 @@ class MemoryBudgetTest {
 
         private void await(long bytes) {
             account.await(bytes, () -> {
+                assertTrue(account.mayAllocate(bytes), "a connection asks again before it allocates");
                 account.charge(bytes);
                 events.add(user + " served");
             });

@@ -3,9 +3,11 @@ package dev.seedlog.specs.broker.tenant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.management.ThreadMXBean;
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Connection;
+import dev.seedlog.log.Batches;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
@@ -15,9 +17,11 @@ import dev.seedlog.sim.workload.hostile.ValidValues;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.IoObserver;
+import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.RetainedMemory;
 import dev.seedlog.specs.broker.tenant.Overload.Condition;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.Payload;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -48,6 +52,9 @@ final class OverloadTrial implements IoObserver {
     private final SimWorld world = cluster.driver.world();
     private final List<SimNode> processes = cluster.driver.nodes().stream().map(SimulatedNode::machine).toList();
     private final Map<Measure, Long> peaks = new EnumMap<>(Measure.class);
+    /** Larger than one read, so that the request needs its own buffer. */
+    private final Payload neighborBatch =
+            Payload.of(BufferSlice.of(DataPath.bytes(Batches.at(cluster.neighbor.timestampMs()).records(1, 20_000))));
     private List<String> largestHolders = List.of();
     private long idleBytes;
     private long idleDirectBytes;
@@ -170,9 +177,11 @@ final class OverloadTrial implements IoObserver {
 
     /** The second tenant uses the control loop, a partition, a coordinator and the controller. */
     private void checkNeighbor() {
+        ValidValues values = cluster.neighbor.values("alice");
+        values.put(neighborBatch, "records");
         for (Api api : List.of(Api.METADATA, Api.PRODUCE, Api.OFFSET_COMMIT, Api.INCREMENTAL_ALTER_CONFIGS)) {
             long startNanos = world.nowNanos();
-            assertEquals(Set.of(), Tenant.errorsIn(cluster.neighbor.call(api, cluster.neighbor.values("alice"))),
+            assertEquals(Set.of(), Tenant.errorsIn(cluster.neighbor.call(api, values)),
                     api.apiName() + " failed for the second tenant");
             record(Measure.WAIT, TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - startNanos));
         }
