@@ -26,7 +26,9 @@ import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.PeerVersions;
 import dev.seedlog.wire.frame.ResponseHandler;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -76,6 +78,8 @@ public final class ControllerChannel implements ControllerGateway {
     private final Map<String, Integer> users = new LinkedHashMap<>();
     private final TreeMap<Long, Pending<?, ?>> waiting = new TreeMap<>();
     private final TreeMap<Long, Pending<?, ?>> inFlight = new TreeMap<>();
+    /** Sent requests whose clients have disconnected. They still delay later requests on the connection. */
+    private final List<Pending<?, ?>> abandoned = new ArrayList<>();
     private long lastNumber;
     private long retryNanos = FIRST_RETRY_NANOS;
     private long retryAtNanos = Long.MIN_VALUE;
@@ -142,6 +146,10 @@ public final class ControllerChannel implements ControllerGateway {
 
     /** Fails the request of a client that has disconnected, because no account is charged for it any more. */
     private void drop(long number) {
+        Pending<?, ?> sent = inFlight.get(number);
+        if (sent != null && sent.sentOn != null && sent.sentOn == connection) {
+            abandoned.add(sent);
+        }
         Pending<?, ?> request = waiting.containsKey(number) ? waiting.remove(number) : inFlight.get(number);
         if (request != null) {
             request.reject(Rejection.of(ErrorCode.REQUEST_TIMED_OUT));
@@ -152,11 +160,15 @@ public final class ControllerChannel implements ControllerGateway {
 
     /** The number of pending requests. */
     int outstanding() {
-        return waiting.size() + inFlight.size();
+        return waiting.size() + sentCount();
     }
 
     boolean hasRequestOf(String user) {
-        return users.containsKey(user);
+        return users.containsKey(user) || abandoned.stream().anyMatch(request -> user.equals(request.user));
+    }
+
+    private int sentCount() {
+        return inFlight.size() + abandoned.size();
     }
 
     /** Retries pending requests immediately, because the active controller has changed. */
@@ -221,7 +233,7 @@ public final class ControllerChannel implements ControllerGateway {
             backOff();
             return false;
         }
-        if (inFlight.size() >= MAX_IN_FLIGHT) {
+        if (sentCount() >= MAX_IN_FLIGHT) {
             return false;
         }
         if (connection == null) {
@@ -285,7 +297,7 @@ public final class ControllerChannel implements ControllerGateway {
             return;
         }
         long next = earliestDeadlineNanos;
-        if (!waiting.isEmpty() && inFlight.size() < MAX_IN_FLIGHT) {
+        if (!waiting.isEmpty() && sentCount() < MAX_IN_FLIGHT) {
             next = Math.min(next, retryAtNanos);
         }
         timer.startIn(Math.max(0, next - env.clock().nanoTime()));
@@ -293,6 +305,7 @@ public final class ControllerChannel implements ControllerGateway {
 
     private void disconnect() {
         PeerChannel old = connection;
+        abandoned.clear();
         connection = null;
         if (old != null) {
             old.close(CloseReason.DONE);
@@ -319,6 +332,7 @@ public final class ControllerChannel implements ControllerGateway {
         @Override
         public void onClosed(CloseReason why) {
             LOG.debug("{}: lost the connection to the controller: {}", clientId, why);
+            abandoned.clear();
             connection = null;
             if (connected) {
                 metrics.connections().closed();
@@ -340,6 +354,8 @@ public final class ControllerChannel implements ControllerGateway {
         private final long submittedNanos = env.clock().nanoTime();
         /** Null for a request of this node. */
         private final @Nullable String user;
+        /** The connection of the latest attempt, if any. */
+        private @Nullable PeerChannel sentOn;
         private long sentNanos;
         private int lostConnections;
         /** The encoded request of a client, while it waits for the versions of the controller. */
@@ -404,6 +420,7 @@ public final class ControllerChannel implements ControllerGateway {
          * @return false if the send buffer is full. A request that cannot be encoded fails, and counts as sent
          */
         boolean send(PeerChannel channel) {
+            sentOn = channel;
             try {
                 sentNanos = env.clock().nanoTime();
                 long timeoutNanos = requireRequest().mayWaitForPolicy() ? POLICY_ATTEMPT_NANOS : attemptNanos;
@@ -445,6 +462,7 @@ public final class ControllerChannel implements ControllerGateway {
                 requireRequest().reportUnsupportedVersion();
             }
             reject(new Rejection(ErrorCode.UNSUPPORTED_VERSION, problem));
+            abandoned.remove(this);
             sendQueued();
         }
 
@@ -498,6 +516,7 @@ public final class ControllerChannel implements ControllerGateway {
             if (!isDone()) {
                 requireRequest().decodeResponse(body, responseVersion, this);
             }
+            abandoned.remove(this);
             sendQueued();
         }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the time that client requests take in one event loop iteration, and divides that time fairly between users.
@@ -34,8 +35,8 @@ public final class RequestScheduler {
     private static final int MAX_SHARD_REQUESTS = 256;
     private static final int MAX_CONTROL_LOOP_REQUESTS = 32;
     private static final long LONG_ITERATION_NANOS = Nanos.ofMillis(100);
-    private static final long MAX_PAUSE_NANOS = Nanos.ofMillis(250);
-    private static final int PAUSE_PART = 4;
+    private static final long MAX_PAUSE_NANOS = Nanos.ofSeconds(1);
+    private static final int PAUSE_PART = 2;
 
     private final Clock clock;
     private final Probes probes;
@@ -47,6 +48,8 @@ public final class RequestScheduler {
     /** Identifies the iteration that {@link #spentNanos} belongs to. */
     private long iterationNanos;
     private long spentNanos;
+    /** The users who have run very long requests, and are not served until {@link #pausedUntilNanos}. */
+    private final Set<String> pausedUsers = new LinkedHashSet<>();
     private long pausedUntilNanos = Long.MIN_VALUE;
 
     /** Work that a client has requested. */
@@ -91,7 +94,7 @@ public final class RequestScheduler {
     /** Runs a task later, after the same user's earlier tasks. Has no effect if the task is already waiting. */
     public void enqueue(String user, Task task) {
         queues.computeIfAbsent(user, any -> new LinkedHashSet<>()).add(task);
-        if (!wakeUp.armed()) {
+        if (!wakeUp.armed() || isControlLoop) {
             wakeUp.startIn(0);
         }
     }
@@ -109,21 +112,28 @@ public final class RequestScheduler {
         if (queues.isEmpty()) {
             return;
         }
-        if (clock.nanoTime() < pausedUntilNanos) {
-            wakeUp.startIn(pausedUntilNanos - clock.nanoTime());
-            return;
+        String user = nextUser();
+        while (user != null && hasTime()) {
+            long startNanos = clock.workNanos();
+            serve(user);
+            pauseIfLong(user, startNanos, clock.workNanos());
+            user = nextUser();
         }
-        long startNanos = clock.workNanos();
-        while (!queues.isEmpty() && hasTime()) {
-            serve(queues.keySet().iterator().next());
-        }
-        pauseIfLong(startNanos, clock.workNanos());
         if (queues.isEmpty()) {
             wakeUp.stop();
         } else {
             probes.hit("requests.deferred");
-            wakeUp.startIn(0);
+            wakeUp.startIn(user == null ? pausedUntilNanos - clock.nanoTime() : 0);
         }
+    }
+
+    private @Nullable String nextUser() {
+        for (String user : queues.keySet()) {
+            if (clock.nanoTime() >= pausedUntilNanos || !pausedUsers.contains(user)) {
+                return user;
+            }
+        }
+        return null;
     }
 
     private void serve(String user) {
@@ -140,11 +150,13 @@ public final class RequestScheduler {
     }
 
     /**
-     * A metadata commit takes several iterations. If each iteration ran another very long request, commits and
-     * elections would time out, so the control plane gets some time to itself after such a request.
+     * A metadata commit or a node's authentication takes several iterations, and would time out if each iteration ran
+     * another very long request. After such a request, all users who send very long requests are therefore paused.
      */
-    private void pauseIfLong(long startNanos, long endNanos) {
+    private void pauseIfLong(String user, long startNanos, long endNanos) {
         if (isControlLoop && endNanos - startNanos > LONG_ITERATION_NANOS) {
+            pausedUsers.retainAll(queues.keySet());
+            pausedUsers.add(user);
             pausedUntilNanos = endNanos + Math.min(MAX_PAUSE_NANOS, (endNanos - startNanos) / PAUSE_PART);
         }
     }

@@ -35,10 +35,11 @@ class RequestSchedulerTest implements Clock {
     }
 
     @Test
-    void theControlPlaneHasTimeToItselfAfterAVeryLongRequest() {
+    void aUserIsPausedAfterAVeryLongRequest() {
         enqueue("mallory", 2, 400);
         assertEquals(1, iterate(0).size());
-        assertEquals(List.of(), iterate(99));
+        enqueue("alice", 1, 0);
+        assertEquals(List.of("alice"), iterate(199));
         assertEquals(1, iterate(1).size());
     }
 

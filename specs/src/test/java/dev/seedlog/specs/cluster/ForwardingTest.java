@@ -52,8 +52,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests of a broker to a controller whose responses cannot be encoded, cannot be read, or do not arrive. */
 class ForwardingTest {
@@ -263,20 +264,26 @@ class ForwardingTest {
                 RequestHeader.builder().build());
     }
 
-    @Test
-    void oneUserCannotOccupyAllChannels() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneUserCannotOccupyAllChannels(boolean disconnects) {
         apis.serve(Api.ENVELOPE, EnvelopeRequest::read).needsNoPermission().handledBy((context, request) -> {
             if (Envelope.clientOf(request, context.client()).user().equals("User:bob")) {
                 context.respond(EnvelopeResponse.ofError(ErrorCode.INVALID_REQUEST));
             }
         });
         start();
-        broker.submit(env -> Stream.concat(Collections.nCopies(20, "alice").stream(), Stream.of("bob"))
-                .forEach(user -> ask(user, channels.requests(),
-                        new ClientCall<>(CreateTopicsHandler.CALL, requestOf(user)),
-                        CreateTopicsRequest.builder().build())));
-        world.runFor(SECOND / 10);
-        assertEquals(List.of("bob " + ErrorCode.INVALID_REQUEST), outcomes);
+        for (int i = 0; i <= 20; i++) {
+            String user = i < 20 ? "alice" : "bob";
+            RequestContext client = requestOf(user);
+            broker.submit(env -> ask(user, channels.requests(), new ClientCall<>(CreateTopicsHandler.CALL, client),
+                    CreateTopicsRequest.builder().build()));
+            world.runFor(SECOND / 50);
+            if (disconnects) {
+                broker.submit(env -> client.abandon());
+            }
+        }
+        assertTrue(outcomes.contains("bob " + ErrorCode.INVALID_REQUEST));
     }
 
     @Test
