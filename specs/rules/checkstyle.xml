@@ -53,6 +53,11 @@
     <property name="checks" value="ParameterNumber"/>
     <property name="files" value="RaftEffects\.java$"/>
   </module>
+  <!-- Connecting, reading, writing and closing all change the state of one socket. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="FileLength"/>
+    <property name="files" value="RealConnection\.java$"/>
+  </module>
   <!-- Opening the log may need a repair, which reads and writes control records. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>

@@ -92,65 +92,73 @@ public final class SimProbes {
 
     /** The probes of a node's program. */
     Probes of(SimNode node) {
-        return new Probes() {
-            private FetchProbes fetches = FetchProbes.NONE;
-            private LoadProbes load = LoadProbes.NONE;
-            private int incarnation = -1;
+        return new NodeProbes(node);
+    }
 
-            @Override
-            public FetchProbes fetches() {
-                observeProcess();
-                return fetches;
-            }
+    /** Passes one node's probes to the observers. */
+    private final class NodeProbes implements Probes {
+        private final SimNode node;
+        private FetchProbes fetches = FetchProbes.NONE;
+        private LoadProbes load = LoadProbes.NONE;
+        private int incarnation = -1;
 
-            @Override
-            public LoadProbes load() {
-                observeProcess();
-                return load;
-            }
+        NodeProbes(SimNode node) {
+            this.node = node;
+        }
 
-            private void observeProcess() {
-                if (incarnation != node.incarnation()) {
-                    incarnation = node.incarnation();
-                    fetches = fetchObservers.apply(node);
-                    load = loadObservers.apply(node);
-                }
-            }
+        @Override
+        public FetchProbes fetches() {
+            observeProcess();
+            return fetches;
+        }
 
-            @Override
-            public void hit(String id) {
-                node.rarePathRan(ran(id));
-            }
+        @Override
+        public LoadProbes load() {
+            observeProcess();
+            return load;
+        }
 
-            @Override
-            public void happened(Event event) {
-                context.observer().onEvent(node.name(), event);
+        private void observeProcess() {
+            if (incarnation != node.incarnation()) {
+                incarnation = node.incarnation();
+                fetches = fetchObservers.apply(node);
+                load = loadObservers.apply(node);
             }
+        }
 
-            @Override
-            public void offsetsChanged(String directory, long endOffset, long highWatermark) {
-                offsets.offsetsChanged(node, directory, endOffset, highWatermark);
-            }
+        @Override
+        public void hit(String id) {
+            node.rarePathRan(ran(id));
+        }
 
-            @Override
-            public void leads(Uuid topicId, String directory, int leaderEpoch) {
-                logs.leads(node, topicId, directory, leaderEpoch);
-            }
+        @Override
+        public void happened(Event event) {
+            context.observer().onEvent(node.name(), event);
+        }
 
-            @Override
-            public void committed(Uuid topicId, String directory, long highWatermark, long lastStableOffset) {
-                logs.committed(node, topicId, directory, highWatermark, lastStableOffset);
-            }
+        @Override
+        public void offsetsChanged(String directory, long endOffset, long highWatermark) {
+            offsets.offsetsChanged(node, directory, endOffset, highWatermark);
+        }
 
-            @Override
-            public void deleted(Uuid topicId, String directory, long logStartOffset) {
-                logs.deleted(node, topicId, directory, logStartOffset);
-            }
+        @Override
+        public void leads(Uuid topicId, String directory, int leaderEpoch) {
+            logs.leads(node, topicId, directory, leaderEpoch);
+        }
 
-            @Override
-            public void refetched(Uuid topicId, String directory, String fileName) {
-                logs.refetched(node, topicId, directory, fileName);
-            }
-        };
+        @Override
+        public void committed(Uuid topicId, String directory, long highWatermark, long lastStableOffset) {
+            logs.committed(node, topicId, directory, highWatermark, lastStableOffset);
+        }
+
+        @Override
+        public void deleted(Uuid topicId, String directory, long logStartOffset) {
+            logs.deleted(node, topicId, directory, logStartOffset);
+        }
+
+        @Override
+        public void refetched(Uuid topicId, String directory, String fileName) {
+            logs.refetched(node, topicId, directory, fileName);
+        }
     }
 }

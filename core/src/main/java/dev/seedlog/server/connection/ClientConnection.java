@@ -392,6 +392,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** A single waiting request, such as a fetch, does not pause reads, so that a disconnect is noticed. */
     private boolean isPipelineFull() {
+        // queued.max.requests is the only limit for Produce requests.
         if (inFlight.size() >= host.limits().maxRequestsInFlight()) {
             return true;
         }
