@@ -8,8 +8,6 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.controller.Controller;
-import dev.seedlog.controller.budget.MetadataBudget;
-import dev.seedlog.controller.call.ControllerSettings;
 import dev.seedlog.controller.call.DelegationTokenSettings;
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.RequestFailures;
@@ -37,7 +35,6 @@ import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.EnvelopeHandler;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
-import dev.seedlog.server.config.BrokerConfigSchema;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -123,11 +120,7 @@ final class ControllerRole {
 
     /** Creates the controller state machine, which appends {@code firstRecords} if this node bootstraps the cluster. */
     Controller controller(List<MetadataRecord> firstRecords) {
-        NodeLimits limits = NodeLimits.of(env, config);
-        Controller made = new Controller(ControllerSettings.of(clusterId, config.nodeId(), config.config()),
-                new BrokerConfigSchema(config), env.random().fork("controller"), firstRecords,
-                ControllerRegistration.featuresOf(env),
-                new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));
+        Controller made = ControllerFactory.create(env, config, clusterId, firstRecords);
         made.saveMutationsFor(Nanos.ofSeconds(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_NUM)
                 * config.config().getLong(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)));
         Authorizer authorizer = StandardAuthorizer.of(config, () -> committed, audit, env.probes(), memory);

@@ -32,7 +32,6 @@ import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.CrossShardRequests;
 import dev.seedlog.server.shard.IncomingRequests;
-import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.RequestOwnership;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.server.shard.ShardWork;
@@ -109,8 +108,7 @@ public final class ShardServing {
         RequestPipeline pipeline = new RequestPipeline(forClients, shard.failures());
         requests = new CrossShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
                 env.timers(), shard.memory());
-        RequestOwnership ownership =
-                new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);
+        RequestOwnership ownership = new RequestOwnership(shard.owners(), metadata);
         forClients.addAll(apis, localApis,
                 shard.stages(routed.resumingAfter(new ApiRouting(requests, ownership, pipeline))));
         RequestScheduler scheduler = RequestScheduler.ofShard(env.clock(), env.timers(), env.probes());

@@ -14,7 +14,6 @@ import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.env.plugin.PrincipalPlugin;
-import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryBudget;
@@ -307,10 +306,7 @@ public final class ConnectionManager {
             for (ClientConnection connection : connections) {
                 waiting += connection.waitingCount(api);
             }
-            for (String name : List.of("NumDelayedOperations", "PurgatorySize")) {
-                report.gauge(MetricName.of("kafka.server", "DelayedOperationPurgatory", name, "delayedOperation",
-                        api.apiName()), waiting);
-            }
+            RequestMetrics.reportWaiting(report, api, waiting);
         }
         connections.forEach(ClientConnection::measure);
         memory.report(report, budget, connections.stream().mapToLong(each -> each.memory().requestBytes()).sum());

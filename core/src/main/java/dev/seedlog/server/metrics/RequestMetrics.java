@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Clock;
+import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.RequestTimes;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.ErrorCounter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,14 @@ public final class RequestMetrics {
         this.clock = clock;
         this.lastSentNanos = now();
         this.followerFetches = new ApiMetrics(clock::nanoTime);
+    }
+
+    /** Reports the number of requests of an API that wait for their response. */
+    public static void reportWaiting(MetricReport report, Api api, long count) {
+        for (String name : List.of("NumDelayedOperations", "PurgatorySize")) {
+            report.gauge(MetricName.of("kafka.server", "DelayedOperationPurgatory", name, "delayedOperation",
+                    api.apiName()), count);
+        }
     }
 
     private void countError(short code) {

@@ -14,9 +14,9 @@ public final class RequestOwnership implements ShardOwnership {
     private final PartitionOwnership partitions;
     private final MetadataView metadata;
 
-    public RequestOwnership(PartitionOwners owners, PartitionOwnership partitions, MetadataView metadata) {
+    public RequestOwnership(PartitionOwners owners, MetadataView metadata) {
         this.owners = owners;
-        this.partitions = partitions;
+        this.partitions = new PartitionOwnership(owners, metadata);
         this.metadata = metadata;
     }
 

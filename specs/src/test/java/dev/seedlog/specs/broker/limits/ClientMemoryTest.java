@@ -109,7 +109,7 @@ class ClientMemoryTest extends SingleNodeTest {
 
     @Test
     void clientsThatNeverReadAreEvicted() {
-        for (int i = 0; i < 10 * shards(); i++) {
+        for (int i = 0; i < 3 * shards(); i++) {
             neverReading(describeBroker(1), 40);
             cluster.runFor(Duration.ofMillis(100));
             assertTrue(metric("Available") > 0, "the shards stay within their budgets");

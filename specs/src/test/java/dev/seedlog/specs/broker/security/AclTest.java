@@ -172,12 +172,12 @@ class AclTest extends SingleNodeTest {
     private void assertHiddenEntriesAreNotBuilt(Consumer<String> create, Function<WireClient, List<?>> list) {
         int count = 500;
         WireClient alice = authenticate("alice");
-        long emptyBytes = Allocations.leastBytes(() -> list.apply(alice));
+        long emptyBytes = RequestAllocations.leastBytes(() -> list.apply(alice));
         IntStream.range(0, count).mapToObj(Integer::toString).forEach(create);
 
         assertEquals(count, list.apply(authenticate("admin")).size());
         assertEquals(1, list.apply(alice).size());
-        long bytesPerEntry = (Allocations.leastBytes(() -> list.apply(alice)) - emptyBytes) / count;
+        long bytesPerEntry = (RequestAllocations.leastBytes(() -> list.apply(alice)) - emptyBytes) / count;
         assertTrue(bytesPerEntry < 64, bytesPerEntry + " bytes per hidden entry");
     }
 

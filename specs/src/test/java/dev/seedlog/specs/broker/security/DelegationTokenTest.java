@@ -305,13 +305,13 @@ class DelegationTokenTest extends SingleNodeTest {
                 "super.users", "User:admin;User:ANONYMOUS");
         WireClient alice = authenticate("alice");
         WireClient bob = authenticate("bob");
-        long emptyBytes = Allocations.leastBytes(() -> describe(bob, "alice"));
+        long emptyBytes = RequestAllocations.leastBytes(() -> describe(bob, "alice"));
         int count = 50;
         for (int i = 0; i < count; i++) {
             create(alice);
         }
 
-        long bytesPerToken = (Allocations.leastBytes(() -> describe(bob, "alice")) - emptyBytes) / count;
+        long bytesPerToken = (RequestAllocations.leastBytes(() -> describe(bob, "alice")) - emptyBytes) / count;
         assertTrue(bytesPerToken < 1_000, bytesPerToken + " bytes per hidden token");
     }
 

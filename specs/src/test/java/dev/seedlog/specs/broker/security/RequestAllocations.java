@@ -4,11 +4,11 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
 /** Measures the heap allocation of a simulated cluster, which runs on the test's thread. */
-final class Allocations {
+final class RequestAllocations {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private Allocations() {
+    private RequestAllocations() {
     }
 
     /** Takes the minimum of several runs, to exclude class loading, cache misses and background work. */
