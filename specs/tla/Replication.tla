@@ -96,7 +96,7 @@ Publish(p) ==
         /\ UNCHANGED <<settings, term, acknowledged>>
 
 \* If no candidate is left, the last known leader or the replica with the best log is elected (UncleanRecovery).
-\* This model allows any replica in that case, which never arises within the fault budget.
+\* This module allows any replica in that case, which never arises after one crash. PowerFailures examines it.
 Change(wanted, lostData, confirmedBy, leader) ==
     LET p == UpdateElr(CompleteReassignment(wanted, leader, confirmedBy), lostData)
     IN  /\ leader \in {None} \cup IF Candidates(p) = {} THEN p.replicas ELSE CleanLeaders(p)
@@ -309,7 +309,8 @@ IsWithinBudget(b) ==
     /\ Candidates(Current) \ {b} # {}
     /\ ~(Target(Current) = {b} /\ Current.leader = b /\ requests # {})
 
-HasAcknowledged(b) == \A r \in acknowledged : r[1] <= Len(broker[b].log) /\ broker[b].log[r[1]] = r[2]
+HasRecord(b, r) == r[1] <= Len(broker[b].log) /\ broker[b].log[r[1]] = r[2]
+HasAcknowledged(b) == \A r \in acknowledged : HasRecord(b, r)
 
 \* No two leaders ever commit different records at the same offset.
 CommittedPrefixesAgree == \A r, s \in acknowledged : r[1] = s[1] => r = s

@@ -18,6 +18,7 @@ import dev.seedlog.controller.call.DelegationTokens;
 import dev.seedlog.controller.call.Voters;
 import dev.seedlog.controller.node.BrokerHeartbeatHandler;
 import dev.seedlog.controller.node.EarlyFencing;
+import dev.seedlog.controller.partition.LastKnownLeaderElections;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.session.BrokerSessions;
@@ -67,6 +68,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     private final RecordApplier applier;
     private final BrokerSessions sessions;
     private final Balancer balancer;
+    private final LastKnownLeaderElections lastKnownLeaders = new LastKnownLeaderElections(this);
     private final Map<Integer, Long> registrationOffsets = new TreeMap<>();
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
@@ -158,6 +160,9 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
                 usage = usage.after(before, record);
             }
         }
+        if (active) {
+            lastKnownLeaders.onApplied(record);
+        }
         if (record.value() instanceof RegisterBrokerRecord registration) {
             registrationOffsets.put(registration.brokerId(), offset);
             boolean newProcess = registration.brokerEpoch() != before.cluster().brokerEpoch(registration.brokerId());
@@ -193,6 +198,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         scheduleNoOp(at);
         delegationTokens.scheduleCheck(at);
         balancer.activate(at);
+        lastKnownLeaders.activate(at.nowNanos());
         if (!certain.isEmpty()) {
             return beforeTransaction == null ? Decision.read(null)
                     : Decision.atomic(List.of(BootstrapRecords.abortTransaction()), null);
@@ -208,7 +214,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     public long nextDeadlineNanos() {
         return !active ? NEVER : LongStream.of(sessions.nextDeadlineNanos(image.cluster()),
                 delegationTokens.nextCheckNanos(), nextUncleanElectionNanos, nextRebalanceNanos, nextNoOpNanos,
-                balancer.nextDeadlineNanos()).reduce(NEVER, Math::min);
+                lastKnownLeaders.nextDeadlineNanos(), balancer.nextDeadlineNanos()).reduce(NEVER, Math::min);
     }
 
     /**
@@ -223,6 +229,12 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
                     .fenceBroker(requireNonNull(image.cluster().broker(stale)), at);
             if (!records.isEmpty()) {
                 return Decision.splittable(records, null);
+            }
+        }
+        if (at.nowNanos() >= lastKnownLeaders.nextDeadlineNanos()) {
+            List<MetadataRecord> elections = lastKnownLeaders.elect(MAX_ELECTIONS_AT_ONCE, at.nowNanos());
+            if (!elections.isEmpty()) {
+                return Decision.splittable(elections, null);
             }
         }
         if (at.nowNanos() >= delegationTokens.nextCheckNanos()) {

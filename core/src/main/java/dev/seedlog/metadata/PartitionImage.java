@@ -140,6 +140,20 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
                 && replicas().stream().filter(this::mayBeElected).allMatch(this::isIncomplete);
     }
 
+    /**
+     * Whether the last known leader is next in line, although it may have lost unflushed records that another replica
+     * still has. This happens when every ISR and ELR member was shut down uncleanly.
+     */
+    public boolean reliesOnLastKnownLeader() {
+        return isr.isEmpty() && elr.isEmpty() && lastKnownElr.size() == 1 && replicas().size() > 1
+                && !isIncomplete(lastKnownElr.getInt(0));
+    }
+
+    /** Whether the replicas must report their log ends for the next election. */
+    public boolean needsLogEnds() {
+        return needsUncleanRecovery() || reliesOnLastKnownLeader();
+    }
+
     /** Whether there is a leader. */
     public boolean hasLeader() {
         return leader != NO_LEADER;

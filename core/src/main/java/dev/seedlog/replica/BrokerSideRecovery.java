@@ -118,7 +118,7 @@ public final class BrokerSideRecovery {
             return;
         }
         PartitionImage partition = replica.metadata();
-        ReplicaLogEnd own = LogEndReports.endOf(replica.requireLog(), partition.leaderEpoch());
+        ReplicaLogEnd own = LogEndReports.endOf(replica.requireLog(), partition, brokerId);
         // The local log comes first and so wins ties, because it is the only log that Kafka's controller can elect. An
         // empty log cannot fill a gap, so it does not count as intact.
         List<LogRanking.Candidate> candidates =

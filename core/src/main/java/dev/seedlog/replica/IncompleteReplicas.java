@@ -120,9 +120,9 @@ final class IncompleteReplicas {
         }
         log.corruption().removeMissingEnd();
         boolean isIncomplete = partition.isIncomplete(brokerId);
-        if (partition.needsUncleanRecovery() && log.isOnline()) {
+        if (partition.needsLogEnds() && log.isOnline()) {
             reports.repeatLogEnd(replica.id(), isIncomplete ? replica.assignedDirectory() : directoryToReport(replica),
-                    LogEndReports.endOf(log, partition.leaderEpoch()));
+                    LogEndReports.endOf(log, partition, brokerId));
         } else {
             reports.stopLogEnd(replica.id());
         }

@@ -7,6 +7,7 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import dev.seedlog.wire.ErrorCode;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 /**
  * Reports each replica's log end to the controller while its partition waits for unclean recovery, in which the
  * controller compares the replicas' logs to choose a leader. The reports are repeated every second, because the
- * controller keeps them only in memory and attempts an election only when a report arrives.
+ * controller keeps them only in memory.
  */
 final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignReplicasToDirsResponse> {
 
@@ -45,16 +46,24 @@ final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignRep
         this.timer = timers.create("log end report", this::repeatAll);
     }
 
-    /** Describes the end of a log as of the given leader epoch. */
-    static ReplicaLogEnd endOf(PartitionLog log, int leaderEpoch) {
+    /**
+     * Describes the end of a broker's log as of the partition's leader epoch.
+     *
+     * <p>A replica that has lost records claims no high watermark. Its log may have been restored from a backup, while
+     * the checkpointed high watermark belongs to the replaced log, which had other records at those offsets.
+     */
+    static ReplicaLogEnd endOf(PartitionLog log, PartitionImage partition, int brokerId) {
+        long highWatermark = partition.isIncomplete(brokerId) ? 0 : log.highWatermark();
+        int firstUncommittedEpoch = log.leaderEpochs().epochOf(highWatermark);
         SortedMap<Integer, Long> uncommitted = new TreeMap<>();
         for (EpochEntry entry : log.leaderEpochs().entries()) {
-            if (entry.startOffset() >= log.highWatermark() && entry.startOffset() < log.logEndOffset()) {
+            if (entry.epoch() >= firstUncommittedEpoch
+                    && Math.max(entry.startOffset(), highWatermark) < log.logEndOffset()) {
                 uncommitted.put(entry.epoch(), entry.startOffset());
             }
         }
-        return new ReplicaLogEnd(leaderEpoch, log.leaderEpochs().epochOf(log.logEndOffset() - 1), log.logEndOffset(),
-                log.highWatermark(), uncommitted);
+        return new ReplicaLogEnd(partition.leaderEpoch(), log.leaderEpochs().epochOf(log.logEndOffset() - 1),
+                log.logEndOffset(), highWatermark, uncommitted);
     }
 
     void repeat(TopicPartitionId partition, Report report) {

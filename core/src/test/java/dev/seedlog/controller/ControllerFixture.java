@@ -76,7 +76,7 @@ public final class ControllerFixture {
     private ControllerFixture(MetadataVersion version, TreePMap<String, Short> features,
             boolean deleteTopicEnable, long rebalanceMs) {
         ControllerSettings settings = new ControllerSettings(CLUSTER, NODE_ID, 3, (short) 1, 1, deleteTopicEnable,
-                SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0));
+                SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
                 new MetadataBudget(Long.MAX_VALUE, Long.MAX_VALUE, clock));

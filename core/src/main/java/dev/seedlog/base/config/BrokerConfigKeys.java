@@ -232,6 +232,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");
     public static final ConfigKey SEEDLOG_GROUP_STATE_MAX_BYTES = key("seedlog.group.state.max.bytes");
     public static final ConfigKey SEEDLOG_INTERNAL_TOPICS_WRITABLE = key("seedlog.internal.topics.writable");
+    public static final ConfigKey SEEDLOG_LOG_COMPARISON_TIMEOUT_MS = key("seedlog.log.comparison.timeout.ms");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");
     public static final ConfigKey SEEDLOG_AUDIT_LOG_DIR = key("seedlog.audit.log.dir");
     public static final ConfigKey SEEDLOG_AUDIT_LOG_FILE_BYTES = key("seedlog.audit.log.file.bytes");

@@ -21,18 +21,20 @@ public record ControllerSettings(String clusterId, int nodeId, int defaultPartit
         Intervals intervals) {
 
     /**
-     * The intervals of periodic tasks; 0 disables a task.
+     * The intervals of periodic tasks and waits; 0 disables a task or wait.
      *
      * @param preferredElectionNanos elections of preferred leaders ({@code leader.imbalance.check.interval.seconds},
      *     {@code auto.leader.rebalance.enable})
      * @param uncleanElectionNanos elections for partitions without a leader ({@code
      *     unclean.leader.election.interval.ms})
      * @param noOpNanos NoOp records in an idle log ({@code metadata.max.idle.interval.ms})
+     * @param logComparisonNanos the wait for log end reports ({@code seedlog.log.comparison.timeout.ms})
      */
-    public record Intervals(long preferredElectionNanos, long uncleanElectionNanos, long noOpNanos) {
+    public record Intervals(long preferredElectionNanos, long uncleanElectionNanos, long noOpNanos,
+            long logComparisonNanos) {
 
         /** There are no periodic tasks. */
-        public static final Intervals NONE = new Intervals(0, 0, 0);
+        public static final Intervals NONE = new Intervals(0, 0, 0, 0);
     }
 
     /** The settings of a node's configuration. */
@@ -46,6 +48,7 @@ public record ControllerSettings(String clusterId, int nodeId, int defaultPartit
                 Nanos.ofMillis(config.getLong(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS)),
                 new Intervals(rebalanceNanos,
                         Nanos.ofMillis(config.getLong(BrokerConfigKeys.UNCLEAN_LEADER_ELECTION_INTERVAL_MS)),
-                        Nanos.ofMillis(config.getLong(BrokerConfigKeys.METADATA_MAX_IDLE_INTERVAL_MS))));
+                        Nanos.ofMillis(config.getLong(BrokerConfigKeys.METADATA_MAX_IDLE_INTERVAL_MS)),
+                        Nanos.ofMillis(config.getLong(BrokerConfigKeys.SEEDLOG_LOG_COMPARISON_TIMEOUT_MS))));
     }
 }

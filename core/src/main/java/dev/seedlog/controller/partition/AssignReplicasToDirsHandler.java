@@ -159,7 +159,7 @@ public final class AssignReplicasToDirsHandler {
 
     private @Nullable MetadataRecord recover(TopicImage topic, int partitionId, int broker, ReplicaLogEnd logEnd) {
         PartitionImage partition = requireNonNull(topic.partition(partitionId));
-        if (!partition.needsUncleanRecovery() || logEnd.leaderEpoch() != partition.leaderEpoch()) {
+        if (!partition.needsLogEnds() || logEnd.leaderEpoch() != partition.leaderEpoch()) {
             return null;
         }
         if (partition.awaitsComparison() && logEnd.lastEpoch() > partition.leaderEpoch()
@@ -170,6 +170,10 @@ public final class AssignReplicasToDirsHandler {
         }
         TopicPartitionId id = new TopicPartitionId(topic.id(), partitionId);
         sessions.of(broker, nowNanos).recordLogEnd(id, logEnd, nowNanos);
+        if (partition.reliesOnLastKnownLeader()) {
+            // LastKnownLeaderElections reads the report.
+            return null;
+        }
         int winner = new UncleanRecovery(image.cluster(), sessions, nowNanos)
                 .chooseLeader(id, partition, changes.election(topic, partition) == Election.UNCLEAN);
         return winner == PartitionImage.NO_LEADER ? null : changes.recover(topic, partitionId, winner);

@@ -107,6 +107,11 @@ public final class ElectLeadersHandler {
             return changes.recover(topic, partitionId,
                     recovery.bestActive(new TopicPartitionId(topic.id(), partitionId), partition));
         }
+        if (type == UNCLEAN && changes.isLastKnownLeaderReady(partition)) {
+            return changes.recover(topic, partitionId,
+                    recovery.lastKnownLeaderOrBetter(new TopicPartitionId(topic.id(), partitionId), partition,
+                            changes.inOnlineDirectory(partition, image.cluster()::isActive)));
+        }
         return changes.changer(topic, partition, image.cluster()::isActive)
                 .incompleteMayLead(image.cluster()::isActive)
                 .election(type == PREFERRED ? Election.PREFERRED : Election.UNCLEAN)

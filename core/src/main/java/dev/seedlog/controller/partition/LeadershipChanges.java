@@ -7,6 +7,7 @@ import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -37,6 +38,8 @@ public final class LeadershipChanges {
     private final ConfigSchema schema;
     private final PartitionChangeBuilder.Rules rules;
     private final Set<Integer> inMaintenance;
+    /** False if a Kafka controller could take over, because it would not resume a postponed election. */
+    private final boolean awaitsLogEnds;
     private @Nullable BrokerSessions health;
     private @Nullable TopicRules lastAsked;
 
@@ -55,6 +58,8 @@ public final class LeadershipChanges {
         this.schema = schema;
         this.rules = new PartitionChangeBuilder.Rules(image.metadataVersion(),
                 image.features().eligibleLeaderReplicasEnabled());
+        this.awaitsLogEnds = rules.elrEnabled()
+                && image.cluster().controllers().values().stream().allMatch(ControllerImage::isSeedlog);
     }
 
     /** Makes elections prefer brokers that are neither stalled nor unreachable. */
@@ -271,7 +276,7 @@ public final class LeadershipChanges {
     @Nullable MetadataRecord recover(TopicImage topic, int partitionId, int winner) {
         IntPredicate chosen = id -> id == winner && image.cluster().isActive(id);
         return changer(topic, requireNonNull(topic.partition(partitionId)), chosen).incompleteMayLead(chosen)
-                .election(Election.UNCLEAN).change(topic.id(), partitionId);
+                .awaitsLogEnds(false).election(Election.UNCLEAN).change(topic.id(), partitionId);
     }
 
     /**
@@ -324,6 +329,7 @@ public final class LeadershipChanges {
 
     private PartitionChangeBuilder newBuilder(TopicImage topic, PartitionImage partition, IntPredicate mayLead) {
         return new PartitionChangeBuilder(partition, rules, mayLead, minIsr(topic.name()))
+                .awaitsLogEnds(awaitsLogEnds)
                 .leadsLast(inMaintenance::contains)
                 .avoiding(id -> id != partition.leader() && isUnhealthy(id, partition, mayLead))
                 .canConfirm(id -> requireNonNull(image.cluster().broker(id)).isSeedlog());
@@ -350,6 +356,12 @@ public final class LeadershipChanges {
         // The retained replicas still count as added, so a repeated cancellation has the same result.
         return changer(topic, partition, image.cluster()::isActive)
                 .assignment(Stream.concat(original.stream(), retained.stream()).toList(), retained, retained);
+    }
+
+    /** Whether the last known leader is available, so that only the wait for log end reports delays the election. */
+    boolean isLastKnownLeaderReady(PartitionImage partition) {
+        return partition.reliesOnLastKnownLeader()
+                && inOnlineDirectory(partition, image.cluster()::isActive).test(partition.lastKnownElr().getInt(0));
     }
 
     /** The active brokers whose replica of this partition is in an online directory. */

@@ -64,6 +64,7 @@ public final class PartitionChangeBuilder {
     private IntPredicate leadsLast = broker -> false;
     private IntPredicate isAvoided = broker -> false;
     private IntPredicate canConfirm = broker -> false;
+    private boolean awaitsLogEnds;
     private int confirmedBy = PartitionImage.NO_LEADER;
     private LeaderRecoveryState targetRecovery;
     private int movedReplica = PartitionImage.NO_LEADER;
@@ -140,6 +141,12 @@ public final class PartitionChangeBuilder {
     /** Sets the brokers whose incomplete replicas an unclean election may choose if there is no other one. */
     PartitionChangeBuilder incompleteMayLead(IntPredicate active) {
         incompleteMayLead = active;
+        return this;
+    }
+
+    /** Sets whether an election of the last known leader is left to {@link LastKnownLeaderElections}. */
+    PartitionChangeBuilder awaitsLogEnds(boolean awaits) {
+        awaitsLogEnds = awaits;
         return this;
     }
 
@@ -280,6 +287,9 @@ public final class PartitionChangeBuilder {
             return clean;
         }
         if (lastLeaderMayLead()) {
+            if (awaitsLogEnds && replicas.size() > 1) {
+                return PartitionImage.NO_LEADER;
+            }
             electedUncleanly = true;
             return lastKnownElr.get(0);
         }

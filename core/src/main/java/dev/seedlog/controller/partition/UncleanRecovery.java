@@ -70,6 +70,36 @@ final class UncleanRecovery {
         return best == null ? PartitionImage.NO_LEADER : best.broker();
     }
 
+    /**
+     * Returns the last known leader, unless another broker has reported a longer log that covers its log.
+     *
+     * <p>A more recent log is not enough. The last known leader may have committed records of an earlier epoch and
+     * then lost its high watermark, while a stale replica has uncommitted records of a later epoch. A replica that has
+     * lost records is not considered either, because its log may have a gap.
+     *
+     * @param counts the other brokers to consider
+     */
+    int lastKnownLeaderOrBetter(TopicPartitionId id, PartitionImage partition, IntPredicate counts) {
+        int lastKnownLeader = partition.lastKnownElr().getInt(0);
+        ReportedLogEnd last = report(id, partition, lastKnownLeader);
+        Candidate best = last == null ? null : best(id, partition, broker -> {
+            ReportedLogEnd other = isComparable(partition, broker) ? report(id, partition, broker) : null;
+            return other != null && counts.test(broker) && other.logEnd().covers(last.logEnd())
+                    && other.logEnd().endOffset() > last.logEnd().endOffset();
+        });
+        return best == null ? lastKnownLeader : best.broker();
+    }
+
+    /** Whether {@link #lastKnownLeaderOrBetter} has all the reports that it could use. */
+    boolean haveAllReported(TopicPartitionId id, PartitionImage partition) {
+        return partition.replicas().stream()
+                .noneMatch(broker -> isComparable(partition, broker) && report(id, partition, broker) == null);
+    }
+
+    private boolean isComparable(PartitionImage partition, int broker) {
+        return cluster.broker(broker) != null && !partition.isIncomplete(broker);
+    }
+
     private @Nullable Candidate best(TopicPartitionId id, PartitionImage partition, IntPredicate counts) {
         List<Candidate> candidates = new ArrayList<>();
         for (int broker : partition.replicas()) {

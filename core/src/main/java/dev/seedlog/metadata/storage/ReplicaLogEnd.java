@@ -2,6 +2,7 @@ package dev.seedlog.metadata.storage;
 
 import dev.seedlog.wire.extension.LogEndField;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  * @param lastEpoch the leader epoch of the last record; -1 if there is none
  * @param endOffset the log end offset
  * @param highWatermark the offset below which the replica knows its records to be committed
- * @param uncommittedEpochs the start offsets of the leader epochs that lie entirely above the high watermark, by epoch
+ * @param uncommittedEpochs the start offsets of the leader epochs that have uncommitted records, by epoch
  */
 public record ReplicaLogEnd(int leaderEpoch, int lastEpoch, long endOffset, long highWatermark,
         SortedMap<Integer, Long> uncommittedEpochs) {
@@ -44,7 +45,20 @@ public record ReplicaLogEnd(int leaderEpoch, int lastEpoch, long endOffset, long
      */
     public boolean contradictsCommitted(ReplicaLogEnd other) {
         return other.lastEpoch >= 0 && uncommittedEpochs.entrySet().stream()
-                .anyMatch(epoch -> epoch.getKey() > other.lastEpoch && epoch.getValue() < other.highWatermark);
+                .anyMatch(epoch -> epoch.getKey() > other.lastEpoch && epoch.getValue() >= highWatermark
+                        && epoch.getValue() < other.highWatermark);
+    }
+
+    /**
+     * Whether this log is known to have every record of another log that may be committed. If two logs have a record
+     * with the same offset and leader epoch, they are identical up to that record.
+     */
+    public boolean covers(ReplicaLogEnd other) {
+        int epochAtOthersEnd = uncommittedEpochs.entrySet().stream().filter(epoch -> epoch.getValue() < other.endOffset)
+                .mapToInt(Map.Entry::getKey).max().orElse(lastEpoch);
+        // Committed records of an earlier epoch may have been replaced after an earlier data loss.
+        return other.endOffset <= highWatermark && other.lastEpoch <= lastEpoch
+                || other.endOffset <= endOffset && (other.lastEpoch < 0 || other.lastEpoch == epochAtOthersEnd);
     }
 
     /**

@@ -78,7 +78,7 @@ final class KafkaLogEnds {
         Map<Integer, List<Leaderless>> byBroker = new TreeMap<>();
         for (TopicImage topic : metadata.image().topics().byId().values()) {
             topic.partitions().forEach((number, partition) -> {
-                if (partition.needsUncleanRecovery()) {
+                if (partition.needsLogEnds()) {
                     var awaited =
                             new Leaderless(new TopicPartition(topic.name(), number), topic.id(),
                                     partition.leaderEpoch());

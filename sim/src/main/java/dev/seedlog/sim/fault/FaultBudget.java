@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * lost its records.
  * <li>Until that broker has registered again, no other broker may lose power, fail a flush, or have its log corrupted.
  * Likewise, no broker may lose data while another broker has a corrupt log.
+ * <li>Two brokers may lose power together under the same conditions, if the controller waits for log end reports
+ * longer than the faults last. The intact replica may then leave the ISR before them, so nothing may harm a log until
+ * the controller has compared the logs.
  * <li>A replica that has lost records does not count as another replica, even if its broker has not yet reported the
  * loss.
  * <li>The last eligible replica of a leaderless partition must not fail a flush.
@@ -49,6 +53,7 @@ public final class FaultBudget {
     private final boolean exceeded;
     private final boolean isMixed;
     private final boolean flushedAcks;
+    private final boolean awaitsAllLogEnds;
     private final int defaultMinIsr;
     /** For each broker, the number of its processes at its last fault. */
     private final Map<Integer, Integer> hit = new TreeMap<>();
@@ -65,6 +70,7 @@ public final class FaultBudget {
         this.exceeded = plan.settings().beyondBudget();
         this.isMixed = plan.topology().isMixed();
         this.flushedAcks = plan.settings().flushedAcks();
+        this.awaitsAllLogEnds = plan.settings().awaitsAllLogEnds();
         this.defaultMinIsr = Integer.parseInt(plan.topology().replication().getOrDefault(MIN_ISR, "1"));
         metadata.whenNewer((before, after) -> unreported.removeIf(replica -> {
             PartitionImage partition = partition(after, replica.getValue());
@@ -92,6 +98,13 @@ public final class FaultBudget {
                 || (flushedAcks ? isNoOtherPending(server, lostRecords) : allowsLostRecords(server));
     }
 
+    /** Whether two brokers may lose power at the same moment. */
+    boolean allowsPowerCuts(ServerNode first, ServerNode second) {
+        return awaitsAllLogEnds && allowsLostRecords(first) && allowsLostRecords(second)
+                && partitions().allMatch(partition -> !partition.assignment().isChanging()
+                        && isWithAnother(partition, List.of(first.id(), second.id())));
+    }
+
     /** Whether a broker may lose log directories. */
     public boolean allowsLostDisk(ServerNode server) {
         return exceeded || !server.isBroker() || allowsLostRecords(server);
@@ -106,10 +119,13 @@ public final class FaultBudget {
     }
 
     private boolean isLastEligible(ServerNode server) {
+        return partitions().anyMatch(partition -> partition.isr().isEmpty() && partition.elr().containsInt(server.id())
+                && !isWithAnother(partition, List.of(server.id())));
+    }
+
+    private Stream<PartitionImage> partitions() {
         return metadata.newest().topics().byId().values().stream()
-                .flatMap(topic -> topic.partitions().values().stream())
-                .anyMatch(partition -> partition.isr().size() == 0 && partition.elr().containsInt(server.id())
-                        && !isWithAnother(partition, server.id()));
+                .flatMap(topic -> topic.partitions().values().stream());
     }
 
     /** Whether a broker's log may be corrupted. */
@@ -195,7 +211,7 @@ public final class FaultBudget {
         for (TopicImage topic : image.topics().byId().values()) {
             for (PartitionImage partition : topic.partitions().values()) {
                 if (partition.replicas().containsInt(server.id())
-                        && (minIsr(image, topic.name()) < 2 || !isWithAnother(partition, server.id()))) {
+                        && (minIsr(image, topic.name()) < 2 || !isWithAnother(partition, List.of(server.id())))) {
                     return false;
                 }
             }
@@ -209,10 +225,10 @@ public final class FaultBudget {
     }
 
     /** Whether another replica has every record. One in a directory that is gone may still be in the ELR. */
-    private boolean isWithAnother(PartitionImage partition, int broker) {
+    private boolean isWithAnother(PartitionImage partition, List<Integer> brokers) {
         TreeSet<Integer> others = new TreeSet<>(partition.isr());
         others.addAll(partition.elr());
-        others.remove(broker);
+        others.removeAll(brokers);
         unreported.stream().filter(replica -> partition(metadata.newest(), replica.getValue()) == partition)
                 .forEach(replica -> others.remove(replica.getKey()));
         return others.stream().anyMatch(other -> isOnline(partition.assignment().directory(other),
@@ -223,7 +239,10 @@ public final class FaultBudget {
         return directory != null && broker != null && broker.hasOnlineDirectory(directory);
     }
 
-    /** Whether all other brokers that lost data have registered again, and none is about to lose more. */
+    /**
+     * Whether all other brokers that lost data have registered again, none is about to lose more, and the logs have
+     * been compared after a double power failure.
+     */
     private boolean isNoOtherPending(ServerNode server, Map<Integer, Integer> hits) {
         for (ServerNode other : cluster.nodes()) {
             if (other != server && other.isBroker()
@@ -231,7 +250,7 @@ public final class FaultBudget {
                 return false;
             }
         }
-        return true;
+        return !awaitsAllLogEnds || partitions().noneMatch(PartitionImage::reliesOnLastKnownLeader);
     }
 
     private boolean isAboutToLose(ServerNode other) {

@@ -35,11 +35,7 @@ public final class HostFaults {
     /** Cuts a host's power, or only kills the process if the fault budget forbids a power failure. */
     FaultOutcome cutPower(ServerNode server, FaultKind kind) {
         if (budget.allowsPowerCut(server)) {
-            beforeLoss.run();
-            budget.powerCut(server);
-            server.node().powerCut();
-            episodes.happened(kind);
-            totals.add(budget.isExceeded() ? Count.CUTS_BEYOND_BUDGET : Count.CUTS_WITHIN_BUDGET, 1);
+            cutPowerUnchecked(server, kind);
             return FaultOutcome.HIT;
         }
         if (server.node().running()) {
@@ -48,6 +44,15 @@ public final class HostFaults {
             return FaultOutcome.incomplete("the fault budget forbids a power cut, so the process was only killed");
         }
         return FaultOutcome.OVER_BUDGET;
+    }
+
+    /** Cuts a host's power. The caller has checked the fault budget. */
+    void cutPowerUnchecked(ServerNode server, FaultKind kind) {
+        beforeLoss.run();
+        budget.powerCut(server);
+        server.node().powerCut();
+        episodes.happened(kind);
+        totals.add(budget.isExceeded() ? Count.CUTS_BEYOND_BUDGET : Count.CUTS_WITHIN_BUDGET, 1);
     }
 
     /** Whether a voter of the quorum may lose its metadata. */

@@ -44,12 +44,38 @@ final class LeaderFaults {
     private record PartitionId(Uuid topic, int partition) {
     }
 
-    /** Kills the leader, then the next one after its election or after the first one has restarted. */
+    /**
+     * Kills the leader, then the next one after its election or after the first one has restarted. If the fault budget
+     * allows, the leader and a follower lose power together instead.
+     */
     FaultOutcome chain(Target.Leader role, RandomSource random) {
+        if (tryDoublePowerCut(idOf(role), random)) {
+            site.episodes().happened(FaultKind.FAILOVER_CHAIN);
+            return FaultOutcome.HIT;
+        }
         if (random.nextInt(2) == 0) {
             faults.slowLinks(ProcessRole.BROKER, 10 * SECOND, random);
         }
         return hit(idOf(role), 1, 2 + random.nextInt(3), random);
+    }
+
+    /**
+     * Cuts the power of two ISR members, and kills the third. The controller notices a kill sooner than a power
+     * failure, so the intact replica leaves the ISR first, and does not become an eligible leader replica.
+     */
+    private boolean tryDoublePowerCut(PartitionId target, RandomSource random) {
+        PartitionImage partition = partition(target);
+        if (partition == null || !partition.hasLeader()) {
+            return false;
+        }
+        List<Integer> followers = partition.isr().stream().filter(id -> id != partition.leader()).toList();
+        if (followers.size() != 2 || !faults.mayCutPowerOfBoth(partition.leader(), followers.get(0))) {
+            return false;
+        }
+        long downNanos = SECOND * (1 + random.nextInt(12));
+        faults.cutPowerOfBoth(partition.leader(), followers.get(0), downNanos);
+        faults.kill(followers.get(1), downNanos + FaultSite.duration(random, LONGEST_BAD_RETURN_MS));
+        return true;
     }
 
     private FaultOutcome hit(PartitionId target, int number, int max, RandomSource random) {

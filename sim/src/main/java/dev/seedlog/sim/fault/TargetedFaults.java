@@ -76,6 +76,21 @@ final class TargetedFaults {
         }
     }
 
+    /** Whether two brokers are running, and the fault budget allows both to lose power now. */
+    boolean mayCutPowerOfBoth(int id, int otherId) {
+        return machines.budget().allowsPowerCuts(server(id), server(otherId)) && server(id).node().running()
+                && server(otherId).node().running();
+    }
+
+    /** Cuts the power of two brokers at the same moment. Requires {@link #mayCutPowerOfBoth}. */
+    void cutPowerOfBoth(int id, int otherId, long downNanos) {
+        for (int broker : List.of(id, otherId)) {
+            server(broker).node().resume();
+            machines.cutPowerUnchecked(server(broker), FaultKind.POWER_CUT);
+            faultsOf(broker).operator().startLater(downNanos);
+        }
+    }
+
     /** Partitions a node from other nodes, but not from clients, for a time. */
     void cutOff(int id, ProcessRole others, long nanos) {
         network().partitionFor(List.of(server(id).node()), others(id, others), nanos);

@@ -95,6 +95,10 @@ public final class PlanGenerator {
         plan = ShareWorkloadGenerator.applyTo(plan, root.fork("queues"), root.fork("strict queues"));
         plan = GroupProtocolGenerator.addRackClient(LimitGenerator.applyTo(plan, root), root.fork("rack client"));
         mix = addLateIsrExpansions(root.fork("late ISR expansions"), plan.topology(), mix);
+        if (toleratesDoublePowerCuts(plan)) {
+            plan = plan.withSettings(plan.settings().with(Map.of(RunSettings.LOG_COMPARISON_TIMEOUT, "3600000")));
+            mix = mix.with(FaultKind.FAILOVER_CHAIN, 8 * SECOND);
+        }
         List<Fault> faults =
                 new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
         plan = plan.withFaults(PossibleFaults.of(plan, faults));
@@ -126,6 +130,12 @@ public final class PlanGenerator {
     private static FaultMix addLateIsrExpansions(RandomSource random, SimTopology topology, FaultMix mix) {
         return topology.replicas() > 2 && !topology.isMixed() && random.nextInt(4) > 0
                 ? mix.with(FaultKind.LATE_ISR_EXPANSION, SECOND * (6 + random.nextInt(10))) : mix;
+    }
+
+    /** With a balancer, a broker may be gone for good, and would never report its log ends. */
+    private static boolean toleratesDoublePowerCuts(Plan plan) {
+        return plan.topology().replicas() > 2 && !plan.topology().isMixed() && !BalancerGenerator.isIn(plan.topology())
+                && !plan.settings().beyondBudget() && !plan.settings().flushedAcks();
     }
 
     /** Adds the configurations that the fault budget does not depend on. */

@@ -2,6 +2,7 @@ package dev.seedlog.sim.plan;
 
 import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.simworld.engine.SimOptions;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public record RunSettings(
         boolean beyondBudget, List<OptionalClient> absentClients) {
     /** The configuration for flushed acknowledgements. */
     public static final String FLUSHED_ACKS = "seedlog.fsync.acks";
+    static final String LOG_COMPARISON_TIMEOUT = "seedlog.log.comparison.timeout.ms";
     /** The configuration for authorization by ACLs. */
     public static final String AUTHORIZER = "authorizer.class.name";
     /** The configuration for the time over which clients accumulate unused quota. */
@@ -98,5 +100,10 @@ public record RunSettings(
     /** Whether acknowledgements wait for a flush. */
     public boolean flushedAcks() {
         return Boolean.parseBoolean(node.get(FLUSHED_ACKS));
+    }
+
+    /** Whether the controller waits for log end reports much longer than any fault lasts. */
+    public boolean awaitsAllLogEnds() {
+        return Long.parseLong(node.getOrDefault(LOG_COMPARISON_TIMEOUT, "0")) >= Duration.ofHours(1).toMillis();
     }
 }

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class ModelCheck {
 
-    private static final String MODULE = "BoundedReplication";
-    private static final String SURVIVAL = "AcknowledgedRecordsSurvive";
+    private static final String POWER_FAILURES = "power-failures";
     private static final Pattern STATES = Pattern.compile("(?m)^\\d+ states generated, (\\d+) distinct");
 
     private ModelCheck() {
@@ -23,8 +22,11 @@ public final class ModelCheck {
         for (String name : arguments) {
             if (Files.exists(Tlc.SPECS.resolve(name + ".cfg"))) {
                 verify(name);
-            } else if (Files.readString(Tlc.SPECS.resolve("Replication.tla")).contains('"' + name + '"')) {
-                refute(name);
+            } else if (hasRule("Replication.tla", name)) {
+                // One record is enough to lose.
+                refute(name, name.equals("SafeRemoval") ? "reassignment" : "failover", "AcknowledgedRecordsSurvive", 1);
+            } else if (hasRule("PowerFailures.tla", name)) {
+                refute(name, POWER_FAILURES, "ElectionKeepsRecords", 2);
             } else {
                 System.err.println("specs/tla has no configuration or rule named " + name);
                 System.exit(2);
@@ -32,9 +34,18 @@ public final class ModelCheck {
         }
     }
 
+    private static boolean hasRule(String file, String rule) throws IOException {
+        return Files.readString(Tlc.SPECS.resolve(file)).contains('"' + rule + '"');
+    }
+
+    private static String moduleOf(String configuration) {
+        return configuration.equals(POWER_FAILURES) ? "PowerFailures" : "BoundedReplication";
+    }
+
     private static void verify(String configuration) throws IOException {
         Tlc tlc = new Tlc(configuration);
-        String output = tlc.run(MODULE, configuration + ".cfg", Runtime.getRuntime().availableProcessors());
+        String output =
+                tlc.run(moduleOf(configuration), configuration + ".cfg", Runtime.getRuntime().availableProcessors());
         Matcher states = STATES.matcher(output);
         if (!output.contains(Tlc.SUCCESS) || !states.find()) {
             throw tlc.failure("all invariants to hold");
@@ -43,15 +54,15 @@ public final class ModelCheck {
                 Long.parseLong(states.group(1)));
     }
 
-    /** One record is enough to lose. A single worker finds a shortest counterexample. */
-    private static void refute(String rule) throws IOException {
+    /** A single worker finds a shortest counterexample. */
+    private static void refute(String rule, String configuration, String invariant, int records) throws IOException {
         Tlc tlc = new Tlc(rule);
-        String bounds =
-                Files.readString(Tlc.SPECS.resolve(rule.equals("SafeRemoval") ? "reassignment.cfg" : "failover.cfg"));
+        String bounds = Files.readString(Tlc.SPECS.resolve(configuration + ".cfg"));
         tlc.write("rule.cfg", bounds.replace("RemovedRules = {}", "RemovedRules = {\"" + rule + "\"}")
-                .replace("MaxRecords = 2", "MaxRecords = 1").replaceAll("INVARIANT .*", "") + "INVARIANT " + SURVIVAL);
-        String output = tlc.run(MODULE, "rule.cfg", 1);
-        if (!output.contains("Invariant " + SURVIVAL + " is violated")) {
+                .replace("MaxRecords = 2", "MaxRecords = " + records).replaceAll("INVARIANT .*", "")
+                + "INVARIANT " + invariant);
+        String output = tlc.run(moduleOf(configuration), "rule.cfg", 1);
+        if (!output.contains("Invariant " + invariant + " is violated")) {
             throw tlc.failure("a counterexample without the rule " + rule);
         }
         System.out.printf("without %s: an acknowledged record is lost after %d steps; see target/tla/%1$s/tlc.log%n",
