@@ -14,6 +14,7 @@ public final class RecordList {
     static final int MAX_RECORDS = 10_000;
 
     private final List<MetadataRecord> records = new ArrayList<>();
+    private int requestedPartitions;
 
     public void add(MetadataRecord record) {
         reserve(1);
@@ -30,8 +31,21 @@ public final class RecordList {
     }
 
     /** Rejects the request if {@code more} additional records would exceed the limit. */
-    public void reserve(int more) {
-        if (more > MAX_RECORDS - records.size()) {
+    private void reserve(int more) {
+        requireWithinLimit(records.size(), more);
+    }
+
+    /**
+     * Rejects the request if its new partitions exceed the limit. Partitions count even if their topic is rejected
+     * afterwards, so that the limit also bounds the placement work.
+     */
+    public void reservePartitions(int count) {
+        requireWithinLimit(Math.max(records.size(), requestedPartitions), count);
+        requestedPartitions += count;
+    }
+
+    private static void requireWithinLimit(int used, int more) {
+        if (more > MAX_RECORDS - used) {
             throw new RejectedException(ErrorCode.POLICY_VIOLATION, "The request needs more than " + MAX_RECORDS
                     + " metadata records, which is more than one operation may write.");
         }

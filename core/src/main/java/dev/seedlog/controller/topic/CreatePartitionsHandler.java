@@ -101,7 +101,7 @@ public final class CreatePartitionsHandler {
             throw new RejectedException(ErrorCode.INVALID_PARTITIONS, "Topic " + topic.name() + " has " + before
                     + " partition(s), so " + asked.count() + " would not be an increase.");
         }
-        records.reserve(asked.count() - before);
+        records.reservePartitions(asked.count() - before);
         quota.requireWithinRate();
         List<IntList> placed = asked.assignments() == null ? place(topic, asked.count()) : assigned(topic, asked);
         ErrorCode ifNoneLive = asked.assignments() == null ? ErrorCode.INVALID_REPLICATION_FACTOR

@@ -191,7 +191,7 @@ public final class CreateTopicsHandler {
         int count = topic.numPartitions() == BY_DEFAULT ? settings.defaultPartitions() : topic.numPartitions();
         short factor = topic.replicationFactor() == BY_DEFAULT ? settings.defaultReplicationFactor()
                 : topic.replicationFactor();
-        records.reserve(count);
+        records.reservePartitions(count);
         quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
         for (IntList replicas : new ReplicaPlacer(List.of(), headroom, random).place(image, count, factor)) {
@@ -210,7 +210,7 @@ public final class CreateTopicsHandler {
             throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "With a manual partition assignment the number of partitions must be -1.");
         }
-        records.reserve(topic.assignments().size());
+        records.reservePartitions(topic.assignments().size());
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
         int factor = 0;
         for (CreatableReplicaAssignment assignment : topic.assignments()) {

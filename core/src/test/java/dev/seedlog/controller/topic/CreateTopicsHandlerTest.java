@@ -158,6 +158,14 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
+    void rejectedTopicsCountTowardsThePartitionsOfOneOperation() {
+        RecordingReply<CreateTopicsResponse> reply = cluster.submit(CreateTopicsHandler.CALL, CreateTopicsRequest
+                .builder().topics(List.of(topic("a", 6_000, 99).build(), topic("b", 6_000, 99).build())).build());
+        cluster.commit();
+        assertEquals(ErrorCode.POLICY_VIOLATION, reply.rejection().error());
+    }
+
+    @Test
     void moreThanOneOperationMayWriteIsRejectedAsAWhole() {
         long before = cluster.log.endOffset();
         for (int partitions : new int[] {10_000, Integer.MAX_VALUE}) {
