@@ -260,7 +260,7 @@ final class LogTruncation {
     private void beginReplay() {
         try {
             replay = new ProducerReplay(log.context, log.segments, log.producers, log.snapshots, log.offsets.end(),
-                    log.offsets.compactedBelow(), log.offsets.end());
+                    log.offsets.compactedBelow(), log.offsets.end()).expectingRepair(true);
         } catch (DiskException e) {
             log.context.health().fail("reading " + log.directory, e);
             return;

@@ -36,6 +36,7 @@ public final class ProducerReplay {
     private long position;
     private long nextOffset;
     private boolean located;
+    private boolean expectsRepair;
     private Observer observer = new Observer() {
     };
 
@@ -72,6 +73,17 @@ public final class ProducerReplay {
         this.startOffset = loadSnapshot(Math.min(snapshotLimit, endOffset));
         this.nextOffset = startOffset;
         this.segmentNumber = Math.max(0, segments.floor(nextOffset));
+    }
+
+    /**
+     * Sets whether another replica can repair the log. If so, the replay forgets the transactions that are open when it
+     * reaches unreadable records, which may include their markers. Otherwise those transactions would hold back the
+     * last stable offset forever if retention deleted the unreadable records before the repair. Their earlier records
+     * stay hidden from {@code read_committed} consumers until the repair, which replays them again.
+     */
+    public ProducerReplay expectingRepair(boolean isExpected) {
+        expectsRepair = isExpected;
+        return this;
     }
 
     /** Replaces the observer, and returns this replay. */
@@ -136,10 +148,7 @@ public final class ProducerReplay {
         return nextOffset >= endOffset || segmentNumber >= segments.size();
     }
 
-    /**
-     * Continues from the snapshot after a hole, because only that snapshot reflects the missing batches. If retention
-     * deletes the hole before it is repaired, a transaction whose marker is missing would otherwise stay open forever.
-     */
+    /** Continues from the snapshot after a hole, because only that snapshot reflects the missing batches. */
     private void resumeAfterHole(Segment replayed) {
         if (segmentNumber == segments.size()) {
             return;
@@ -214,6 +223,9 @@ public final class ProducerReplay {
     private void passTo(Segment segment, long offset) {
         if (offset > nextOffset) {
             segment.corruption().onReplayed(nextOffset, offset, producers.firstOpenOffset());
+            if (expectsRepair && segment.corruption().overlaps(nextOffset, offset)) {
+                producers.forgetOpenTransactions();
+            }
         }
     }
 

@@ -318,6 +318,12 @@ public final class ProducerStateManager {
         return true;
     }
 
+    /** Treats all open transactions as ended. A transaction opens again with its next batch. */
+    void forgetOpenTransactions() {
+        ongoing.clear();
+        producers.values().forEach(entry -> entry.transactionFirstOffset = ProducerEntry.NO_TRANSACTION);
+    }
+
     void clear() {
         rollback();
         producers.clear();

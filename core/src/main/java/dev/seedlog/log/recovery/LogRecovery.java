@@ -256,7 +256,7 @@ public final class LogRecovery {
     private ProducerReplay beginReplay(List<Segment> checked) {
         long snapshotLimit = checked.isEmpty() ? log.logEndOffset : checked.get(0).baseOffset();
         ProducerReplay begun = new ProducerReplay(log.context, log.segments, log.contents.producers(), log.snapshots,
-                snapshotLimit, log.compactedBelow, log.logEndOffset);
+                snapshotLimit, log.compactedBelow, log.logEndOffset).expectingRepair(log.isReplicated);
         if (!checked.isEmpty() && log.logEndOffset > 0) {
             log.context.probes().report(LOGGER, new RecoveryEvent.Recovered(log.partition, log.logStartOffset,
                     log.logEndOffset, checked.get(0).baseOffset(), begun.startOffset()));

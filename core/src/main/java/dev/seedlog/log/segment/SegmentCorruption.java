@@ -22,6 +22,11 @@ public final class SegmentCorruption {
         return ranges;
     }
 
+    /** Whether any offset from {@code fromOffset} up to {@code toOffset}, exclusive, is corrupt or missing. */
+    public boolean overlaps(long fromOffset, long toOffset) {
+        return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.overlaps(fromOffset, toOffset));
+    }
+
     /** Adds a range, which must not overlap an existing range. */
     public void add(CorruptRange range) {
         List<CorruptRange> all = new ArrayList<>(ranges);

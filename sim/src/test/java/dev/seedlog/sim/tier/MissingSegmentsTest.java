@@ -34,7 +34,8 @@ class MissingSegmentsTest {
 
     @AutoClose
     private final TieredTopic t = TieredTopic.cluster(3, "transaction.partition.verification.enable", "false",
-            "log.cleaner.backoff.ms", "500", "replica.fetch.max.bytes", "300");
+            "log.cleaner.backoff.ms", "500", "replica.fetch.max.bytes", "300", "log.retention.check.interval.ms",
+            "500");
     private final SimulatedNode broker = t.cluster.node(3);
     private String directory;
 
@@ -194,6 +195,19 @@ class MissingSegmentsTest {
         broker.start();
 
         assertLeadsCorrectly();
+    }
+
+    /** No snapshot shows that the transaction from offset 5 ended in the hole. */
+    @Test
+    void aHoleThatRetentionDeletesLeavesNoTransactionOpen() {
+        write();
+        lose(20);
+        t.alter("retention.bytes", "2000");
+        t.cluster.awaitUntil(() -> !t.localSegments(t.leader()).contains(20L));
+        broker.start();
+        elect();
+        assertEquals(END, t.fetch(broker, END - 1).lastStableOffset());
+        assertEquals(List.of(0L, 0L), List.of(t.hits(FILLED), t.hits(TRUNCATED)));
     }
 
     private SimulatedNode loseInAllReplicas(long baseOffset) {
