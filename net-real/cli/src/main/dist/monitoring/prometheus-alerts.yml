@@ -92,6 +92,14 @@ groups:
           description: >-
             Acknowledged records may have been lost. Keep the *.truncated-*-stray files, which may hold the only copy.
             See specs/guides/alerts.md.
+      - alert: SeedlogClockJumped
+        expr: kafka_server_replicamanager_ignoredclockjumpms > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The wall clock of {{ $labels.instance }} jumped forward by {{ $value }} ms"
+          description: >-
+            If the new time is wrong, correct it within 24 hours, and before you restart the broker. Otherwise,
+            retention deletes records too early. See specs/guides/alerts.md.
       - alert: SeedlogShardStalled
         expr: kafka_server_kafkaserver_stalledshardcount > 0
         for: 1m

@@ -19,4 +19,12 @@ public interface Clock {
 
     /** Wall-clock time in milliseconds since 1970 UTC. It can jump in both directions, and differs between nodes. */
     long epochMillis();
+
+    /**
+     * The time against which timestamps are compared before anything is deleted, in milliseconds since 1970 UTC. On a
+     * node, it lags behind {@link #epochMillis} after a large forward jump of the wall clock.
+     */
+    default long expiryMillis() {
+        return epochMillis();
+    }
 }

@@ -155,7 +155,7 @@ final class HoleReplay implements ProducerReplay.Observer {
         requireNonNull(replay).missing().forEach(flushes::keep);
         replay = null;
         producers.removeExpiredIn(log.producers, hole.endOffset(),
-                log.context.clock().epochMillis() - log.config.producerIdExpirationMs());
+                log.context.clock().expiryMillis() - log.config.producerIdExpirationMs());
         boolean isLast = endsAtHole() || segment == segments.active();
         // A clean shutdown may have left a snapshot within the segment.
         log.snapshots.deleteBetween(segment.baseOffset(), isLast ? nextOffset + 1 : nextOffset);

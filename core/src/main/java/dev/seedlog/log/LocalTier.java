@@ -145,7 +145,7 @@ public final class LocalTier {
         LogState state = log.state();
         TieringConfig config = state.config.tiering();
         SegmentList segments = state.segments;
-        long nowMs = state.context.clock().epochMillis();
+        long nowMs = state.context.clock().expiryMillis();
         long surplusBytes = config.localRetentionBytes() < 0 ? -1 : segments.sizeBytes() - config.localRetentionBytes();
         int count = 0;
         for (; count < segments.size(); count++) {

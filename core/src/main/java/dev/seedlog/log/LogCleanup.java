@@ -26,6 +26,11 @@ public final class LogCleanup {
         return storage.retention.apply();
     }
 
+    /** Deletes the segments whose records are all below the log start offset, even the active segment. */
+    public void deleteBelowLogStart() {
+        storage.retention.deleteBelowStart();
+    }
+
     /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
         // An idle producer is forgotten after producer.id.expiration.ms.

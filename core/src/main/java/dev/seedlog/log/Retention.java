@@ -8,6 +8,7 @@ import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,10 +49,20 @@ final class Retention {
 
     /** See {@link LogCleanup#applyRetention}. */
     int apply() {
+        return deleteOldest(() -> countExpired(log.context.clock().expiryMillis()));
+    }
+
+    /** See {@link LogCleanup#deleteBelowLogStart}. */
+    void deleteBelowStart() {
+        deleteOldest(() -> log.offsets.start() == log.offsets.end() && log.segments.active().sizeBytes() > 0
+                ? log.segments.size() : countBelow(log.offsets.start()));
+    }
+
+    private int deleteOldest(IntSupplier segmentCount) {
         log.context.health().check();
         // Write the queue first, because a busy partition always has queued records.
         appender.write();
-        int expired = log.search(() -> countExpired(log.context.clock().epochMillis()));
+        int expired = log.search(segmentCount::getAsInt);
         // If there is no capacity for a roll, leave the active segment for the next retention check.
         if (expired == log.segments.size()
                 && !(log.context.rolls().hasSpace() && log.context.space().tryTakeForRoll())) {
@@ -85,7 +96,7 @@ final class Retention {
             return new LogEvent.DeletedBySize(log.partition, log.offsets.start(), newStart - 1, config.retentionBytes(),
                     remainingBytes);
         }
-        long ageMs = log.context.clock().epochMillis() - log.segments.get(expired - 1).retentionTimestampMs();
+        long ageMs = log.context.clock().expiryMillis() - log.segments.get(expired - 1).retentionTimestampMs();
         return new LogEvent.DeletedByAge(log.partition, log.offsets.start(), newStart - 1, config.retentionMs(), ageMs);
     }
 

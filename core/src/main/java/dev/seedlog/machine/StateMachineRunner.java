@@ -350,7 +350,7 @@ public final class StateMachineRunner<T> {
 
     private DecisionPoint point(long request) {
         return new DecisionPoint(epoch, log.endOffset(), log.highWatermark(), clock.nanoTime(), clock.epochMillis(),
-                request);
+                clock.expiryMillis(), request);
     }
 
     private void become(StateMachineStatus next) {

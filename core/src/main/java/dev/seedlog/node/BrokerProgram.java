@@ -38,7 +38,7 @@ public final class BrokerProgram implements NodeProgram {
 
     @Override
     public ShardProgram createShard(ShardEnv given, NodeControl control) {
-        ShardEnv env = ReclaimingDisk.addTo(given, NodeLimits.of(given, config).descriptors());
+        ShardEnv env = ReclaimingDisk.addTo(ExpiryClock.addTo(given), NodeLimits.of(given, config).descriptors());
         return env.shards().self() == env.shards().controlLoop()
                 ? new ControlLoop(config, codecs, observer, env, control)
                 : new WorkerShard(config, codecs, env, control);

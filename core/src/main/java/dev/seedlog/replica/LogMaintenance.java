@@ -30,7 +30,7 @@ public final class LogMaintenance {
         this.replicas = replicas;
         this.retention = new Sweep("log retention", retentionIntervalMs, timers, this::applyRetention);
         this.producers = new Sweep("producer expiration", producersIntervalMs, timers,
-                log -> log.cleanup().expireProducers());
+                replica -> replica.requireLog().cleanup().expireProducers());
     }
 
     /** Starts the timers. */
@@ -45,8 +45,15 @@ public final class LogMaintenance {
         producers.timer.stop();
     }
 
-    private void applyRetention(PartitionLog log) {
-        if (log.cleanup().applyRetention() > 0) {
+    /**
+     * Unlike in Kafka, only the leader applies the retention limits, and followers adopt its log start offset. A
+     * follower with a wrong clock or setting would otherwise delete records while it is in the ISR.
+     */
+    private void applyRetention(Replica replica) {
+        PartitionLog log = replica.requireLog();
+        if (replica.leader() == null) {
+            log.cleanup().deleteBelowLogStart();
+        } else if (log.cleanup().applyRetention() > 0) {
             // Followers and consumers with a fetch session need the new log start offset.
             replicas.onStartMoved(log);
         }
@@ -56,11 +63,11 @@ public final class LogMaintenance {
     private final class Sweep {
         private final String name;
         private final long intervalNanos;
-        private final Consumer<PartitionLog> task;
+        private final Consumer<Replica> task;
         private final Timer timer;
         private final ArrayDeque<Replica> left = new ArrayDeque<>();
 
-        Sweep(String name, long intervalMs, Timers timers, Consumer<PartitionLog> task) {
+        Sweep(String name, long intervalMs, Timers timers, Consumer<Replica> task) {
             this.name = name;
             this.intervalNanos = Nanos.ofMillis(intervalMs);
             this.task = task;
@@ -87,7 +94,7 @@ public final class LogMaintenance {
                 return;
             }
             try {
-                task.accept(log);
+                task.accept(replica);
             } catch (LogDirectoryOffline e) {
                 LOG.debug("Partition {}: {} failed: {}", replica, name, e.getMessage());
             }

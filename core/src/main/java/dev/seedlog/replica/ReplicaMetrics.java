@@ -7,6 +7,7 @@ import dev.seedlog.metric.MetricColumns;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricTable;
+import dev.seedlog.metric.MetricValue;
 import dev.seedlog.replica.leader.IsrStatus;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -65,6 +66,8 @@ public final class ReplicaMetrics {
             }
         }
         totals.report(report);
+        report.gauge(Totals.name("IgnoredClockJumpMs"),
+                replicas.clock().epochMillis() - replicas.clock().expiryMillis(), MetricValue.Merge.MAX);
         for (ReplicaState state : ReplicaState.values()) {
             report.gauge(Totals.name("ReplicaCount").with("state", state.label()), states[state.ordinal()]);
         }

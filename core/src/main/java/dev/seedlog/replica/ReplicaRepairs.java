@@ -127,6 +127,9 @@ public final class ReplicaRepairs implements CorruptionListener {
         RangeRepair first = RangeRepair.ofFirstRange(log);
         if (first != null && repair.pollReread()) {
             first.endIfRestored();
+            if (isRefetchable(log) && !repair.isResigning() && !hasSpaceToRefetch(log)) {
+                following.retryRepair(log);
+            }
         }
         if (log.corruption().isEmpty()) {
             env.probes().report(LOG, new RepairEvent.Repaired(replica.name()));

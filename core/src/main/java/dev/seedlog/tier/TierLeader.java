@@ -63,7 +63,7 @@ final class TierLeader {
         RemoteSegments uploaded = settled.segments();
         TotalRetention retention = TotalRetention.of(log.config(), uploaded,
                 local.closedSegments(uploaded.endOffset(), log.highWatermark()),
-                local.bytesFrom(uploaded.endOffset()), context.env.clock().epochMillis());
+                local.bytesFrom(uploaded.endOffset()), context.env.clock().expiryMillis());
         if (retention.startOffset() > uploaded.startOffset()) {
             manifest.deleteBelow(retention.startOffset(), retention.reason());
         }

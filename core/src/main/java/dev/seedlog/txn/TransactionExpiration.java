@@ -87,7 +87,7 @@ final class TransactionExpiration {
 
     private void removeExpired(DecisionBuilder<TransactionRecord> decision) {
         // An idle id is deleted after transactional.id.expiration.ms.
-        long latestMs = decision.at().epochMillis() - config.idExpirationMs();
+        long latestMs = decision.at().expiryMillis() - config.idExpirationMs();
         for (Transaction transaction : transactions.all()) {
             if (transaction.state().isIdle() && transaction.value().transactionLastUpdateTimestampMs() <= latestMs) {
                 decision.append(new TransactionRecord(transaction.transactionalId(), null));

@@ -41,7 +41,7 @@ class StateMachineTimersTest {
 
     private List<String> fire(long nowNanos, boolean accepted) {
         Decision<String, ?> decision =
-                timers.onDeadline(new DecisionPoint(1, 0, 0, nowNanos, 0, DecisionPoint.NO_REQUEST));
+                timers.onDeadline(new DecisionPoint(1, 0, 0, nowNanos, 0, 0, DecisionPoint.NO_REQUEST));
         if (accepted) {
             decision.changes().forEach(Runnable::run);
         }

@@ -23,6 +23,7 @@ public final class SimClock {
     private long worldBase;
     private long localBase;
     private long wallOffsetNanos;
+    private long transientErrorNanos;
     private long driftPpm;
     private boolean driftUnseen;
     private long wallUnseenNanos;
@@ -71,6 +72,21 @@ public final class SimClock {
         onChange.accept(nanos);
     }
 
+    /** Sets an additional error of the wall clock. It lasts until the next call, or until a process starts. */
+    public void setTransientError(long nanos) {
+        long jumpNanos = nanos - transientErrorNanos;
+        transientErrorNanos = nanos;
+        if (jumpNanos != 0) {
+            wallUnseenNanos += Math.max(0, jumpNanos);
+            onChange.accept(jumpNanos);
+        }
+    }
+
+    /** The part of {@link #epochMillis} that comes from {@link #setTransientError}. */
+    public long transientErrorMillis() {
+        return transientErrorNanos / MILLION;
+    }
+
     /** The monotonic clock. */
     public long nanoTime() {
         return localAt(context.nowNanos());
@@ -78,7 +94,7 @@ public final class SimClock {
 
     /** The wall clock. */
     public long epochMillis() {
-        return WALL_AT_ZERO_MS + StrictMath.floorDiv(nanoTime() + wallOffsetNanos, MILLION);
+        return WALL_AT_ZERO_MS + StrictMath.floorDiv(nanoTime() + wallOffsetNanos, MILLION) + transientErrorMillis();
     }
 
     /** A program reads the clocks, so their faults have an effect. */

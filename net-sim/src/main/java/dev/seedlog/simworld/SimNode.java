@@ -93,6 +93,7 @@ public final class SimNode {
             throw new IllegalStateException("node " + name + " is already running");
         }
         machine.powerOn();
+        clock().setTransientError(0);
         incarnation++;
         earlierTurns = turns();
         isStopRequested = false;

@@ -100,7 +100,7 @@ public final class DelegationTokens {
         DecisionBuilder<MetadataRecord> decision = new DecisionBuilder<>(at);
         int removed = 0;
         for (DelegationTokenRecord token : image.security().tokens().values()) {
-            if (removed < MAX_REMOVED_AT_ONCE && isExpired(token, at.epochMillis())) {
+            if (removed < MAX_REMOVED_AT_ONCE && isExpired(token, at.expiryMillis())) {
                 decision.append(MetadataRecord.of(
                         RemoveDelegationTokenRecord.builder().tokenId(token.tokenId()).build()));
                 removed++;

@@ -175,7 +175,7 @@ public final class GroupExpiration {
         Group left = !simple && empty ? group : null;
         Predicate<String> subscription = empty ? topic -> false : group.subscription();
         int forgotten = forget(group.id(), (topic, offset) -> !subscription.test(topic)
-                && isExpired(offset, left, decision.at().epochMillis()), decision);
+                && isExpired(offset, left, decision.at().expiryMillis()), decision);
         decision.change(() -> metrics.offsetsExpired(forgotten));
         if (forgotten == count(group.id()) && empty && !group.hasPendingMembers()) {
             group.tombstones().forEach(decision::append);

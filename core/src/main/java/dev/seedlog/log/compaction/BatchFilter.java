@@ -73,6 +73,8 @@ final class BatchFilter {
     private long mappedEndOffset;
     private long rangeEndOffset;
     private long nowMs;
+    /** Delete horizons up to this time have passed. */
+    private long expiryMs;
     private boolean mayExpire;
     private long deleteRetentionMs;
     private int previousLeaderEpoch;
@@ -108,6 +110,7 @@ final class BatchFilter {
         mappedEndOffset = mappedEnd;
         rangeEndOffset = rangeEnd;
         nowMs = log.context().clock().epochMillis();
+        expiryMs = log.context().clock().expiryMillis();
         mayExpire = log.isFullyReplicated();
         deleteRetentionMs = log.config().compaction().deleteRetentionMs();
     }
@@ -219,7 +222,7 @@ final class BatchFilter {
     }
 
     private boolean isExpired(RecordBatch batch) {
-        return mayExpire && batch.hasDeleteHorizon() && batch.baseTimestamp() <= nowMs;
+        return mayExpire && batch.hasDeleteHorizon() && batch.baseTimestamp() <= expiryMs;
     }
 
     private boolean carriesProducerState(RecordBatch batch) {

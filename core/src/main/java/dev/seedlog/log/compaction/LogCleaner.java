@@ -235,7 +235,7 @@ public final class LogCleaner {
     private @Nullable CleanableRange rangeOf(PartitionLog log) {
         try {
             long cleanedUpTo = log.cleanup().forCompaction().context().checkpoints().cleanedUpTo(log.partition());
-            return CleanableRange.of(log.cleanup().forCompaction(), cleanedUpTo, clock.epochMillis());
+            return CleanableRange.of(log.cleanup().forCompaction(), cleanedUpTo, clock.expiryMillis());
         } catch (DiskException e) {
             log.cleanup().forCompaction().context().health().fail("reading " + log.directory(), e);
             return null;

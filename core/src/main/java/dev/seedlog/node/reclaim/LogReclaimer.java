@@ -215,7 +215,7 @@ public final class LogReclaimer {
         }
         return new LogVerification(replicas,
                 new QuarantinedLogReader(disk, log.path, new HeapReservation(env.shards())),
-                new LogComparison(configs.log(topic.name()), env.clock().epochMillis(), keys), throttle,
+                new LogComparison(configs.log(topic.name()), env.clock().expiryMillis(), keys), throttle,
                 new HeapReservation(env.shards()), this::resumeIn);
     }
 

@@ -51,6 +51,6 @@ public final class SnapshotRetention {
             return false;
         }
         long timestampMs = reader.readControls(snapshots.path(id)).lastContainedTimestampMs();
-        return timestampMs >= 0 && env.clock().epochMillis() - timestampMs > policy.retentionMs();
+        return timestampMs >= 0 && env.clock().expiryMillis() - timestampMs > policy.retentionMs();
     }
 }

@@ -42,9 +42,10 @@ public final class FollowedPartition {
      * repairing a compacted log by truncation refetches the entire log.
      */
     static final long GAPS_UNKNOWN = Long.MAX_VALUE;
+    /** A leader's offset that is not known. */
+    static final long UNKNOWN = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowedPartition.class);
-    private static final long UNKNOWN = -1;
 
     private final Uuid topicId;
     private final PartitionLog log;
@@ -315,7 +316,8 @@ public final class FollowedPartition {
             log.highWatermark(committedEnd);
         }
         long startOffset = Math.max(leaderStartOffset, repair.uploadedBelow());
-        if (state == PartitionFetchState.FETCHING && startOffset > log.logStartOffset()) {
+        boolean mayDelete = state == PartitionFetchState.FETCHING || state == PartitionFetchState.BACKING_OFF;
+        if (mayDelete && startOffset > log.logStartOffset()) {
             log.deleteRecordsBefore(Math.min(startOffset, log.highWatermark()), DeletionCause.START_OF_SOURCE);
         }
     }

@@ -70,10 +70,15 @@ final class FollowerRepair {
         return true;
     }
 
-    /** Repeats the fetch at which a deferred repair has failed. The replica stays in the ISR if it fails again. */
+    /**
+     * Repeats the fetch at which a deferred repair has failed. The replica stays in the ISR if it fails again. A repair
+     * that is waiting to truncate the log fetches once too, because the leader's log start offset may free disk space.
+     */
     void retry() {
         if (state == State.DEFERRED) {
             state = State.RETRYING;
+        } else if (state == State.ACTIVE && refetch().isRefetchable()) {
+            refetch().pollLeader();
         }
     }
 

@@ -30,7 +30,9 @@ final class RangeRefetch {
         /** Reads from the leader the records that a truncation would remove. Changes to REFETCHABLE. */
         PROBING,
         /** The leader has sent all committed records that a truncation would remove. */
-        REFETCHABLE
+        REFETCHABLE,
+        /** Fetches once, only to learn the leader's log start offset. Changes back to REFETCHABLE. */
+        POLLING
     }
 
     private final PartitionLog log;
@@ -66,6 +68,12 @@ final class RangeRefetch {
         repair.stopFetching();
     }
 
+    /** Fetches once more after the log has become refetchable. */
+    void pollLeader() {
+        state = State.POLLING;
+        fetchOffset = refetchOffset();
+    }
+
     /** Discards an incomplete set of batches, because the next leader's log may differ. */
     void stop() {
         repair.stopFetching();
@@ -83,7 +91,7 @@ final class RangeRefetch {
 
     /** Whether it needs more batches. */
     boolean isFetching() {
-        return state == State.COLLECTING || state == State.FILLING || state == State.PROBING;
+        return state != State.WRITING && state != State.REFETCHABLE;
     }
 
     /** Whether the hole's batches are staged, and the next response only confirms that the logs do not diverge. */
@@ -104,6 +112,10 @@ final class RangeRefetch {
     /** Processes a response's valid batches, which may be empty. */
     void take(BufferSlice fetched, long leaderHighWatermark, long leaderGapsBelow) {
         if (!isFetching()) {
+            return;
+        }
+        if (state == State.POLLING) {
+            state = State.REFETCHABLE;
             return;
         }
         agreedOffset = fetchOffset;

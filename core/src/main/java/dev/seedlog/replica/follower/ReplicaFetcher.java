@@ -317,6 +317,11 @@ final class ReplicaFetcher {
         } else if (error != ErrorCode.NONE) {
             fail(partition, error);
         } else if (!FollowerDiskSpace.tryTake(partition, data)) {
+            // Only the leader's log start offset frees disk space. Its high watermark does not apply to a diverged log.
+            boolean hasDiverged = data.divergingEpoch().endOffset() >= 0;
+            partition.setLeaderOffsets(hasDiverged ? FollowedPartition.UNKNOWN : data.highWatermark(),
+                    data.logStartOffset());
+            touched.add(partition);
             backOff(partition, "its log directory is low on disk space");
         } else if (data.divergingEpoch().endOffset() >= 0) {
             env.probes().hit("replica.diverged");

@@ -80,7 +80,7 @@ public interface ReplicaFetcherManager {
         return false;
     }
 
-    /** Tests with one fetch whether the leader can continue a deferred repair. */
+    /** Sends one fetch for a repair that is deferred, or is waiting for disk space. */
     default void retryRepair(PartitionLog log) {
     }
 

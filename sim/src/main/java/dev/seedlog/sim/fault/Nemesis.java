@@ -190,7 +190,8 @@ public final class Nemesis {
             case PAUSE, CLIENT_PAUSE -> ProcessFaults.pause(fault.kind(), site, machine, nanos);
             case CLIENT_KILL -> clientKills.kill(machine, nanos);
             case CLOCK_DRIFT -> clocks.drift(machine, random);
-            case CLOCK_FORWARD -> clocks.forward(machine, random);
+            case CLOCK_FORWARD -> cluster.on(machine).map(server -> clocks.forward(server, random))
+                    .orElseGet(() -> clocks.forward(machine, random));
             case CLOCK_BACK -> clocks.back(machine, random);
             case CLOG -> network.clog(machine, nanos, random);
             case PARTITION -> fault.variant() == 0 && site.nodes().size() > 1 ? site.isolate(machine, nanos)

@@ -20,7 +20,7 @@ public enum FaultKind {
     CLIENT_PAUSE("client-pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.CLIENT, 15_000),
     /** Clocks run fast or slow. */
     CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED, Scope.MACHINE, 0),
-    /** A wall clock is set forward, by up to some hours. */
+    /** A wall clock is set forward by up to some hours, or briefly by a month. */
     CLOCK_FORWARD("clock-forward", Hits.Kind.WALL_FORWARD, Scope.MACHINE, 0),
     /** A wall clock is set back, by up to some hours. */
     CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK, Scope.MACHINE, 0),

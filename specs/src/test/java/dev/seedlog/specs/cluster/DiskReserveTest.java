@@ -22,6 +22,7 @@ import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ProduceResponse;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
 import dev.seedlog.wire.message.WriteTxnMarkersResponse;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks fill up, and no node ends. The nodes have two shards, and the default reserve: a tenth of a small disk. */
@@ -140,9 +142,12 @@ class DiskReserveTest {
         cluster.awaitIsr("other", 0, List.of(1, 2, 3));
     }
 
-    @Test
-    void aFollowerWithoutSpaceStillAppliesDeletions() {
-        start(3);
+    /** A Kafka leader keeps sending records, which the follower must drop. */
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aFollowerWithoutSpaceStillAppliesDeletions(Dialect leader) {
+        start(ClusterDriver.simulated(1).brokers(3).config("replica.lag.time.max.ms", "2000"));
+        cluster.node(1).stop().speak(leader).start().awaitServing();
         cluster.allowDeleteRecords("big");
         TopicClient big = topic("big");
         write(big, 60 * RECORD_BYTES);
@@ -301,8 +306,9 @@ class DiskReserveTest {
     }
 
     /** Without the index, recovery finds the corrupt batch and rebuilds the producer state without that batch. */
-    @Test
-    void aRepairByTruncationWaitsForSpaceForASecondCopy() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRepairByTruncationWaitsForSpaceForASecondCopy(boolean isFreedByRetention) {
         writeALargeLogAndStopBroker3();
         new ReplicaFiles(disk(3), "/data/big-0").flip(0, RECORD_BYTES / 2);
         disk(3).lose(LogFileNames.file("/data/big-0", 0, LogFileNames.INDEX));
@@ -310,8 +316,11 @@ class DiskReserveTest {
         cluster.node(3).start().awaitServing();
         cluster.runFor(Duration.ofSeconds(20));
         assertTrue(disk(3).freeBytes() > 4 * RESERVE_BYTES);
-
-        disk(3).vacate();
+        if (isFreedByRetention) {
+            cluster.call(ConfigCalls.alterTopic("big", Map.of("retention.ms", "1")));
+        } else {
+            disk(3).vacate();
+        }
         cluster.awaitIsr("big", 0, List.of(1, 2, 3));
     }
 

@@ -195,7 +195,7 @@ final class CoordinatorExpirations implements TimerWatch, IoObserver {
             Obligation expiration = new Obligation(Duty.EXPIRATION, subject, subject);
             deadlines.discharge(expiration);
             if (usage.exists && !usage.isInUse) {
-                expect(expiration, skew.maxClockMs() + usage.retentionMs);
+                expect(expiration, skew.maxTimestampMs() + usage.retentionMs);
             }
         }
     }
@@ -207,7 +207,7 @@ final class CoordinatorExpirations implements TimerWatch, IoObserver {
                 : BrokerConfigKeys.TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS;
         deadlines.begin(obligation, () -> {
             Leadership leader = leaderships.coordinator(obligation.subject());
-            return leader != null && leader.server().node().clock().epochMillis() >= dueEpochMs ? leader : null;
+            return leader != null && skew.minExpiryMs(leader.server().node()) >= dueEpochMs ? leader : null;
         }, leader -> 2 * leader.setting(interval));
     }
 

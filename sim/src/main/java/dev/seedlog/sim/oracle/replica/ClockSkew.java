@@ -1,13 +1,16 @@
 package dev.seedlog.sim.oracle.replica;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.node.ExpiryClock;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.simworld.SimClock;
+import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 
 /**
  * Tracks the largest difference seen between the nodes' wall clocks. This bounds how much a node may overestimate the
- * age of a timestamp.
+ * age of a timestamp. Transient clock errors do not count, because nodes must ignore them.
  */
 public final class ClockSkew {
 
@@ -15,6 +18,7 @@ public final class ClockSkew {
     private final ServerCluster cluster;
     private long minLeadMs = Long.MAX_VALUE;
     private long maxLeadMs = Long.MIN_VALUE;
+    private long maxTransientErrorMs;
 
     public ClockSkew(SimWorld world, ServerCluster cluster) {
         this.world = world;
@@ -24,13 +28,33 @@ public final class ClockSkew {
     /** Reads all clocks. A drift is steady, so the times of changes and of questions are enough. */
     public void sample() {
         for (ServerNode server : cluster.nodes()) {
-            long leadMs = server.node().clock().epochMillis() - Nanos.toMillis(world.nowNanos());
+            SimClock clock = server.node().clock();
+            long leadMs = clock.epochMillis() - clock.transientErrorMillis() - Nanos.toMillis(world.nowNanos());
+            maxTransientErrorMs = Math.max(maxTransientErrorMs, clock.transientErrorMillis());
             minLeadMs = Math.min(minLeadMs, leadMs);
             maxLeadMs = Math.max(maxLeadMs, leadMs);
         }
     }
 
-    /** The latest time that any clock can have shown. */
+    /** The latest timestamp that any node can have written. */
+    public long maxTimestampMs() {
+        return maxClockMs() + maxTransientErrorMs;
+    }
+
+    /** The latest time by which a node may delete now. */
+    long maxExpiryMs(SimNode node) {
+        return node.clock().transientErrorMillis() == 0 ? node.clock().epochMillis() : maxClockMs();
+    }
+
+    /** The earliest time by which a node must delete now. The node may be ignoring a large jump of its clock. */
+    public long minExpiryMs(SimNode node) {
+        sample();
+        long minClockMs = Nanos.toMillis(world.nowNanos()) + minLeadMs;
+        long clockMs = node.clock().epochMillis();
+        return clockMs - minClockMs >= ExpiryClock.MAX_TRUSTED_JUMP_MS ? minClockMs : clockMs;
+    }
+
+    /** The latest time that any clock can have shown, apart from transient errors. */
     public long maxClockMs() {
         sample();
         return Nanos.toMillis(world.nowNanos()) + maxLeadMs;

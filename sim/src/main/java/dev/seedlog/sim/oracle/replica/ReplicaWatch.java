@@ -72,7 +72,6 @@ public final class ReplicaWatch implements LogObserver {
 
         /** A node has a committed record, which may have been reported before. */
         void committed(String node, Uuid topicId, TopicPartition partition, RecordReader record);
-
     }
 
     /** Observes the high watermark of each replica. */
@@ -321,7 +320,8 @@ public final class ReplicaWatch implements LogObserver {
             recorder.reachedIf(RunSituation.RETENTION_APPLIED,
                     !partition.topic().equals(InternalTopics.SHARE_GROUP_STATE));
             List<String> violations = retentions.of(partition.topic(), cluster.on(node).orElseThrow())
-                    .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
+                    .map(check -> check.violation(node, directory, log.startOffset, logStartOffset,
+                            skew.maxExpiryMs(node)))
                     .toList();
             if (!violations.contains(null)) {
                 reportEarlyDeletion(node, topicId, partition, logStartOffset, violations.get(0));

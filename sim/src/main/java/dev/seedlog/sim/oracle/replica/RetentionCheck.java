@@ -55,7 +55,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
     }
 
     /** Describes why a log must not advance its start offset from {@code before} to {@code start}; null if it may. */
-    @Nullable String violation(SimNode node, String directory, long before, long start) {
+    @Nullable String violation(SimNode node, String directory, long before, long start, long nowMs) {
         List<String> segments = ReplicaLog.segments(node.disk(), directory);
         if (!policy.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
             return "deletes the records before offset " + start + " without a DeleteRecords request";
@@ -65,7 +65,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         for (int i = segments.size() - 1; i >= 0 && endOffset > before; i--) {
             byte[] content = node.disk().soundContent(directory + "/" + segments.get(i));
             boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
-            if (endOffset <= start && !isSurplus && !isExpired(content, node.clock().epochMillis())) {
+            if (endOffset <= start && !isSurplus && !isExpired(content, nowMs)) {
                 return tooEarly("segment", endOffset, bytesBehind);
             }
             bytesBehind += content.length;
