@@ -473,9 +473,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         host.budget().enforce();
     }
 
-    /** Whether the node has recently started to work on the next response, so that its memory should be free soon. */
+    /**
+     * Whether the next response should be sent soon, which frees its memory. A full send queue does not rule that out
+     * as long as the client keeps reading.
+     */
     private boolean expectsResponseSoon() {
-        return !inFlight.isEmpty() && sending != Sending.AWAITING_CLIENT
+        return !inFlight.isEmpty() && (sending != Sending.AWAITING_CLIENT || output.isMoving(host.nanoTime()))
                 && host.nanoTime() - headSinceNanos < MemoryBudget.STALLED_REQUEST_NANOS;
     }
 

@@ -19,6 +19,7 @@ class OverloadSweepTest {
     @ParameterizedTest
     @ValueSource(strings = {"Metadata of all topics, without acls, changing metadata, many partitions",
         "Metadata of all topics, tenant, many connections, many partitions",
+        "Metadata of all topics, tenant, slow controller, many partitions",
         "Produce of 900 kB, tenant, many connections, slow shard",
         "Fetch of many partitions, without acls, many connections, slow shard",
         "OffsetCommit with metadata, tenant, many connections, stalled shard",
