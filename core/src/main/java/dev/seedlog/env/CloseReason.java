@@ -23,6 +23,10 @@ public enum CloseReason {
     PROTOCOL_ERROR,
     /** The peer could not prove its identity. */
     AUTHENTICATION_FAILED,
+    /** The address leads to a node other than the expected one. */
+    WRONG_NODE,
+    /** The address leads to a controller of another cluster. */
+    WRONG_CLUSTER,
     /** A limit for connections, queued bytes or memory was reached. */
     OVER_LIMIT,
     /** A file region was truncated while its response was being sent. */
@@ -32,5 +36,10 @@ public enum CloseReason {
     /** This node no longer needs the connection. */
     DONE,
     /** The node is stopping. */
-    SHUTDOWN
+    SHUTDOWN;
+
+    /** Whether the connection reached the wrong peer, so that its address should not be trusted. */
+    public boolean isWrongPeer() {
+        return this == WRONG_NODE || this == WRONG_CLUSTER;
+    }
 }

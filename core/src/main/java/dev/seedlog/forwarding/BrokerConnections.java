@@ -23,6 +23,7 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +47,12 @@ public final class BrokerConnections implements BrokerRequests {
      * @param brokerId this broker
      * @param listener {@code inter.broker.listener.name}
      */
-    public BrokerConnections(ShardEnv env, int brokerId, String listener, MetadataView metadata) {
+    public BrokerConnections(ShardEnv env, int brokerId, Supplier<@Nullable String> clusterId, String listener,
+            MetadataView metadata) {
         this.metadata = metadata;
         this.listener = listener;
         this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
-        this.connector = new PeerConnector(env, buffers, "broker-" + brokerId, LARGEST_RESPONSE_BYTES);
+        this.connector = new PeerConnector(env, buffers, "broker-" + brokerId, clusterId, LARGEST_RESPONSE_BYTES);
     }
 
     @Override
@@ -61,8 +63,9 @@ public final class BrokerConnections implements BrokerRequests {
             reply.reject(Rejection.of(ErrorCode.BROKER_NOT_AVAILABLE));
             return;
         }
-        PendingResponse<A> pending = new PendingResponse<>(api, responses, reply);
-        if (!connectionTo(brokerId, address, api).send(new PeerRequest(api, maxVersion, version -> request),
+        PeerChannel channel = connectionTo(brokerId, address, api);
+        PendingResponse<A> pending = new PendingResponse<>(channel, api, responses, reply);
+        if (!channel.send(new PeerRequest(api, maxVersion, version -> request),
                 Nanos.ofMillis(timeoutMs), pending)) {
             pending.onLost(CloseReason.DONE);
         }
@@ -109,7 +112,7 @@ public final class BrokerConnections implements BrokerRequests {
 
         private BrokerConnection(int brokerId, HostPort address) {
             this.address = address;
-            this.channel = connector.connect("Broker " + brokerId, address, this);
+            this.channel = connector.connect("Broker " + brokerId, brokerId, address, this);
         }
 
         void close() {
@@ -128,12 +131,13 @@ public final class BrokerConnections implements BrokerRequests {
     }
 
     /** Decodes a broker's response. A malformed response closes the connection and is treated as lost. */
-    private record PendingResponse<A extends WireMessage>(Api api, RequestReader<A> responses, Reply<A> reply)
-            implements ResponseHandler {
+    private record PendingResponse<A extends WireMessage>(PeerChannel channel, Api api, RequestReader<A> responses,
+            Reply<A> reply) implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             A response = responses.read(body, version);
             body.requireEnd(api.toString());
+            channel.onResult(response);
             reply.respond(response);
         }
 

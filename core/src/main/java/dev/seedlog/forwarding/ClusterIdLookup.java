@@ -64,7 +64,7 @@ public final class ClusterIdLookup {
         this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
         this.servers = List.copyOf(servers);
         this.clientId = "node-" + nodeId + "-joining";
-        this.connector = new PeerConnector(env, buffers, clientId, LARGEST_RESPONSE_BYTES);
+        this.connector = new PeerConnector(env, buffers, clientId, () -> null, LARGEST_RESPONSE_BYTES);
         this.onFound = onFound;
         this.retry = env.timers().create("cluster id", this::ask);
     }
@@ -102,7 +102,7 @@ public final class ClusterIdLookup {
     private void ask() {
         HostPort to = servers.get(next++ % servers.size());
         asking = to;
-        channel = connector.connect("The controller", to, new Ends());
+        channel = connector.connect("The controller", PeerConnector.UNKNOWN_NODE, to, new Ends());
         DescribeClusterRequest request = DescribeClusterRequest.builder().endpointType(CONTROLLERS).build();
         if (!channel.send(PeerRequest.of(Api.DESCRIBE_CLUSTER, version -> request), ATTEMPT_NANOS, new Receiver())) {
             channel.close(CloseReason.DONE);

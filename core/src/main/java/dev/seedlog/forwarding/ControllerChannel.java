@@ -87,6 +87,7 @@ public final class ControllerChannel implements ControllerGateway {
     private @Nullable PeerChannel connection;
     @LateInit
     private HostPort connectedTo;
+    private int connectedId;
     /** Whether the latest connection was established. */
     private boolean wasEstablished;
     private Runnable onLost = () -> {};
@@ -104,7 +105,7 @@ public final class ControllerChannel implements ControllerGateway {
             long attemptNanos, ChannelMetrics metrics, RequestScheduler scheduler) {
         this.scheduler = scheduler;
         this.env = env;
-        this.connector = new PeerConnector(env, buffers, clientId, LARGEST_RESPONSE_BYTES);
+        this.connector = new PeerConnector(env, buffers, clientId, location::clusterId, LARGEST_RESPONSE_BYTES);
         this.clientId = clientId;
         this.location = location;
         this.attemptNanos = attemptNanos;
@@ -213,7 +214,8 @@ public final class ControllerChannel implements ControllerGateway {
     /** Whether another node is known to be the controller. A controller that is no longer known may still respond. */
     private boolean hasMoved() {
         HostPort now = location.remoteAddress();
-        return location.localController().isPresent() || now != null && !now.equals(connectedTo);
+        return location.localController().isPresent() 
+                || now != null && (!now.equals(connectedTo) || location.leaderId() != connectedId);
     }
 
     /**
@@ -238,8 +240,9 @@ public final class ControllerChannel implements ControllerGateway {
         }
         if (connection == null) {
             connectedTo = to;
+            connectedId = location.leaderId();
             wasEstablished = false;
-            PeerChannel made = connector.connect("The active controller", to, new ConnectionListener());
+            PeerChannel made = connector.connect("The active controller", connectedId, to, new ConnectionListener());
             if (made.closed()) {
                 backOff();
                 return false;
@@ -514,7 +517,7 @@ public final class ControllerChannel implements ControllerGateway {
         @Override
         public void onResponse(WireReader body, short responseVersion) {
             if (!isDone()) {
-                requireRequest().decodeResponse(body, responseVersion, this);
+                requireRequest().decodeResponse(requireNonNull(sentOn), body, responseVersion, this);
             }
             abandoned.remove(this);
             sendQueued();
@@ -526,7 +529,7 @@ public final class ControllerChannel implements ControllerGateway {
                 reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
                 return;
             }
-            lostConnections += wasEstablished && why != CloseReason.DONE ? 1 : 0;
+            lostConnections += wasEstablished && why != CloseReason.DONE && !why.isWrongPeer() ? 1 : 0;
             if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && requireRequest().isForwarded()) {
                 reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The connection to the controller was lost "
                         + lostConnections + " times. The request or its response may be too large for it."));

@@ -14,6 +14,11 @@ public interface ControllerLocation {
     /** The address of the active controller on another node. */
     @Nullable HostPort remoteAddress();
 
+    /** The node id of the active controller; negative if it is unknown. */
+    int leaderId();
+
+    String clusterId();
+
     /** The committed metadata of this node, by which it authorizes its clients. */
     MetadataImage image();
 }

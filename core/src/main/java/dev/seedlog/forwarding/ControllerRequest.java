@@ -14,6 +14,7 @@ import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.Dialect;
+import dev.seedlog.wire.frame.PeerChannel;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import java.util.EnumSet;
 import java.util.Map;
@@ -76,21 +77,22 @@ record ControllerRequest<Q extends WireMessage, A extends WireMessage>(Controlle
     }
 
     /** Decodes a response for {@code reply}. An Envelope error or {@code NOT_CONTROLLER} becomes a rejection. */
-    void decodeResponse(WireReader body, short responseVersion, Reply<A> reply) {
+    void decodeResponse(PeerChannel channel, WireReader body, short responseVersion, Reply<A> reply) {
         if (!isForwarded()) {
-            decodeBody(body, responseVersion, reply);
+            decodeBody(channel, body, responseVersion, reply);
             return;
         }
         EnvelopeResponse envelope = EnvelopeResponse.read(body, responseVersion);
         if (envelope.responseData() == null) {
+            channel.onResult(envelope);
             reply.reject(Rejection.of(ErrorCode.forCode(envelope.errorCode())));
         } else {
-            decodeBody(Envelope.bodyOf(envelope.responseData(), call.api(), version), version, reply);
+            decodeBody(channel, Envelope.bodyOf(envelope.responseData(), call.api(), version), version, reply);
         }
     }
 
     /** A malformed response fails only its own request, because later responses have their own frames. */
-    private void decodeBody(WireReader body, short bodyVersion, Reply<A> reply) {
+    private void decodeBody(PeerChannel channel, WireReader body, short bodyVersion, Reply<A> reply) {
         A response;
         try {
             response = call.responses().read(body, bodyVersion);
@@ -101,7 +103,10 @@ record ControllerRequest<Q extends WireMessage, A extends WireMessage>(Controlle
             reply.reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
             return;
         }
-        if (call.error(response) == ErrorCode.NOT_CONTROLLER.code()) {
+        ErrorCode error = ErrorCode.forCode(call.error(response));
+        // The other errors of a forwarded request depend on what the client has asked for.
+        channel.onResult(isForwarded() && error != ErrorCode.NOT_CONTROLLER ? ErrorCode.NONE : error);
+        if (error == ErrorCode.NOT_CONTROLLER) {
             reply.reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
         } else {
             reply.respond(response);

@@ -18,6 +18,7 @@ import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ApiVersionsHandler;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.wire.frame.Dialect;
@@ -57,9 +58,9 @@ final class ControllerApis {
         internal.registerReplication(new QuorumHandlers(quorum.driver(), quorum.probes()));
         internal.registerNodes(controller, watches::heard);
         internal.registerForwarding(envelopes.apply(forwarded));
-        new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion),
-                null)
-                .register(here);
+        ApiVersionsHandler.ofController(apis, quorum::image,
+                new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion),
+                new ClusterIdentity(quorum.clusterId(), node.nodeId())).register(here);
         SaslHandlers.register(here);
         apis.addAll(here.definitions(), here, stages);
     }

@@ -171,6 +171,7 @@ public final class MetadataQuorum implements ControllerLocation {
     }
 
     /** The leader of the quorum, or -1. */
+    @Override
     public int leaderId() {
         return driver.quorumState().leaderId();
     }
@@ -198,6 +199,11 @@ public final class MetadataQuorum implements ControllerLocation {
     @Override
     public @Nullable HostPort remoteAddress() {
         return leads() ? null : driver.leaderAddress();
+    }
+
+    @Override
+    public String clusterId() {
+        return driver.settings().clusterId();
     }
 
     /** Explains to the operator why this node has no metadata, and what to do. */

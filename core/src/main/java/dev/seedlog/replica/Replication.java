@@ -13,6 +13,8 @@ import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The components and settings that a shard's replicas use to communicate with other brokers and the controller.
@@ -35,7 +37,7 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
      * @param metrics counts what followers fetch
      */
     public static Replication of(ShardEnv env, NodeConfig config, MetadataView metadata, ReplicaRequests controller,
-            ReplicationThrottles throttles, BrokerTopicMetrics metrics) {
+            ReplicationThrottles throttles, BrokerTopicMetrics metrics, Supplier<@Nullable String> clusterId) {
         LongSupplier brokerEpoch = () -> metadata.image().cluster().brokerEpoch(config.nodeId());
         UnreachableLeaders unreachable =
                 new UnreachableLeaders(id -> metadata.image().cluster().isActive(id), controller::reportUnreachable);
@@ -43,8 +45,8 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
                 config.interBrokerListenerName().orElseThrow(),
                 new IsrUpdates(env, config.nodeId(), brokerEpoch, controller),
                 new DirectoryAssignments(env, config.nodeId(), brokerEpoch, controller),
-                new ReplicaFetcherPool(env, FollowerSettings.of(config), brokerEpoch, throttles.fetching(), metrics,
-                        unreachable),
+                new ReplicaFetcherPool(env, FollowerSettings.of(config), clusterId, brokerEpoch, throttles.fetching(),
+                        metrics, unreachable),
                 throttles.sending());
     }
 }

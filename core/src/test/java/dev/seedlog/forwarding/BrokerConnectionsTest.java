@@ -1,6 +1,7 @@
 package dev.seedlog.forwarding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
@@ -16,6 +17,7 @@ import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FakePeer;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
@@ -37,7 +39,7 @@ class BrokerConnectionsTest {
     private MetadataImage image = withBroker("first");
     private final BrokerConnections brokers = new BrokerConnections(
             new ShardEnv(clock, timers, new SeededRandom(1), peer, null, null, Faults.NONE, Probes.NONE), 1,
-            "BROKERS", () -> image);
+            () -> null, "BROKERS", () -> image);
 
     @Test
     void requestsShareAConnectionUntilItEnds() {
@@ -78,6 +80,21 @@ class BrokerConnectionsTest {
         brokers.close();
         ask("two", 2);
         assertEquals(List.of("one: NETWORK_EXCEPTION", "two: BROKER_NOT_AVAILABLE"), heard);
+    }
+
+    @Test
+    void reconnectsOnlyAfterPersistentErrorsThatSuggestTheWrongNode() {
+        ask("first", 2);
+        peer.serves(Api.API_VERSIONS, 0, 0);
+        peer.respond(1, 0);
+        for (int second = 2; second <= 12; second++) {
+            assertNull(peer.closedWhy());
+            ask("next", 2);
+            peer.respond(second, second == 6 ? 0 : ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+            clock.advanceMillis(1_000);
+            timers.expire();
+        }
+        assertEquals(CloseReason.WRONG_NODE, peer.closedWhy());
     }
 
     private void ask(String name, int brokerId) {

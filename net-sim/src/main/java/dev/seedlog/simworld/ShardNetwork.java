@@ -114,7 +114,7 @@ final class ShardNetwork implements Network {
         SimHost here = process.machine();
         SimHost target = isOwn(to.host()) ? here : network.machine(to.host());
         if (address != null && target != null && target != here) {
-            target = network.dns().route(target, address);
+            target = network.route(address);
         }
         HostPort local = new HostPort(here.host(), network.freePort(here));
         return SimConnection.open(network, io, handler, local, to, target, tls == null ? null : process.tls(tls));

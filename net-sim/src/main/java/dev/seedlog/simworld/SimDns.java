@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.simworld.engine.Hits;
 import dev.seedlog.simworld.engine.SimContext;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates host addresses and DNS. Initially, a host's address is the same as its host name.
- * Packets to a former address are dropped.
+ * Packets to a former address are dropped, unless another host has taken that address.
  *
  * <p>Address changes and DNS failures affect only programs that resolve names themselves, as nodes do. A program that
  * connects by name always reaches the host's current address.
@@ -58,10 +59,12 @@ final class SimDns {
         });
     }
 
-    /** The host that receives packets for one of the addresses that DNS has returned for {@code host}. */
-    SimHost route(SimHost host, String address) {
-        if (address.equals(addresses.getOrDefault(host.host(), host.host()))) {
-            return host;
+    /** The host that receives the packets for an address. */
+    SimHost route(Collection<SimHost> hosts, String address) {
+        for (SimHost host : hosts) {
+            if (address.equals(addressOf(host.host()))) {
+                return host;
+            }
         }
         if (blackHole == null) {
             blackHole = new SimHost(context, "black-hole", -1, booted -> {});
@@ -79,6 +82,13 @@ final class SimDns {
         context.in(lagNanos, () -> publish(host));
     }
 
+    void swapAddresses(String host, String other, long lagNanos) {
+        String former = addressOf(host);
+        addresses.put(host, addressOf(other));
+        addresses.put(other, former);
+        context.in(lagNanos, () -> List.of(host, other).forEach(this::publish));
+    }
+
     void addDeadAddress(String host) {
         records.put(host, Stream.concat(Stream.of(newAddress()), recordsOf(host).stream()).toList());
     }
@@ -90,7 +100,11 @@ final class SimDns {
     }
 
     private void publish(String host) {
-        records.put(host, List.of(addresses.getOrDefault(host, host)));
+        records.put(host, List.of(addressOf(host)));
+    }
+
+    private String addressOf(String host) {
+        return addresses.getOrDefault(host, host);
     }
 
     private List<String> recordsOf(String name) {

@@ -8,6 +8,7 @@ import dev.seedlog.simworld.engine.SimContext;
 import dev.seedlog.simworld.engine.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A simulated host with a disk, a clock and processes. */
@@ -21,7 +22,7 @@ final class SimHost {
     private final SimDisk disk;
     private SimClock clock;
     private boolean powered = true;
-    private boolean rejecting;
+    private BooleanSupplier rejecting = () -> false;
     private int boots = 1;
     private long memoryBytes = Shards.DEFAULT_MEMORY_BYTES;
     private AuditBacklog auditBacklog = AuditBacklog.NONE;
@@ -72,10 +73,10 @@ final class SimHost {
 
     /** Whether all new connections are rejected. */
     boolean rejecting() {
-        return rejecting;
+        return rejecting.getAsBoolean();
     }
 
-    void setRefusing(boolean reject) {
+    void setRefusing(BooleanSupplier reject) {
         rejecting = reject;
     }
 

@@ -9,6 +9,7 @@ import dev.seedlog.simworld.engine.WorldObserver;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Injects network faults between simulated nodes. Packet loss appears only as delay: a blocked link holds all data
@@ -85,7 +86,19 @@ public final class SimNetwork {
     public void changeAddress(SimNode node, long lagNanos) {
         reportDns(node, "new address, which DNS returns after " + lagNanos / NANOS_PER_MS + " ms");
         tcp.dns().changeAddress(node.host(), lagNanos);
-        eachPair(List.of(node), nodes,
+        silenceAll(List.of(node));
+    }
+
+    /** Gives two hosts each other's address, which DNS returns after {@code lagNanos}. Their connections go silent. */
+    public void swapAddresses(SimNode node, SimNode other, long lagNanos) {
+        reportDns(node, "swaps addresses with " + other.host() + "; DNS is updated after " + lagNanos / NANOS_PER_MS
+                + " ms");
+        tcp.dns().swapAddresses(node.host(), other.host(), lagNanos);
+        silenceAll(List.of(node, other));
+    }
+
+    private void silenceAll(List<SimNode> hosts) {
+        eachPair(hosts, nodes,
                 (one, other) -> tcp.between(one.machine(), other.machine()).forEach(Endpoint::silence));
     }
 
@@ -195,7 +208,12 @@ public final class SimNetwork {
     /** Makes a host reject new connections, as a firewall does. */
     public void refuseConnects(SimNode node, boolean refuse) {
         note(node, node, refuse ? 4 : 5);
-        node.machine().setRefusing(refuse);
+        node.machine().setRefusing(() -> refuse);
+    }
+
+    /** Makes a host refuse the new connections that arrive while a condition holds. */
+    public void refuseConnectsWhile(SimNode node, BooleanSupplier condition) {
+        node.machine().setRefusing(condition);
     }
 
     private Link link(SimNode from, SimNode to) {

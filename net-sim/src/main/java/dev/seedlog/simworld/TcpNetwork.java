@@ -57,6 +57,11 @@ final class TcpNetwork {
         return machines.get(host);
     }
 
+    /** The host that receives the packets for an address that DNS has returned. */
+    SimHost route(String address) {
+        return dns.route(machines.values(), address);
+    }
+
     /** After a host reboots, its old connections are reset when the peer sends data. */
     private void machineBooted(SimHost machine) {
         for (Endpoint connection : List.copyOf(connections)) {

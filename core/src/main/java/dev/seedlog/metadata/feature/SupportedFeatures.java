@@ -1,5 +1,6 @@
 package dev.seedlog.metadata.feature;
 
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.frame.Dialect;
 import org.pcollections.TreePMap;
 
@@ -27,7 +28,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
      * A node that supports level 1 understands Seedlog's extensions. A cluster that has finalized it may tier topics,
      * and has no way back to Kafka.
      */
-    public static final String SEEDLOG = "seedlog.version";
+    public static final String SEEDLOG = Extension.FEATURE;
 
     /** The features that this version of the code supports. A node does not start if its directory has others. */
     public static final SupportedFeatures CURRENT = none()

@@ -39,6 +39,7 @@ import dev.seedlog.tier.TieredStorage;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assembles the storage and replication components for the partitions on one shard: log directories, log recovery,
@@ -65,6 +66,8 @@ public final class DataPlane {
     private final LogReclaimer reclaimer;
     private final KafkaLogEnds kafkaLogEnds;
     private final BrokerSideRecovery brokerSideRecovery;
+    /** Null until {@link #start}. */
+    private @Nullable String clusterId;
 
     public DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
             Codecs codecs, ShardControllerRequests controller, AuthenticationFailures authenticationFailures,
@@ -83,8 +86,8 @@ public final class DataPlane {
         turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK),
                 env.timers(), env.faults(), env.probes());
         LeaderAppender appender = new LeaderAppender(env.clock(), env.probes(), codecs, turns, producers);
-        Replication replication =
-                Replication.of(toBrokers, config, metadata, controller, throttles, appender.topicMetrics());
+        Replication replication = Replication.of(toBrokers, config, metadata, controller, throttles,
+                appender.topicMetrics(), () -> clusterId);
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
         replicas = new ReplicaManager(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
         tiers = ReplicaTiers.connect(replicas, env, config, metadata, controller);
@@ -96,8 +99,8 @@ public final class DataPlane {
             onRecovered.run();
         });
         tasks = new BackgroundTasks(env, config, replicas, replication, codecs, turns.sliceWork(), controller);
-        brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
-                metadata);
+        brokers = new BrokerConnections(toBrokers, config.nodeId(), () -> clusterId,
+                config.interBrokerListenerName().orElseThrow(), metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
         reclaimer = new LogReclaimer(env, metadata, configs, all, brokers, codecs, turns.sliceWork());
         PeerLogs peers = LogEndQuery.through(brokers);
@@ -144,6 +147,7 @@ public final class DataPlane {
 
     /** Applies the first complete metadata image. */
     public void start(MetadataImage image, String clusterId) {
+        this.clusterId = clusterId;
         configure(image);
         tiers.start(clusterId);
         throttles.start(image);

@@ -80,7 +80,8 @@ final class QuorumPeers {
         this.env = env;
         this.settings = settings;
         this.frames = new FrameBuffers(FRAME_BYTES, env.timers());
-        this.connector = new PeerConnector(env, frames, "raft-client-" + settings.nodeId(), LARGEST_RESPONSE_BYTES);
+        this.connector = new PeerConnector(env, frames, "raft-client-" + settings.nodeId(), settings::clusterId,
+                LARGEST_RESPONSE_BYTES);
         this.kernel = kernel;
         this.messages = new PeerMessages(settings.listener(), recordReader);
     }
@@ -269,13 +270,15 @@ final class QuorumPeers {
     private final class Receiver implements ResponseHandler {
 
         private final Api api;
+        private final Peer peer;
         private final HostPort from;
         private final Consumer<RaftResponse> onResponse;
         private final Runnable onLost;
 
-        private Receiver(Api api, HostPort from, Consumer<RaftResponse> onResponse, Runnable onLost) {
+        private Receiver(Api api, Peer peer, Consumer<RaftResponse> onResponse, Runnable onLost) {
             this.api = api;
-            this.from = from;
+            this.peer = peer;
+            this.from = requireNonNull(peer.address);
             this.onResponse = onResponse;
             this.onLost = onLost;
         }
@@ -283,6 +286,10 @@ final class QuorumPeers {
         @Override
         public void onResponse(WireReader body, short version) {
             RaftResponse response = messages.read(api, body, version);
+            // A bootstrap server is not expected to be the leader, or a particular voter.
+            if (peer.id >= 0 || response.error() == ErrorCode.INCONSISTENT_CLUSTER_ID) {
+                requireNonNull(peer.channel).onResult(response.error());
+            }
             membership.onResponse(from, response.error() != ErrorCode.INCONSISTENT_CLUSTER_ID);
             guard.accept(() -> onResponse.accept(response));
         }
@@ -299,6 +306,9 @@ final class QuorumPeers {
 
         @Override
         public void onLost(CloseReason why) {
+            if (why == CloseReason.WRONG_CLUSTER) {
+                membership.onResponse(from, false);
+            }
             onLost.run();
         }
     }
@@ -347,7 +357,7 @@ final class QuorumPeers {
             address = to;
             connected = false;
             verdict = HistoryCheck.Verdict.UNKNOWN;
-            channel = connector.connect(id < 0 ? "The controller" : "Controller " + id, to, this);
+            channel = connector.connect(id < 0 ? "The controller" : "Controller " + id, id, to, this);
             return true;
         }
 
@@ -356,7 +366,7 @@ final class QuorumPeers {
             // The request times out after controller.quorum.request.timeout.ms.
             if (!requireNonNull(channel).send(PeerRequest.of(api, version -> PeerMessages.message(request, version)),
                     settings.timeouts().requestNanos(),
-                    new Receiver(api, requireNonNull(address), onResponse, onLost))) {
+                    new Receiver(api, this, onResponse, onLost))) {
                 onLost.run();
             }
         }
@@ -384,9 +394,13 @@ final class QuorumPeers {
         @Override
         public void onConnected() {
             connections.created();
-            backoffNanos = 0;
             connected = true;
             ended = false;
+        }
+
+        @Override
+        public void onNegotiated() {
+            backoffNanos = 0;
         }
 
         @Override

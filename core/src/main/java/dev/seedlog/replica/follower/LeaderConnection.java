@@ -8,9 +8,9 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.frame.ChannelListener;
-import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.PeerChannel;
 import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.PeerRequest;
@@ -32,12 +32,6 @@ import org.slf4j.LoggerFactory;
 final class LeaderConnection {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderConnection.class);
 
-    /**
-     * The response size limit. It must be large, because a response contains at least one complete batch, which can be
-     * as large as a Produce request. It is just below the value of a TLS record header read as a length, so that a
-     * leader that unexpectedly uses TLS is detected.
-     */
-    private static final int LARGEST_RESPONSE_BYTES = 0x15000000 - 1;
     private static final long FIRST_RECONNECT_NANOS = 50_000_000L;
     private static final long LAST_RECONNECT_NANOS = 1_000_000_000L;
     /** The silence that is tolerated at first, in addition to {@code replica.fetch.wait.max.ms}. */
@@ -59,14 +53,13 @@ final class LeaderConnection {
     private long lastSendNanos;
     /** The start of the first connection attempt since the last successful connection or fetch. */
     private OptionalLong connectingSinceNanos = OptionalLong.empty();
-    /** Whether the peer closed the last connection without responding, as a proxy without a backend does. */
+    /** Whether the last connection reached the wrong node, or was closed without a response, as by a proxy. */
     private boolean wasDropped;
     private long backoffNanos;
 
-    LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, int leaderId) {
+    LeaderConnection(ShardEnv env, PeerConnector connector, FollowerSettings settings, int leaderId) {
         this.env = env;
-        this.connector =
-                new PeerConnector(env, buffers, "broker-" + settings.brokerId() + "-fetcher", LARGEST_RESPONSE_BYTES);
+        this.connector = connector;
         this.leaderId = leaderId;
         this.settings = settings;
         // The timer only wakes the event loop. The next fetch reconnects.
@@ -142,6 +135,13 @@ final class LeaderConnection {
         }
     }
 
+    /** Reports a partition's fetch result. See {@link PeerChannel#onResult(ErrorCode)}. */
+    void onResult(ErrorCode error) {
+        if (current != null) {
+            current.channel.onResult(error);
+        }
+    }
+
     /** Closes the connection. The handlers of pending requests are called. */
     void close() {
         if (replacement != null) {
@@ -212,7 +212,7 @@ final class LeaderConnection {
 
         private Link() {
             connectingSinceNanos = OptionalLong.of(connectingSinceNanos.orElse(env.clock().nanoTime()));
-            channel = connector.connect("Broker " + leaderId, requireNonNull(address), this);
+            channel = connector.connect("Broker " + leaderId, leaderId, requireNonNull(address), this);
             channel.negotiate(settings.timeoutNanos() + Nanos.ofMillis(settings.waitMs()));
         }
 
@@ -246,7 +246,8 @@ final class LeaderConnection {
 
         @Override
         public void onClosed(CloseReason why) {
-            wasDropped |= isConnected && !isNegotiated && (why == CloseReason.PEER_CLOSED || why == CloseReason.RESET);
+            wasDropped |= isConnected && !isNegotiated 
+                    && (why == CloseReason.PEER_CLOSED || why == CloseReason.RESET || why.isWrongPeer());
             if (this == current) {
                 current = replacement;
             }

@@ -19,7 +19,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.extension.GapsField;
-import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
@@ -82,7 +82,7 @@ final class ReplicaFetcher {
      * @param throttle limits what all fetchers of the shard fetch
      * @param metrics counts the fetched bytes
      */
-    ReplicaFetcher(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, LongSupplier brokerEpoch,
+    ReplicaFetcher(ShardEnv env, PeerConnector connector, FollowerSettings settings, LongSupplier brokerEpoch,
             ReplicationThrottle throttle, BrokerTopicMetrics metrics, int leaderId) {
         this.metrics = metrics;
         this.requests = new Meter("requests", env.clock()::nanoTime);
@@ -91,7 +91,7 @@ final class ReplicaFetcher {
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
         FollowerRequests messages = new FollowerRequests(settings);
-        this.connection = new LeaderConnection(env, buffers, settings, leaderId);
+        this.connection = new LeaderConnection(env, connector, settings, leaderId);
         this.locator = new OffsetLocator(connection, messages, new Located());
         this.session = new FollowerSession(messages);
         this.reconnects = new ReconnectPolicy(env);
@@ -307,6 +307,7 @@ final class ReplicaFetcher {
 
     private void take(FollowedPartition partition, FetchResponse.PartitionData data) {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
+        connection.onResult(error);
         changed.add(PartitionKey.of(partition));
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             locator.locate(partition);

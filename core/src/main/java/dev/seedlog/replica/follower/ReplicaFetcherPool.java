@@ -11,17 +11,26 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.frame.PeerConnector;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages replication for a shard's follower partitions, with separate fetchers for each leader (Kafka's
  * ReplicaFetcherManager).
  */
 public final class ReplicaFetcherPool implements ReplicaFetcherManager {
+    /**
+     * The response size limit. It must be large, because a response contains at least one complete batch, which can be
+     * as large as a Produce request. It is just below the value of a TLS record header read as a length, so that a
+     * leader that unexpectedly uses TLS is detected.
+     */
+    private static final int LARGEST_RESPONSE_BYTES = 0x15000000 - 1;
 
     private static final int RESPONSES_IN_MEMORY = 4;
     private static final int MAX_FETCHERS_PER_LEADER = 16;
@@ -34,6 +43,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
 
     private final ShardEnv env;
     private final FrameBuffers buffers;
+    private final PeerConnector connector;
     private final Timer stallCheck;
     private final FollowerSettings settings;
     private final LongSupplier brokerEpoch;
@@ -49,8 +59,9 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
      * @param throttle limits what is fetched
      * @param metrics counts what is fetched
      */
-    public ReplicaFetcherPool(ShardEnv env, FollowerSettings settings, LongSupplier brokerEpoch,
-            ReplicationThrottle throttle, BrokerTopicMetrics metrics, UnreachableLeaders unreachable) {
+    public ReplicaFetcherPool(ShardEnv env, FollowerSettings settings, Supplier<@Nullable String> clusterId,
+            LongSupplier brokerEpoch, ReplicationThrottle throttle, BrokerTopicMetrics metrics,
+            UnreachableLeaders unreachable) {
         this.unreachable = unreachable;
         this.metrics = metrics;
         this.throttle = throttle;
@@ -58,6 +69,8 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
         this.buffers = new FrameBuffers(Math.min((long) RESPONSES_IN_MEMORY * settings.responseMaxBytes(),
                 env.shards().partOf(HeapBudget.FOLLOWERS)), env.timers()).withinBudgetOf(env.shards())
                 .limitLargeFrames(env.shards());
+        this.connector = new PeerConnector(env, buffers, "broker-" + settings.brokerId() + "-fetcher", clusterId,
+                LARGEST_RESPONSE_BYTES);
         this.stallCheck = env.timers().create("stalled responses", this::closeStalled);
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
@@ -87,7 +100,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     private LeaderFetchers newFetchers(int leader) {
         int count = Math.min(MAX_FETCHERS_PER_LEADER, (settings.fetchers() - 1) / env.shards().count() + 1);
         LeaderFetchers fetchers = new LeaderFetchers(count,
-                () -> new ReplicaFetcher(env, buffers, settings, brokerEpoch, throttle, metrics, leader));
+                () -> new ReplicaFetcher(env, connector, settings, brokerEpoch, throttle, metrics, leader));
         HostPort address = addresses.get(leader);
         if (address != null) {
             fetchers.forEach(fetcher -> fetcher.leaderAt(address));

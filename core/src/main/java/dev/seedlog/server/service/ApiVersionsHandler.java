@@ -15,13 +15,13 @@ import dev.seedlog.wire.message.ApiVersionsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles ApiVersions, versions 0 to 5. The response lists the supported APIs and the cluster's features (KIP-584).
  * Version 3 adds the client software name (KIP-511). Features with a minimum level of 0 are returned only from version
  * 4, because older clients reject them. In version 5, the client can state which cluster and broker it expects at this
- * address; on a mismatch, the client must bootstrap again (KIP-1242).
+ * address; on a mismatch, the client must bootstrap again (KIP-1242). Unlike in Kafka, controller listeners check the
+ * ids too. They report a wrong cluster id as the Raft APIs do, so that a misconfigured node can exit with the reason.
  *
  * <p>Produce is advertised from version 0 because librdkafka requires it, although the lowest supported version is 3.
  */
@@ -35,18 +35,28 @@ public final class ApiVersionsHandler {
     private final ApiTable served;
     private final MetadataView metadata;
     private final FeatureFacts features;
-    private final @Nullable ClusterIdentity broker;
+    private final ClusterIdentity self;
+    private final ErrorCode wrongClusterError;
     private PeerVersions controller = PeerVersions.CURRENT;
 
-    /**
-     * @param broker null on the listener of a controller, which does not check a client's expectation, as in Kafka
-     */
-    public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features,
-            @Nullable ClusterIdentity broker) {
+    /** Creates the handler for broker listeners. */
+    public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features, ClusterIdentity self) {
+        this(served, metadata, features, self, ErrorCode.REBOOTSTRAP_REQUIRED);
+    }
+
+    private ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features, ClusterIdentity self,
+            ErrorCode wrongClusterError) {
         this.served = served;
         this.metadata = metadata;
         this.features = features;
-        this.broker = broker;
+        this.self = self;
+        this.wrongClusterError = wrongClusterError;
+    }
+
+    /** Creates the handler for controller listeners. */
+    public static ApiVersionsHandler ofController(ApiTable served, MetadataView metadata, FeatureFacts features,
+            ClusterIdentity self) {
+        return new ApiVersionsHandler(served, metadata, features, self, ErrorCode.INCONSISTENT_CLUSTER_ID);
     }
 
     /** Limits the forwarded APIs to the versions of the active controller (KIP-590). */
@@ -79,8 +89,10 @@ public final class ApiVersionsHandler {
         if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named || hasHalfAnIdentity) {
             return ApiVersionsResponse.ofError(ErrorCode.INVALID_REQUEST);
         }
-        if (broker != null && request.clusterId() != null
-                && !broker.equals(new ClusterIdentity(request.clusterId(), request.nodeId()))) {
+        if (request.clusterId() != null && !request.clusterId().equals(self.clusterId())) {
+            return ApiVersionsResponse.ofError(wrongClusterError);
+        }
+        if (request.nodeId() != NO_NODE && request.nodeId() != self.nodeId()) {
             return ApiVersionsResponse.ofError(ErrorCode.REBOOTSTRAP_REQUIRED);
         }
         if (named) {

@@ -69,6 +69,14 @@ final class HostAddresses {
         return rotated;
     }
 
+    /** Makes the next connection try this address last. */
+    void avoid(String address) {
+        int index = addresses.indexOf(address);
+        if (index >= 0) {
+            preferred = addresses.get((index + 1) % addresses.size());
+        }
+    }
+
     void prefer(String address) {
         preferred = address;
     }

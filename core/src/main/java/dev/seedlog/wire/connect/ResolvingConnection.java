@@ -48,8 +48,7 @@ final class ResolvingConnection implements Connection {
     private CloseReason lastFailure = CloseReason.UNREACHABLE;
     /** The attempt that succeeded. */
     private @Nullable Connection connection;
-    /** The connected address, if it was a last known address that DNS has yet to confirm. */
-    private @Nullable String unconfirmed;
+    private String connectedAddress = "";
     private boolean isClosed;
 
     /** @param onResult receives the reason for a failure, or null when the connection is established */
@@ -84,11 +83,11 @@ final class ResolvingConnection implements Connection {
         }
     }
 
-    /** The address may belong to another node by now, whose error responses would never end the connection. */
+    /** A last known address may belong to another node by now, and not every peer can be verified. */
     private void confirmAddress() {
         if (!host.hasLookupFailed()) {
             endSetup();
-            if (!host.inOrder().contains(unconfirmed)) {
+            if (!host.inOrder().contains(connectedAddress)) {
                 fail(CloseReason.RESET);
             }
         }
@@ -194,6 +193,9 @@ final class ResolvingConnection implements Connection {
     @Override
     public void close(CloseReason why) {
         if (connection != null) {
+            if (why.isWrongPeer()) {
+                host.avoid(connectedAddress);
+            }
             connection.close(why);
             endSetup();
         } else if (!isClosed) {
@@ -230,11 +232,11 @@ final class ResolvingConnection implements Connection {
         @Override
         public void onConnected() {
             connection = socket;
+            connectedAddress = address;
             attempts.remove(address);
             endSetup();
             host.prefer(address);
             if (host.isLookingUp() || host.hasLookupFailed()) {
-                unconfirmed = address;
                 resolve();
             }
             onResult.accept(null);

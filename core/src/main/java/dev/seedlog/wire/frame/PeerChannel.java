@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The channel sends ApiVersions before the first request, and queues requests in order until the response arrives.
  * The negotiated versions stay valid for the life of the connection, because a node must restart to change its
- * software.
+ * software. The same request verifies that the connection has reached the intended node ({@link PeerIdentity}).
  *
  * <p>Firewalls drop the state of idle connections. After an idle period, the channel therefore repeats ApiVersions with
  * a short timeout, so that the next request does not spend its entire timeout on a dead connection.
@@ -44,21 +44,25 @@ public final class PeerChannel {
     private final Clock clock;
     private final PeerVersions own;
     private final String peer;
+    private final PeerIdentity identity;
     private final RepeatedEvents warnings;
     private final ChannelListener listener;
     private final Timer drain;
+    private final Timer wrongNodeClose;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private final RequestChannel channel;
     private @Nullable PeerVersions versions;
 
-    PeerChannel(ShardEnv env, String peer, RepeatedEvents warnings, ChannelListener listener,
+    PeerChannel(ShardEnv env, String peer, PeerIdentity identity, RepeatedEvents warnings, ChannelListener listener,
             Function<ChannelListener, RequestChannel> connect) {
         this.clock = env.clock();
         this.own = Dialect.of(env).versions();
         this.peer = peer;
+        this.identity = identity;
         this.warnings = warnings;
         this.listener = listener;
         this.drain = env.timers().create("peer requests", this::sendWaiting);
+        this.wrongNodeClose = env.timers().create("wrong node", () -> close(CloseReason.WRONG_NODE));
         this.channel = connect.apply(new Ends());
     }
 
@@ -92,8 +96,39 @@ public final class PeerChannel {
 
     /** Requests the peer's versions, unless they were requested before. Returns false if sending failed. */
     public boolean negotiate(long timeoutNanos) {
-        return versions != null || channel.inFlight() > 0 || channel.send(Api.API_VERSIONS, API_VERSIONS_VERSION,
-                ApiVersionsRequest.builder().build(), timeoutNanos, new Handshake());
+        if (versions != null || channel.inFlight() > 0) {
+            return true;
+        }
+        Handshake handshake = new Handshake(timeoutNanos);
+        return identity.canVerify() && own.serves(Api.API_VERSIONS, PeerIdentity.API_VERSIONS_VERSION)
+                ? handshake.sendWithIdentity() : handshake.sendWithoutIdentity();
+    }
+
+    /**
+     * Reports the result of a request, including success. If errors persistently suggest the wrong node, the connection
+     * is closed, but never from within this method.
+     */
+    public void onResult(ErrorCode error) {
+        if (identity.recordResult(error, clock) && !closed() && !wrongNodeClose.armed()) {
+            warnOfWrongNode("may be the wrong node, because it kept returning " + error);
+            wrongNodeClose.startIn(0);
+        }
+    }
+
+    /** Like {@link #onResult(ErrorCode)}, for a response with several error codes. */
+    public void onResult(WireMessage response) {
+        ErrorCode[] result = {ErrorCode.NONE};
+        response.countErrors(code -> {
+            if (PeerIdentity.suggestsWrongNode(ErrorCode.forCode(code))) {
+                result[0] = ErrorCode.forCode(code);
+            }
+        });
+        onResult(result[0]);
+    }
+
+    private void warnOfWrongNode(String finding) {
+        warnings.add(clock.nanoTime(), peer + " " + finding, ". Expected " + identity
+                + "; reconnecting. If this persists, check DNS and the node's advertised or configured address.");
     }
 
     /** The peer's versions. They are known when a message is created, and when a response arrives. */
@@ -180,17 +215,44 @@ public final class PeerChannel {
 
     /** Receives the peer's versions. */
     private final class Handshake implements ResponseHandler {
+        private final long timeoutNanos;
+
+        private Handshake(long timeoutNanos) {
+            this.timeoutNanos = timeoutNanos;
+        }
+
+        boolean sendWithIdentity() {
+            return channel.send(Api.API_VERSIONS, PeerIdentity.API_VERSIONS_VERSION, identity.request(), timeoutNanos,
+                    this);
+        }
+
+        boolean sendWithoutIdentity() {
+            return channel.send(Api.API_VERSIONS, API_VERSIONS_VERSION, ApiVersionsRequest.builder().build(),
+                    timeoutNanos, this);
+        }
+
         @Override
         public void onResponse(WireReader body, short version) {
-            ApiVersionsResponse response = ApiVersionsResponse.read(body, version);
-            if (response.errorCode() == ErrorCode.NONE.code()) {
+            boolean hasIdentity = version == PeerIdentity.API_VERSIONS_VERSION;
+            // A peer that does not support the version responds in version 0, which also starts with the error code.
+            ErrorCode error = ErrorCode.forCode(body.peekInt16("errorCode"));
+            if (error == ErrorCode.NONE) {
+                ApiVersionsResponse response = ApiVersionsResponse.read(body, version);
+                if (hasIdentity) {
+                    identity.onAccepted(response);
+                }
                 versions = new PeerVersions(response.apiKeys());
                 listener.onNegotiated();
                 sendWaiting();
-            } else {
-                warnings.add(clock.nanoTime(), peer + " rejected " + Api.API_VERSIONS + " with "
-                        + ErrorCode.forCode(response.errorCode()) + ". See its log.", "");
+            } else if (error == ErrorCode.REBOOTSTRAP_REQUIRED || error == ErrorCode.INCONSISTENT_CLUSTER_ID) {
+                warnOfWrongNode("is the wrong node");
+                close(error == ErrorCode.REBOOTSTRAP_REQUIRED ? CloseReason.WRONG_NODE : CloseReason.WRONG_CLUSTER);
+            } else if (error != ErrorCode.UNSUPPORTED_VERSION || !hasIdentity) {
+                warnings.add(clock.nanoTime(),
+                        peer + " rejected " + Api.API_VERSIONS + " with " + error + ". See its log.", "");
                 close(CloseReason.PROTOCOL_ERROR);
+            } else if (!sendWithoutIdentity()) {
+                close(CloseReason.OVER_LIMIT);
             }
         }
 
@@ -220,6 +282,7 @@ public final class PeerChannel {
         @Override
         public void onClosed(CloseReason why) {
             drain.stop();
+            wrongNodeClose.stop();
             while (!waiting.isEmpty()) {
                 waiting.poll().handler.onLost(why);
             }

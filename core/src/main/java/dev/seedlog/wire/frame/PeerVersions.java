@@ -41,7 +41,7 @@ public final class PeerVersions {
             case LIST_OFFSETS -> 9;
             case CREATE_TOPICS -> 7;
             case ADD_PARTITIONS_TO_TXN -> 5;
-            case BROKER_REGISTRATION -> 4;
+            case API_VERSIONS, BROKER_REGISTRATION -> 4;
             case ALTER_PARTITION -> 3;
             case VOTE, BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH, FETCH_SNAPSHOT -> 1;
             case BROKER_HEARTBEAT, WRITE_TXN_MARKERS, DESCRIBE_CLUSTER, UPDATE_FEATURES -> 1;

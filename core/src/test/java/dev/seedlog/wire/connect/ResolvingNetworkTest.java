@@ -110,6 +110,17 @@ class ResolvingNetworkTest implements Network, ConnectionHandler {
         assertEquals(Stream.ofNullable(expected).toList(), failures);
     }
 
+    @Test
+    void anAddressThatLedToTheWrongNodeIsTriedLast() {
+        Connection connection = open();
+        resolve("a", "b");
+        attempts.get("a").accept();
+        connection.close(CloseReason.WRONG_NODE);
+        open();
+        resolve("a", "b");
+        assertEquals(Set.of("b"), attempts.keySet());
+    }
+
     private Connection open() {
         attempts.clear();
         return network.connect(new HostPort("peer", 9_092), this);

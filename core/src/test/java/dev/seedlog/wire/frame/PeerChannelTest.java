@@ -13,20 +13,24 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerChannelTest implements ChannelListener, ResponseHandler {
     private final FakeClock clock = new FakeClock();
     private final TimerQueue timers = new TimerQueue(clock);
     private final FakePeer peer = new FakePeer();
     private final List<String> heard = new ArrayList<>();
-    private final PeerChannel channel = new PeerConnector(
+    private final PeerConnector connector = new PeerConnector(
             new ShardEnv(clock, timers, new SeededRandom(1), peer, null, null, Faults.NONE, Probes.NONE),
-            new FrameBuffers(1 << 20, timers), "node", 1 << 20).connect("Broker 2", new HostPort("b", 9_092), this);
+            new FrameBuffers(1 << 20, timers), "node", () -> "cluster", 1 << 20);
+    private PeerChannel channel = connect(PeerConnector.UNKNOWN_NODE);
 
     @Test
     void requestsWaitForTheVersionsOfThePeer() {
@@ -68,6 +72,21 @@ class PeerChannelTest implements ChannelListener, ResponseHandler {
         fetch();
         peer.end(CloseReason.REFUSED);
         assertEquals(List.of("lost", "closed"), heard);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REBOOTSTRAP_REQUIRED, WRONG_NODE", "INCONSISTENT_CLUSTER_ID, WRONG_CLUSTER"})
+    void theWrongNodeReceivesNoRequest(ErrorCode error, CloseReason expected) {
+        channel = connect(2);
+        fetch();
+        peer.respond(0, error.code());
+        assertEquals(expected, peer.closedWhy());
+        assertEquals(List.of("lost", "closed"), heard);
+        assertEquals(1, peer.sent());
+    }
+
+    private PeerChannel connect(int nodeId) {
+        return connector.connect("Broker 2", nodeId, new HostPort("b", 9_092), this);
     }
 
     private void fetch() {

@@ -117,6 +117,13 @@ public final class WireReader {
         return buffer.getShort(take(Short.BYTES, field), ByteOrder.BIG_ENDIAN);
     }
 
+    /** Returns the next 2 bytes without consuming them. */
+    public short peekInt16(String field) {
+        short value = readInt16(field);
+        position -= Short.BYTES;
+        return value;
+    }
+
     /** Reads an unsigned number of 2 bytes. */
     public int readUint16(String field) {
         return Short.toUnsignedInt(readInt16(field));

@@ -51,9 +51,9 @@ public final class ServerNode {
     public static final String IS_ACTIVE_CONTROLLER =
             "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
-    private static final long SECTOR_BYTES = 512;
     /** Simulated workloads write kilobytes. The default would also give each directory megabytes of ballast. */
-    private static final String RESERVE_BYTES = "65536";
+    static final String RESERVE_BYTES = "65536";
+    private static final long SECTOR_BYTES = 512;
     private static final String METADATA_LOG_DIR = "metadata.log.dir";
     private static final String PROTOCOLS = "listener.security.protocol.map";
 

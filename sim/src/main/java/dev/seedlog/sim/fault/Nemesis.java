@@ -95,7 +95,7 @@ public final class Nemesis {
         this.clocks = new ClockFaults(site);
         this.clientKills = new ClientKills(site, clients.killable());
         this.careless = new CarelessOperator(site, cluster, nodes, machines);
-        this.network = new NetworkFaults(site);
+        this.network = new NetworkFaults(site, cluster, plan, recorder);
         this.wrongStores = new WrongStores(site, cluster, machine -> node(machine).operator().restart());
         this.store = new ObjectStoreFaults(site, cluster);
         this.objectCorruption = new ObjectCorruption(site, cluster, recorder);

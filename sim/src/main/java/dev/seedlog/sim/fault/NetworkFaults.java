@@ -1,10 +1,14 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Plan;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Injects network faults between a node and its clients or other nodes. */
 final class NetworkFaults {
@@ -15,9 +19,12 @@ final class NetworkFaults {
     private static final int MAX_LOOKUP_MS = 10_000;
 
     private final FaultSite site;
+    /** Null if nodes imitate Kafka, because they do not verify their peers. */
+    private final @Nullable ForeignNodes foreignNodes;
 
-    NetworkFaults(FaultSite site) {
+    NetworkFaults(FaultSite site, ServerCluster cluster, Plan plan, Recorder recorder) {
         this.site = site;
+        this.foreignNodes = plan.topology().isMixed() ? null : new ForeignNodes(site.world(), cluster, recorder);
     }
 
     FaultOutcome clog(SimNode node, long nanos, RandomSource random) {
@@ -81,11 +88,26 @@ final class NetworkFaults {
     }
 
     FaultOutcome changeAddress(SimNode node, long nanos, RandomSource random) {
-        network().changeAddress(node, nanos);
+        List<SimNode> others = site.nodes().stream().filter(other -> other != node).toList();
+        if (others.isEmpty() || random.nextInt(3) == 0) {
+            network().changeAddress(node, nanos);
+        } else {
+            swapAddresses(node, foreignNodes != null && random.nextInt(3) == 0 ? foreignNodes.namesakeOf(node)
+                    : FaultSite.one(others, random), nanos);
+        }
         if (random.nextInt(2) == 0) {
             network().addDeadAddress(node);
         }
         return site.episodes().begin(FaultKind.ADDRESS_CHANGE, nanos, () -> {});
+    }
+
+    /** The new owner of an address resets the nodes' old connections, so they reconnect while DNS is stale. */
+    private void swapAddresses(SimNode node, SimNode other, long nanos) {
+        for (SimNode peer : site.nodes()) {
+            network().reset(peer, node);
+            network().reset(peer, other);
+        }
+        network().swapAddresses(node, other, nanos);
     }
 
     FaultOutcome slow(SimNode node, long nanos, RandomSource random) {

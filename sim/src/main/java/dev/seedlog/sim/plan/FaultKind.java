@@ -92,7 +92,7 @@ public enum FaultKind {
     FROZEN_DISK("frozen-disk", Hits.Kind.FROZEN, Scope.NODE, 15_000),
     /** A node's DNS lookups are slow, hang or fail for a while, and some of its connections are reset. */
     DNS_OUTAGE("dns-outage", Hits.Kind.DNS_OUTAGE, Scope.NODE, 20_000),
-    /** A host gets a new address, which silences its connections. DNS returns the old address for a while. */
+    /** A host gets a new address, or swaps addresses with another host. DNS returns the old address for a while. */
     ADDRESS_CHANGE("address-change", Hits.Kind.HALF_OPEN, Scope.NODE, 20_000),
     /** A request to add a follower to the ISR arrives after the follower has lost data or has been fenced. */
     LATE_ISR_EXPANSION("late-isr-expansion", null, Scope.PARTITION_LEADER, 0),

@@ -5,6 +5,8 @@ import dev.seedlog.request.memory.PlantedMemoryBugs;
 import dev.seedlog.server.sasl.PlantedAuthenticationBugs;
 import dev.seedlog.server.service.PlantedAccessBugs;
 import dev.seedlog.sim.plan.BalancerGenerator;
+import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -24,6 +26,9 @@ enum CheckBug {
     /** A vote is sent before it is durable. */
     VOTE_NOT_DURABLE("vote-forgotten", VerdictOfSeed.ALL,
             ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
+    /** A node does not name the peer that it expects. */
+    PEER_NOT_VERIFIED("wrong-cluster", VerdictOfSeed.ALL,
+            Bug.in("wire.frame.PeerIdentity", "canVerify/0", PlantedBugs.Nothing.class)),
     /** A snapshot is missing the quotas. */
     SNAPSHOT_WITHOUT_QUOTAS("wrong-snapshot", "rare-paths",
             Bug.in("metadata.ImageSnapshot", "quotas/3", PlantedBugs.Nothing.class)),
@@ -353,6 +358,9 @@ enum CheckBug {
         return switch (this) {
             case INDEXES_NOT_TRUNCATED -> plan.topology().replicas() > 1;
             case FETCHED_EPOCH_UNTOLD -> plan.settings().beyondBudget();
+            case PEER_NOT_VERIFIED -> !plan.topology().isSole() && !plan.topology().isMixed()
+                    && plan.faults().stream().anyMatch(
+                            fault -> fault instanceof Fault.Scheduled each && each.kind() == FaultKind.ADDRESS_CHANGE);
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);

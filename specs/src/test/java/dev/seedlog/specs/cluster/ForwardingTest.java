@@ -32,6 +32,7 @@ import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.service.ApiVersionsHandler;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.SimOptions;
@@ -99,7 +100,8 @@ class ForwardingTest {
     private void start() {
         apis.serve(Api.CREATE_TOPICS, CreateTopicsRequest::read).needsNoPermission().handledBy(
                 (context, request) -> context.respond(CreateTopicsResponse.builder().build()));
-        new ApiVersionsHandler(apis, () -> image, new FeatureFacts(() -> 0, () -> 0), null).register(apis);
+        new ApiVersionsHandler(apis, () -> image, new FeatureFacts(() -> 0, () -> 0), new ClusterIdentity("cluster", 1))
+                .register(apis);
         Script[] controller = new Script[1];
         world.node("controller").start(1, (env, control) -> controller[0] = new Script(env, control));
         world.node("broker").start(1, (env, control) -> broker = new Script(env, control));
@@ -118,6 +120,16 @@ class ForwardingTest {
             @Override
             public HostPort remoteAddress() {
                 return remote;
+            }
+
+            @Override
+            public int leaderId() {
+                return 1;
+            }
+
+            @Override
+            public String clusterId() {
+                return "cluster";
             }
 
             @Override

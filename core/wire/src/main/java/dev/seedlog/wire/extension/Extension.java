@@ -23,6 +23,8 @@ public interface Extension {
 
     /** The lowest of Seedlog's tags, far above Kafka's. */
     int FIRST_TAG = 10_000;
+    /** The feature that every Seedlog node supports, and no Kafka node. */
+    String FEATURE = "seedlog.version";
 
     int tag();
 

@@ -44,6 +44,7 @@ public enum RunSituation implements Situation {
     SNAPSHOT_WITH_TOPICS("a node stored a metadata snapshot that contained topics", "wrong-snapshot"),
     COORDINATOR_CONFIRMED("a broker with peers confirmed a coordinator record or a marker", "sent-before-commit"),
     CONTROLLER_CONFIRMED("a controller with peers confirmed a request", "sent-before-commit"),
+    FOREIGN_NODE_REACHED("a node connected to a node of another cluster", "wrong-cluster"),
     VOTE_GRANTED("a node voted for another node", "vote-forgotten"),
     QUORUM_STATE_REPLACED("a node replaced its quorum state after a vote", "vote-forgotten"),
     CONSUMER_RESPONSE_FULL("a consumer's fetch response had no space for a partition", "partition-starved"),
