@@ -7,14 +7,12 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
-import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
-import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
 import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
 import dev.seedlog.wire.message.AlterReplicaLogDirsResponse.AlterReplicaLogDirPartitionResult;
 import dev.seedlog.wire.message.AlterReplicaLogDirsResponse.AlterReplicaLogDirTopicResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Handles AlterReplicaLogDirs, versions 1 and 2 (KIP-113): moves replicas of this broker to other log directories. The
@@ -31,7 +29,7 @@ final class AlterReplicaLogDirsHandler {
     }
 
     void handle(RequestContext context, AlterReplicaLogDirsRequest request) {
-        context.respond(response(request, directory -> partition -> move(partition, directory.path())));
+        context.respond(response(request, this::move));
     }
 
     /** The directory is noted for a replica that does not exist yet, whatever the error says. */
@@ -44,23 +42,20 @@ final class AlterReplicaLogDirsHandler {
 
     /** The response that fails all of a request. */
     static WireMessage failed(AlterReplicaLogDirsRequest request, short version, ErrorCode error) {
-        return response(request, directory -> partition -> error);
+        return response(request, (partition, path) -> error);
     }
 
     private static AlterReplicaLogDirsResponse response(AlterReplicaLogDirsRequest request,
-            Function<AlterReplicaLogDir, Function<TopicPartition, ErrorCode>> errors) {
+            BiFunction<TopicPartition, String, ErrorCode> errors) {
         List<AlterReplicaLogDirTopicResult> results = new ArrayList<>();
-        for (AlterReplicaLogDir directory : request.dirs()) {
-            for (AlterReplicaLogDirTopic topic : directory.topics()) {
-                List<AlterReplicaLogDirPartitionResult> partitions = new ArrayList<>();
-                for (int partition : topic.partitions()) {
-                    ErrorCode error = errors.apply(directory).apply(new TopicPartition(topic.name(), partition));
-                    partitions.add(AlterReplicaLogDirPartitionResult.builder().partitionIndex(partition)
-                            .errorCode(error.code()).build());
-                }
-                results.add(AlterReplicaLogDirTopicResult.builder().topicName(topic.name()).partitions(partitions)
-                        .build());
+        for (AlterReplicaLogDirsTopics.Topic topic : new AlterReplicaLogDirsTopics().topics(request)) {
+            List<AlterReplicaLogDirPartitionResult> partitions = new ArrayList<>();
+            for (AlterReplicaLogDirsTopics.Move move : topic.moves()) {
+                ErrorCode error = errors.apply(new TopicPartition(topic.name(), move.partition()), move.path());
+                partitions.add(AlterReplicaLogDirPartitionResult.builder().partitionIndex(move.partition())
+                        .errorCode(error.code()).build());
             }
+            results.add(AlterReplicaLogDirTopicResult.builder().topicName(topic.name()).partitions(partitions).build());
         }
         return AlterReplicaLogDirsResponse.builder().results(results).build();
     }
