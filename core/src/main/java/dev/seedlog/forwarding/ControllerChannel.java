@@ -214,7 +214,7 @@ public final class ControllerChannel implements ControllerGateway {
     /** Whether another node is known to be the controller. A controller that is no longer known may still respond. */
     private boolean hasMoved() {
         HostPort now = location.remoteAddress();
-        return location.localController().isPresent() 
+        return location.localController().isPresent()
                 || now != null && (!now.equals(connectedTo) || location.leaderId() != connectedId);
     }
 

@@ -246,7 +246,7 @@ final class LeaderConnection {
 
         @Override
         public void onClosed(CloseReason why) {
-            wasDropped |= isConnected && !isNegotiated 
+            wasDropped |= isConnected && !isNegotiated
                     && (why == CloseReason.PEER_CLOSED || why == CloseReason.RESET || why.isWrongPeer());
             if (this == current) {
                 current = replacement;
