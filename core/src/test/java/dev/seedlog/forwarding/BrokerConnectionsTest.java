@@ -90,7 +90,9 @@ class BrokerConnectionsTest {
         for (int second = 2; second <= 12; second++) {
             assertNull(peer.closedWhy());
             ask("next", 2);
-            peer.respond(second, second == 6 ? 0 : ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+            // A success restarts the period, but an unrelated error does not.
+            ErrorCode error = second == 9 ? ErrorCode.INVALID_REQUEST : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+            peer.respond(second, second == 6 ? 0 : error.code());
             clock.advanceMillis(1_000);
             timers.expire();
         }

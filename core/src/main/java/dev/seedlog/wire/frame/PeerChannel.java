@@ -119,7 +119,7 @@ public final class PeerChannel {
     public void onResult(WireMessage response) {
         ErrorCode[] result = {ErrorCode.NONE};
         response.countErrors(code -> {
-            if (PeerIdentity.suggestsWrongNode(ErrorCode.forCode(code))) {
+            if (result[0] == ErrorCode.NONE || PeerIdentity.suggestsWrongNode(ErrorCode.forCode(code))) {
                 result[0] = ErrorCode.forCode(code);
             }
         });

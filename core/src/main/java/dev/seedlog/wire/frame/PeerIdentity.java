@@ -34,7 +34,7 @@ final class PeerIdentity {
     private final @Nullable String clusterId;
     private final int nodeId;
     private boolean isVerified;
-    /** The number of consecutive errors that suggest the wrong node. */
+    /** The number of errors that have suggested the wrong node since the last success. */
     private int errors;
     private long firstErrorNanos;
 
@@ -64,9 +64,13 @@ final class PeerIdentity {
 
     /** Records the result of a request, and returns whether the peer now counts as the wrong node. */
     boolean recordResult(ErrorCode error, Clock clock) {
-        if (isVerified || !suggestsWrongNode(error)) {
+        if (error == ErrorCode.NONE) {
             errors = 0;
-        } else if (errors++ == 0) {
+        }
+        if (isVerified || !suggestsWrongNode(error)) {
+            return false;
+        }
+        if (errors++ == 0) {
             firstErrorNanos = clock.nanoTime();
         }
         return errors >= MIN_ERRORS && clock.nanoTime() - firstErrorNanos >= MIN_ERROR_NANOS;
