@@ -1,6 +1,9 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.WorkTime;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.replica.leader.TurnBudget;
@@ -9,39 +12,47 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Spreads the creation and deletion of many logs over several event loop iterations. Each operation takes several
  * system calls, so a topic with a thousand partitions would otherwise stall all of the shard's clients.
  *
+ * <p>An operation is charged the time that it took, because network storage can be a hundred times slower than a local
+ * disk.
+ *
  * <p>If a request arrives for a replica whose log is still waiting to be created, the log is created immediately unless
  * the iteration's work limit ({@link TurnBudget}) has been reached, so clients rarely notice the backlog. A deleted
- * topic's log is always removed before a new log with the same name is created.
+ * replica's log is always removed before a new log with the same name is created.
  */
 final class LogBacklog implements TurnBudget.Task {
 
-    /** The cost of each operation on ext4, in {@link TurnBudget} work units. */
+    /** The minimum charge for each operation, which is its cost on ext4, in {@link TurnBudget} work units. */
     private static final long CREATION_WORK = 400_000;
     private static final long DELETION_WORK = 150_000;
+    private static final long LONG_ITERATION_NANOS = Nanos.ofMillis(100);
 
     private final TurnBudget budget;
+    private final Clock clock;
     private final LogDirectories directories;
     private final Consumer<Replica> opener;
     private final Set<Replica> creations = new LinkedHashSet<>();
-    private final Map<TopicPartition, PartitionLog> deletions = new LinkedHashMap<>();
+    private final Map<TopicPartition, Runnable> deletions = new LinkedHashMap<>();
     private boolean isScheduled;
 
     /** @param opener opens a replica's log and makes the replica a leader or follower */
-    LogBacklog(TurnBudget budget, LogDirectories directories, Consumer<Replica> opener) {
+    LogBacklog(TurnBudget budget, Clock clock, LogDirectories directories, Consumer<Replica> opener) {
         this.budget = budget;
+        this.clock = clock;
         this.directories = directories;
         this.opener = opener;
     }
 
-    /** Opens a replica or queues it. Replicas that existed at startup and internal topics are never queued. */
+    /** Opens a replica or queues it. Replicas that existed at startup are never queued. */
     void open(Replica replica) {
-        if (!budget.isSpent() || replica.isOlderThanProcess() || InternalTopics.contains(replica.topic())) {
+        if (!budget.isSpent() || replica.isOlderThanProcess()
+                || InternalTopics.contains(replica.topic()) && !isIterationLong()) {
             openNow(replica);
         } else {
             creations.add(replica);
@@ -51,17 +62,26 @@ final class LogBacklog implements TurnBudget.Task {
 
     /** Opens a queued replica if the work budget allows. Returns false if the replica is still queued. */
     boolean tryExpedite(Replica replica) {
-        if (!budget.isSpent()) {
-            expedite(replica);
+        if (!budget.isSpent() && creations.contains(replica)) {
+            openNow(replica);
         }
         return !creations.contains(replica);
     }
 
-    /** Opens a queued replica, even if the work budget is exhausted. */
-    void expedite(Replica replica) {
-        if (creations.contains(replica)) {
+    /**
+     * Opens a queued replica, even if the work budget is exhausted.
+     *
+     * @param tryPostpone called in a long event loop iteration; if it returns true, the replica stays queued
+     */
+    void expedite(Replica replica, BooleanSupplier tryPostpone) {
+        if (creations.contains(replica) && !(isIterationLong() && tryPostpone.getAsBoolean())) {
             openNow(replica);
         }
+    }
+
+    /** Whether even urgent creations, which may exceed the work budget, should yield. */
+    private boolean isIterationLong() {
+        return clock.workNanos() - clock.nanoTime() > LONG_ITERATION_NANOS;
     }
 
     void cancel(Replica replica) {
@@ -69,11 +89,13 @@ final class LogBacklog implements TurnBudget.Task {
     }
 
     /**
-     * Deletes a deleted topic's log, or queues the deletion. After a crash, the topic's tombstone in the metadata
-     * triggers the deletion again.
+     * Deletes a log, or queues the deletion. After a crash, the log is handled like any log whose replica was removed
+     * while the broker was down.
+     *
+     * @param withTopic whether the topic was deleted, as opposed to the replica being reassigned
      */
-    void deleteWithTopic(PartitionLog log) {
-        deletions.put(log.partition(), log);
+    void delete(PartitionLog log, boolean withTopic) {
+        deletions.put(log.partition(), () -> directories.delete(log, withTopic));
         if (budget.isSpent()) {
             schedule();
         } else {
@@ -90,16 +112,21 @@ final class LogBacklog implements TurnBudget.Task {
     private void openNow(Replica replica) {
         creations.remove(replica);
         deleteNow(replica.name());
-        budget.spend(CREATION_WORK);
-        opener.accept(replica);
+        runAndCharge(() -> opener.accept(replica), CREATION_WORK);
     }
 
     private void deleteNow(TopicPartition name) {
-        PartitionLog log = deletions.remove(name);
-        if (log != null) {
-            budget.spend(DELETION_WORK);
-            directories.delete(log, true);
+        Runnable deletion = deletions.remove(name);
+        if (deletion != null) {
+            runAndCharge(deletion, DELETION_WORK);
         }
+    }
+
+    /** A work unit is roughly one nanosecond. */
+    private void runAndCharge(Runnable operation, long minWork) {
+        WorkTime time = new WorkTime(clock);
+        operation.run();
+        budget.spend(Math.max(minWork, time.nanos()));
     }
 
     private void schedule() {

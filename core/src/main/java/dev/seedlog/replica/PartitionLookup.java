@@ -2,6 +2,7 @@ package dev.seedlog.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
@@ -133,14 +134,17 @@ public final class PartitionLookup {
     /**
      * Like {@link #find}, but creates a queued log immediately instead of failing. A log accepts any sequence number
      * from an unknown producer, so if the first batch were rejected, a second in-flight batch could permanently
-     * overtake it.
+     * overtake it. On slow storage, the batch may still be rejected, but only after its position has been recorded.
+     *
+     * @param canRetry false with acks=0, because the producer would not notice a rejection
      */
-    public Result findForAppend(@Nullable Grant grant, Uuid topicId, @Nullable String topic, int partition) {
+    public Result findForAppend(@Nullable Grant grant, Uuid topicId, @Nullable String topic, int partition,
+            BufferSlice records, boolean canRetry) {
         Result result = find(grant, topicId, topic, partition);
         if (result.replica() != null || result.error() != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
             return result;
         }
-        replicas.expedite(requireNonNull(nameOf(topicId, topic)), partition);
+        replicas.expedite(requireNonNull(nameOf(topicId, topic)), partition, records, canRetry);
         return find(grant, topicId, topic, partition);
     }
 

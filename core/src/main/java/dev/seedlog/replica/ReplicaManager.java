@@ -2,6 +2,7 @@ package dev.seedlog.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -109,7 +110,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         this.roles = new ReplicaRoles(brokerId, directories, configs, replication, incomplete, context);
         this.opener = new ReplicaLogOpener(brokerId, this, roles, directories, configs, moves, incomplete,
                 replication.directories());
-        this.backlog = new LogBacklog(appender.budget(), directories, this::open);
+        this.backlog = new LogBacklog(appender.budget(), clock, directories, this::open);
     }
 
     /** Adds a listener for leadership changes. */
@@ -141,12 +142,13 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         return findIn(byId.get(topicId), partition);
     }
 
-    /** Creates the log of a partition now, if it waits in the {@link LogBacklog}. */
-    void expedite(String topic, int partition) {
+    /** Creates a partition's log now, if it waits in the {@link LogBacklog} and the append cannot be postponed. */
+    void expedite(String topic, int partition, BufferSlice records, boolean canRetry) {
         ReplicaTopic found = byName.get(topic);
         Replica replica = found == null ? null : found.partition(partition);
         if (replica != null) {
-            backlog.expedite(replica);
+            backlog.expedite(replica,
+                    () -> canRetry && appender.tryExpectRetry(replica.id(), replica.metadata().leaderEpoch(), records));
         }
     }
 
@@ -510,12 +512,12 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
 
     private void deleteWithTopic(Replica replica) {
         remove(replica, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                stopped ? log -> directories.delete(log, true) : backlog::deleteWithTopic);
+                stopped ? log -> directories.delete(log, true) : log -> backlog.delete(log, true));
     }
 
     private void deleteReassigned(Replica replica, PartitionImage partition) {
         remove(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER, replica.mayHaveOnlyCopy(partition)
-                ? log -> opener.quarantine(log, QuarantineReason.NO_REPLICA) : log -> directories.delete(log, false));
+                ? log -> opener.quarantine(log, QuarantineReason.NO_REPLICA) : log -> backlog.delete(log, false));
     }
 
     private void remove(Replica replica, ErrorCode why, Consumer<PartitionLog> dispose) {

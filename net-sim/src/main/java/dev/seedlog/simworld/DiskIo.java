@@ -20,11 +20,13 @@ final class DiskIo {
     private final SimProcess process;
     private final SimDisk disk;
     private final ShardTrace trace;
+    private final ShardClock clock;
     private final InputQueue input;
     private final TurnJournal journal = new TurnJournal();
     private final List<Runnable> beginning = new ArrayList<>();
     /** The first frozen file that the current turn has accessed, or null. */
     private @Nullable String stalledOn;
+    private boolean isOnHelperThread;
 
     /** An asynchronous disk operation. Returns a callback that delivers the result. */
     @FunctionalInterface
@@ -32,10 +34,11 @@ final class DiskIo {
         Runnable end();
     }
 
-    DiskIo(SimProcess process, ShardTrace trace, InputQueue input) {
+    DiskIo(SimProcess process, ShardTrace trace, ShardClock clock, InputQueue input) {
         this.process = process;
         this.disk = process.machine().disk();
         this.trace = trace;
+        this.clock = clock;
         this.input = input;
     }
 
@@ -93,12 +96,12 @@ final class DiskIo {
     /** Models synchronous operations on a helper thread: they wait in the I/O queue, and never stall the shard. */
     void inBackground(String path, Runnable operations, DiskDone onFailure) {
         whenReleased(path, () -> () -> {
-            String before = stalledOn;
+            isOnHelperThread = true;
             try {
                 operations.run();
-                stalledOn = before;
+                isOnHelperThread = false;
             } catch (DiskException e) {
-                stalledOn = before;
+                isOnHelperThread = false;
                 onFailure.onDone(e);
             }
         });
@@ -106,8 +109,15 @@ final class DiskIo {
 
     /** Called before a synchronous operation. If the file is frozen, the turn does not end until the file thaws. */
     void access(String path) {
-        if (stalledOn == null && disk.devices().isFrozen(path)) {
+        if (!isOnHelperThread && stalledOn == null && disk.devices().isFrozen(path)) {
             stalledOn = path;
+        }
+    }
+
+    /** Extends the turn by the latency of a synchronous operation that has to reach the device. */
+    void awaitDevice() {
+        if (!isOnHelperThread) {
+            clock.blocked(disk.faults().latencyNanos());
         }
     }
 

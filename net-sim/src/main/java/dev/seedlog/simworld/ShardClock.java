@@ -51,6 +51,11 @@ final class ShardClock implements Clock {
         workedNanos += bytes * options.serviceNanosPerByte();
     }
 
+    /** The program was blocked in a system call. */
+    void blocked(long nanos) {
+        workedNanos += nanos;
+    }
+
     /** The time that the program has worked in this turn. */
     long workedNanos() {
         return workedNanos;

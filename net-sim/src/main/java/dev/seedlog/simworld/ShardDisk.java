@@ -269,6 +269,7 @@ final class ShardDisk implements Disk {
     }
 
     private void journalNames(long number, SimDirectory.Operation operation, SimDirectory... directories) {
+        io.awaitDevice();
         io.journal().add(new TurnJournal.Step(number, directories) {
             @Override
             protected void undo(int keepBytes) {

@@ -67,7 +67,7 @@ final class SimShard implements NodeControl {
         this.clock = new ShardClock(process.machine().clock(), context.options());
         this.timers = new TimerQueue(clock);
         this.network = new NetworkIo(process, trace, clock, networkInput, this::wake);
-        this.disk = new DiskIo(process, trace, diskInput);
+        this.disk = new DiskIo(process, trace, clock, diskInput);
         this.mail = new SimShardMessaging(context, process, trace, mailInput, index, mailboxes, this::activity);
     }
 

@@ -11,6 +11,7 @@ import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.BatchError;
@@ -58,6 +59,15 @@ public final class LeaderAppender {
     /** The shard's work limit per event loop iteration. */
     public TurnBudget budget() {
         return budget;
+    }
+
+    /**
+     * Prepares to reject a batch because its log does not exist yet, so that no later batch overtakes the retry.
+     *
+     * @return false if the order cannot be guaranteed, in which case the batch must not be rejected
+     */
+    public boolean tryExpectRetry(TopicPartitionId id, int leaderEpoch, BufferSlice records) {
+        return firstBatches.tryAdd(id, leaderEpoch, records);
     }
 
     /** The metrics of the shard's topics, in which appends are counted. */

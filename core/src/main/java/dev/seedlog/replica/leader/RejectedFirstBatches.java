@@ -1,5 +1,8 @@
 package dev.seedlog.replica.leader;
 
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.record.RecordBatch;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,6 +28,21 @@ final class RejectedFirstBatches {
         }
     }
 
+    /** Records the rejection of a batch whose log does not exist yet. Returns false if the limit has been reached. */
+    boolean tryAdd(TopicPartitionId id, int leaderEpoch, BufferSlice records) {
+        if (sequences.size() >= MAX_PRODUCERS) {
+            return false;
+        }
+        if (records.lengthBytes() >= RecordBatch.HEADER_SIZE_BYTES) {
+            RecordBatch batch = new RecordBatch().wrap(records.buffer(), records.offset());
+            if (batch.hasProducerId() && batch.baseSequence() >= 0) {
+                sequences.merge(keyOf(id.topicId(), id.partitionId(), leaderEpoch, batch), batch.baseSequence(),
+                        Math::min);
+            }
+        }
+        return true;
+    }
+
     /**
      * Returns false if the batch would overtake a rejected batch. Otherwise forgets the producer, because the log will
      * track its sequence numbers from now on.
@@ -47,7 +65,10 @@ final class RejectedFirstBatches {
 
     /** The key includes the leader epoch, because after a leader change another broker may have accepted the retry. */
     private static String keyOf(PartitionLeader leader, RecordBatch batch) {
-        return leader.log().topicId() + "/" + leader.log().partition().partition() + "/" + leader.leaderEpoch() + "/"
-                + batch.producerId() + "/" + batch.producerEpoch();
+        return keyOf(leader.log().topicId(), leader.log().partition().partition(), leader.leaderEpoch(), batch);
+    }
+
+    private static String keyOf(Uuid topicId, int partition, int leaderEpoch, RecordBatch batch) {
+        return topicId + "/" + partition + "/" + leaderEpoch + "/" + batch.producerId() + "/" + batch.producerEpoch();
     }
 }

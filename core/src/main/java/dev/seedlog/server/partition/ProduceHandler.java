@@ -92,7 +92,9 @@ final class ProduceHandler {
         if (response.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
             return response.pending.addRejected(ErrorCode.UNKNOWN_TOPIC_ID, null);
         }
-        PartitionLookup.Result result = lookup.findForAppend(grant, topic.topicId(), topic.name(), partition.index());
+        BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;
+        PartitionLookup.Result result = lookup.findForAppend(grant, topic.topicId(), topic.name(), partition.index(),
+                records, response.acks != Acks.NONE);
         if (result.error() != ErrorCode.NONE) {
             return response.pending.addRejected(result.error(), null);
         }
@@ -106,7 +108,6 @@ final class ProduceHandler {
                             + " and ALTER on the cluster.");
         }
         Replica replica = requireNonNull(result.replica());
-        BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;
         if (response.request.transactionalId() != null) {
             TransactionVerification verification = replica.requireLeader().verificationOf(records,
                     response.protocol() == TransactionProtocol.IMPLICIT);

@@ -21,6 +21,7 @@ public final class DiskFaults {
     private int flushPermille;
     private int misdirectPermille;
     private int slowFactor = 1;
+    private long latencyNanos;
     private boolean stuck;
     private Runnable unstuck = () -> {};
     private long failed;
@@ -84,6 +85,17 @@ public final class DiskFaults {
         return this;
     }
 
+    /** Sets how long a shard blocks when it creates, renames or deletes a file. */
+    public DiskFaults latency(long nanos) {
+        latencyNanos = nanos;
+        return this;
+    }
+
+    /** See {@link #latency}. */
+    public long latencyNanos() {
+        return latencyNanos;
+    }
+
     /** Blocks all flushes and prefetches. */
     public DiskFaults stick() {
         stuck = true;
@@ -106,6 +118,7 @@ public final class DiskFaults {
         flushPermille = 0;
         misdirectPermille = 0;
         slowFactor = 1;
+        latencyNanos = 0;
         mayFail = Long.MAX_VALUE;
         unstick();
     }

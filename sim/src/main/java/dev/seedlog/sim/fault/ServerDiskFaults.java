@@ -19,6 +19,7 @@ final class ServerDiskFaults {
     private static final int LOOK_EVERY_MS = 100;
     private static final int NOTICED_WITHIN_MS = 4_000;
     private static final int MAX_ERRORS = 3;
+    private static final int MAX_LATENCY_MS = 20;
     private static final int MAX_FREE_BYTES = 40_000;
 
     private final FaultSite site;
@@ -35,9 +36,9 @@ final class ServerDiskFaults {
     }
 
     FaultOutcome slow(long nanos, RandomSource random) {
-        disk().faults().slow(2 + random.nextInt(100));
+        disk().faults().slow(2 + random.nextInt(100)).latency(random.nextInt(MAX_LATENCY_MS + 1) * FaultSite.MILLI);
         return site.episodes().begin(FaultKind.SLOW_DISK, nanos,
-                () -> disk().faults().slow(1));
+                () -> disk().faults().slow(1).latency(0));
     }
 
     FaultOutcome stick(long nanos) {
