@@ -242,6 +242,16 @@ public final class LocalTier {
         return log.flushes().isSnapshotPending(offset);
     }
 
+    /**
+     * Like {@link #producersAt} for the local log start offset, without blocking on the disk.
+     *
+     * @throws NotLoadedException while the snapshot is being prefetched
+     */
+    public @Nullable ProducerSnapshot producersAtStart() {
+        log.reader().requireStartSnapshot();
+        return producersAt(log.logStartOffset());
+    }
+
     /** Returns the producer snapshot at a segment's base offset, or null if the snapshot is missing or invalid. */
     public @Nullable ProducerSnapshot producersAt(long offset) {
         LogState state = log.state();

@@ -31,10 +31,12 @@ final class LogReader {
     private final LogState log;
     private final PageCacheTracker coldReads;
     private final MissingMarkers missingMarkers;
+    private final SnapshotPrefetch snapshots;
 
     LogReader(LogState log, Runnable onPrefetched) {
         this.log = log;
-        this.missingMarkers = new MissingMarkers(log);
+        this.snapshots = new SnapshotPrefetch(log, onPrefetched);
+        this.missingMarkers = new MissingMarkers(log, snapshots);
         this.coldReads = new PageCacheTracker(log, onPrefetched);
     }
 
@@ -57,6 +59,11 @@ final class LogReader {
     /** See {@link LogLookup#withoutBlocking}. */
     <T> T withoutBlocking(Supplier<T> lookup) {
         return coldReads.withoutBlocking(lookup);
+    }
+
+    /** See {@link SnapshotPrefetch#require}. */
+    void requireStartSnapshot() {
+        snapshots.require(log.offsets.start());
     }
 
     /** See {@link PageCacheTracker#tryLoad}. */

@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class MissingMarkers {
 
     private final LogState log;
+    private final SnapshotPrefetch prefetch;
     /** The hole for which {@link #doubtfulFrom} was computed, so that its snapshot is not read for every fetch. */
     private @Nullable CorruptRange examinedHole;
     private long doubtfulFrom;
 
-    MissingMarkers(LogState log) {
+    MissingMarkers(LogState log, SnapshotPrefetch prefetch) {
         this.log = log;
+        this.prefetch = prefetch;
     }
 
     /** The first offset whose marker may be in the next hole after {@code offset}; {@link Long#MAX_VALUE} if none. */
@@ -34,6 +36,9 @@ final class MissingMarkers {
             CorruptRange range = ranges.get(i);
             if (range.isHole() && range.overlaps(offset, log.offsets.end())) {
                 if (range != examinedHole) {
+                    if (log.context.pageCache().isGuarded()) {
+                        prefetch.require(log.snapshots.latest(range.startOffset()));
+                    }
                     doubtfulFrom = log.snapshots.decidedBelow(range.startOffset());
                     examinedHole = range;
                 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * segment or an index is aborted, and the caller repeats it after a prefetch on another thread. A sequential reader
  * waits only on its first read, because the next range is prefetched while it reads the current range.
  *
- * <p>The estimate is wrong if the operating system has evicted the data early. The read then blocks the event loop.
+ * <p>The estimate is wrong if the operating system has evicted the data early. The read then blocks the event loop,
+ * and corrects the estimate for the shard's other logs in the directory.
  */
 final class PageCacheTracker implements PageCache.ReadGuard {
 

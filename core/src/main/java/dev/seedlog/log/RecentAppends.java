@@ -1,5 +1,7 @@
 package dev.seedlog.log;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.segment.PageCache;
 import dev.seedlog.log.segment.Segment;
@@ -7,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the tail of a log that this process has appended recently enough to be in the page cache. It marks an append
- * whenever the previous mark has reached half of its lifetime, so two marks suffice.
+ * whenever the previous mark has reached half of its lifetime, so two marks suffice. A second pair of marks does the
+ * same for the appends that stay trusted after an early eviction ({@link PageCache#FRESH_NANOS}).
  */
 final class RecentAppends {
     private static final int OFFSET_DIGITS = 20;
@@ -15,6 +18,8 @@ final class RecentAppends {
     private final LogState log;
     private @Nullable Mark older;
     private @Nullable Mark newer;
+    private @Nullable Mark olderFresh;
+    private @Nullable Mark newerFresh;
 
     /** The start of an append. {@code truncations} is the log's truncation count at that time. */
     private record Mark(Segment segment, int position, long offset, long truncations, PageCache.Arrival arrival) {
@@ -26,11 +31,16 @@ final class RecentAppends {
 
     /** Called before batches are written to the active segment. */
     void beforeAppend() {
-        if (!isYoungerThan(newer, 0.5)) {
+        if (!isYoungerThan(newerFresh, 0.5) || log.context.clock().nanoTime()
+                - requireNonNull(newerFresh).arrival.nanos() >= PageCache.FRESH_NANOS / 2) {
             Segment active = log.segments.active();
-            older = newer;
-            newer = new Mark(active, active.sizeBytes(), log.offsets.end(), log.truncations,
+            olderFresh = newerFresh;
+            newerFresh = new Mark(active, active.sizeBytes(), log.offsets.end(), log.truncations,
                     log.context.pageCache().now());
+        }
+        if (!isYoungerThan(newer, 0.5)) {
+            older = isYoungerThan(newer, 1) ? newer : olderFresh;
+            newer = newerFresh;
         }
     }
 
@@ -39,7 +49,12 @@ final class RecentAppends {
     }
 
     private @Nullable Mark start() {
-        return isYoungerThan(older, 1) ? older : isYoungerThan(newer, 1) ? newer : null;
+        Mark start = firstCached(older, newer);
+        return start != null ? start : firstCached(olderFresh, newerFresh);
+    }
+
+    private @Nullable Mark firstCached(@Nullable Mark first, @Nullable Mark second) {
+        return isYoungerThan(first, 1) ? first : isYoungerThan(second, 1) ? second : null;
     }
 
     /** Whether a segment or index file was written recently from this position to its end. */

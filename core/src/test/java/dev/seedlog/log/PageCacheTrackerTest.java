@@ -147,6 +147,18 @@ class PageCacheTrackerTest {
     }
 
     @Test
+    void aProducerSnapshotIsPrefetchedOnce() {
+        SnapshotPrefetch prefetch = new SnapshotPrefetch(log.state(), () -> {});
+        long offset = log.state().snapshots.latest(Long.MAX_VALUE);
+
+        assertThrows(NotLoadedException.class, () -> prefetch.require(offset));
+        world.turn();
+        prefetch.require(offset);
+
+        assertEquals(1, disk.prefetches);
+    }
+
+    @Test
     void prefetchedRecordsCanBecomeCold() {
         world.faults = "log.read.cold"::equals;
         assertFalse(awaitRead(0).cold());

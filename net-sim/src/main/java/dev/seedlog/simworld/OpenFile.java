@@ -58,7 +58,11 @@ final class OpenFile implements DiskFile {
         io.trace().note(Trace.Kind.READ, position, length, path);
         io.access(path);
         disk.checkReadable(file, path, position, length);
+        long coldPages = disk.pageCache().coldPages();
         disk.reading(file, path, position, length);
+        if (disk.pageCache().coldPages() > coldPages) {
+            io.awaitDevice();
+        }
         return file.read(position, target, offset, length);
     }
 

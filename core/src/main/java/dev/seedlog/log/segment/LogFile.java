@@ -176,7 +176,11 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     @Override
     public int read(long position, MutableDirectBuffer target, int offset, int length) {
         context.pageCache().beforeRead(this, position, length);
-        return context.badSectors().read(context.disk(), file(), position, target, offset, length);
+        DiskFile source = file();
+        long startNanos = context.pageCache().beginRead();
+        int bytes = context.badSectors().read(context.disk(), source, position, target, offset, length);
+        context.pageCache().endRead(startNanos);
+        return bytes;
     }
 
     @Override

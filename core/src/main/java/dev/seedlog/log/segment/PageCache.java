@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
  * Estimates how long data stays in the operating system's page cache. Data is assumed to be evicted after a minute, or
  * once the entire node has written or prefetched as many further bytes as its heap holds. A broker's host usually has
  * more page cache than heap, and underestimating the cache costs only an unnecessary prefetch.
+ *
+ * <p>Other processes can cause an earlier eviction, which shows as a slow read of supposedly cached data. Everything
+ * except the newest data then counts as evicted. A fetch of 400 evicted partitions thus blocks once, not 400 times.
  */
 public final class PageCache {
     public static final long LIFETIME_NANOS = Nanos.ofSeconds(60);
+    /** A slow read does not affect data younger than this, so that in-sync followers never wait for a prefetch. */
+    public static final long FRESH_NANOS = Nanos.ofMillis(500);
+    /** A read that takes this long has probably reached the disk. */
+    private static final long SLOW_READ_NANOS = Nanos.ofMillis(2);
 
     /** The node-wide count is updated in steps, so that shards rarely contend for it. */
     private static final long SYNC_BYTES = 1024 * 1024;
@@ -26,6 +33,8 @@ public final class PageCache {
     private long nodeBytes;
     private long unpublishedBytes;
     private long syncedNanos;
+    /** Data that arrived before this time counts as evicted, because of a slow read. */
+    private long evictedBeforeNanos = Long.MIN_VALUE;
     private @Nullable ReadGuard guard;
 
     /** Checks a read before it happens, and throws to prevent it. */
@@ -67,6 +76,9 @@ public final class PageCache {
 
     /** The fraction of its expected lifetime that data has spent in the cache. From 1 on, it counts as evicted. */
     public double ageOf(Arrival arrival) {
+        if (arrival.nanos < evictedBeforeNanos) {
+            return 1;
+        }
         return Math.max((double) (clock.nanoTime() - arrival.nanos) / LIFETIME_NANOS,
                 (double) (nodeBytes() - arrival.nodeBytes) / capacityBytes);
     }
@@ -82,10 +94,30 @@ public final class PageCache {
         }
     }
 
+    /** Whether the current lookup must not block on the disk. */
+    public boolean isGuarded() {
+        return guard != null;
+    }
+
     /** Applies the guard of the current lookup, if there is one. */
     public void beforeRead(DiskFile file, long position, int lengthBytes) {
         if (guard != null) {
             guard.beforeRead(file, position, lengthBytes);
+        }
+    }
+
+    /** Returns the start time for {@link #endRead}. Only guarded reads are timed, as other reads may well be cold. */
+    long beginRead() {
+        return guard == null ? 0 : clock.workNanos();
+    }
+
+    /** Corrects the estimate if a read that passed the guard was slow. */
+    void endRead(long startNanos) {
+        if (guard != null) {
+            long endNanos = clock.workNanos();
+            if (endNanos - startNanos >= SLOW_READ_NANOS) {
+                evictedBeforeNanos = Math.min(clock.nanoTime(), endNanos - FRESH_NANOS);
+            }
         }
     }
 

@@ -26,7 +26,7 @@ public final class LocalStartProducers {
 
     /** The field for a log's local start offset; empty if the snapshot is missing or too large. */
     public static List<UnknownTaggedField> of(PartitionLog log) {
-        ProducerSnapshot producers = new LocalTier(log).producersAt(log.logStartOffset());
+        ProducerSnapshot producers = new LocalTier(log).producersAtStart();
         return producers == null || producers.bytes().length > MAX_BYTES ? List.of()
                 : Extension.fields(new ProducersField(BufferSlice.of(producers.bytes())));
     }

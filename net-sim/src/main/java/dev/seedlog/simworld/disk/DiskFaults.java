@@ -85,7 +85,7 @@ public final class DiskFaults {
         return this;
     }
 
-    /** Sets how long a shard blocks when it creates, renames or deletes a file. */
+    /** Sets how long a shard blocks when it creates, renames or deletes a file, or reads an uncached page. */
     public DiskFaults latency(long nanos) {
         latencyNanos = nanos;
         return this;

@@ -36,6 +36,7 @@ final class ServerDiskFaults {
     }
 
     FaultOutcome slow(long nanos, RandomSource random) {
+        disk().pageCache().evictAll();
         disk().faults().slow(2 + random.nextInt(100)).latency(random.nextInt(MAX_LATENCY_MS + 1) * FaultSite.MILLI);
         return site.episodes().begin(FaultKind.SLOW_DISK, nanos,
                 () -> disk().faults().slow(1).latency(0));

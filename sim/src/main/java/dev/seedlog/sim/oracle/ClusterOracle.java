@@ -128,6 +128,13 @@ public final class ClusterOracle {
         recovery = new RecoveryCheck(cluster, replicas);
         store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
+        watchNodes();
+    }
+
+    private void watchNodes() {
+        if (hasPlannedWorkload) {
+            cluster.nodes().forEach(server -> new ColdReadWatch(server.node(), recorder).start());
+        }
         world.probes().observeLoad(node -> {
             LoadWatch watch = new LoadWatch(node, recorder);
             loads.put(node.name(), watch);

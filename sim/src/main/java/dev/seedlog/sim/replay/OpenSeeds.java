@@ -26,7 +26,7 @@ public final class OpenSeeds {
     /** The violations that concern progress, cost or the tests themselves. All others count as violations of safety. */
     private static final Set<String> SKIPPABLE = Set.of("admin-rejected", "client-failed", "create-topics",
             "denied-wrongly", "fenced-wrongly", "group-rejected", "harness-failed", "hot-loop",
-            "authentication-rejected", "control-loop-flooded", "memory-uncharged",
+            "authentication-rejected", "control-loop-flooded", "memory-uncharged", "cold-read",
             "memory-exceeded", "memory-leaked", "never-ends", "no-progress", "out-of-memory", "state-limit-exceeded",
             "quota-exceeded", "rejected", "repeated-elections", "throttled-too-long", "transaction-rejected");
     private static final Pattern FILE_NAME = Pattern.compile("seed-(-?[0-9]{1,18})(\\.shrunk(-[0-9]+)?)?\\.edn");

@@ -136,6 +136,7 @@ final class RunTotals {
         situations.add(RunSituation.MEMORY_EXHAUSTED, world.probes().count("memory.exhausted"));
         situations.add(RunSituation.ADMISSION_WAITED, world.probes().count("memory.admission-waited"));
         situations.add(RunSituation.REQUESTS_DEFERRED, world.probes().count("requests.deferred"));
+        situations.add(RunSituation.READ_PREFETCHED, world.probes().count("log.read.prefetched"));
         situations.add(RunSituation.BOMB_REJECTED, world.probes().count("hostile.bomb-rejected"));
         situations.add(RunSituation.PRODUCER_LIMIT_REACHED, world.probes().count("replica.marker.without-producer"));
     }

@@ -197,6 +197,9 @@ enum CheckBug {
     /** An event loop iteration handles all queued client requests. */
     UNLIMITED_TIME_SLICE("control-loop-flooded", VerdictOfSeed.NONE,
             Bug.in("request.RequestScheduler", "run/1", PlantedRequestBugs.NoTimeSpent.class)),
+    /** All records count as recently appended, even after a restart. */
+    EVERYTHING_CACHED("cold-read", VerdictOfSeed.ALL,
+            Bug.in("log.RecentAppends", "covers/2", PlantedBugs.Always.class)),
     /** Any client may continue any fetch session. */
     SESSION_OF_ANY_USER("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSession", "belongsTo/1", PlantedBugs.Always.class)),

@@ -17,9 +17,12 @@ import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -80,6 +83,24 @@ class SlowStorageTest {
         assertNotEquals(0, DataPath.produce(producer, "large", last, batch(1)).errorCode());
         assertEquals(0, DataPath.produce(producer, "large", last, batch(0)).baseOffset());
         assertEquals(1, DataPath.produce(producer, "large", last, batch(1)).baseOffset());
+    }
+
+    @Test
+    void readingRecordsThatWereEvictedEarlyPausesNoWrites() {
+        create();
+        awaitLogs();
+        produceToAll(DataPath.batch(1));
+        cluster.runFor(Duration.ofSeconds(2));
+        node.disk().pageCache().reset(1 << 24);
+        slowDown();
+        var request = DataPath.fetchRequest("large", IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new));
+
+        node.connect().send(Api.FETCH, DataPath.FETCH_VERSION, request.build());
+
+        assertWritesContinue();
+        assertEquals(Collections.nCopies(PARTITIONS, List.of(0L)), DataPath
+                .partitions(DataPath.fetch(node.connect(), request)).stream().map(DataPath::baseOffsets).toList());
     }
 
     private static byte[] batch(int sequence) {

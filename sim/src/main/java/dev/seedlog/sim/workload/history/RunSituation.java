@@ -139,6 +139,7 @@ public enum RunSituation implements Situation {
     MEMORY_EXHAUSTED("requests or responses exceeded a memory budget", "memory-exceeded", "memory-leaked"),
     ADMISSION_WAITED("a request waited for queued work to release memory", "memory-uncharged"),
     REQUESTS_DEFERRED("client requests waited for another event loop iteration", "control-loop-flooded"),
+    READ_PREFETCHED("a reader waited for a prefetch", "cold-read"),
     BOMB_REJECTED("a share group rejected a compression bomb", "memory-leaked"),
     PRODUCER_LIMIT_REACHED("a marker arrived at the producer id limit", "state-limit-exceeded");
 

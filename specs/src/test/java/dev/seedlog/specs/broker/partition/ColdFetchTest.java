@@ -91,6 +91,19 @@ class ColdFetchTest extends SingleNodeTest {
     }
 
     @Test
+    void aSlowReadMakesAllButTheNewestRecordsCold() {
+        cluster.runFor(Duration.ofSeconds(5));
+        node.disk().pageCache().reset(1 << 20);
+        node.disk().faults().latency(10 * MS_NANOS).stick();
+        DataPath.produce(client, "t", 0, DataPath.batch(1));
+        node.disk().pageCache().evictAll();
+
+        assertEquals(List.of(), DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 0)));
+        assertEquals(List.of(3L), DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 3)));
+        node.disk().faults().clear();
+    }
+
+    @Test
     void anExpiredFetchReturnsWithoutColdBytes() {
         node.disk().faults().stick();
         allIsCold(true);

@@ -1,0 +1,56 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.env.Shards;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.quorum.storage.MetadataLogOpener;
+import dev.seedlog.replica.OffsetSearch;
+import dev.seedlog.replica.fetch.PartitionReader;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.simworld.SimNode;
+import java.util.List;
+
+/**
+ * Checks that a node serves Fetch and ListOffsets only from pages that its process has written or prefetched, and
+ * reports the first violation. Any other read could block the shard on a real disk.
+ *
+ * <p>The call stack shows what a read is for. A marker in the broker would be missing exactly where a prefetch is.
+ */
+final class ColdReadWatch {
+    /** The class name prefixes of the code that looks up records for a request, or sends them from a file. */
+    private static final List<String> SERVING = List.of(PartitionReader.class.getPackageName(),
+            OffsetSearch.class.getName(), "dev.seedlog.server.partition.ListOffsets",
+            "dev.seedlog.simworld.SimSendQueue");
+
+    private final SimNode node;
+    private final Recorder recorder;
+    private boolean hasReported;
+
+    ColdReadWatch(SimNode node, Recorder recorder) {
+        this.node = node;
+        this.recorder = recorder;
+    }
+
+    /** Enables the node's page cache model. */
+    void start() {
+        node.disk().pageCache().reset(Shards.DEFAULT_MEMORY_BYTES);
+        node.disk().pageCache().observeUnpreparedReads(this::onRead);
+    }
+
+    private void onRead(String path) {
+        // The control loop serves the metadata log. After a read error, reading meta.properties tests the disk itself.
+        boolean isExempt =
+                path.contains("/" + MetadataLogOpener.PARTITION + "/") || path.endsWith(LogFileNames.META_PROPERTIES);
+        if (!hasReported && !isExempt && isServingRequest()) {
+            hasReported = true;
+            recorder.broken("cold-read", Scope.of(Subject.node(node.name())),
+                    node + " read " + path + " for a request without prefetching it");
+        }
+    }
+
+    private static boolean isServingRequest() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> SERVING.stream().anyMatch(frame.getClassName()::startsWith)));
+    }
+}
