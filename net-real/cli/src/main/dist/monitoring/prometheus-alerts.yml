@@ -100,6 +100,14 @@ groups:
           summary: "{{ $labels.instance }} has {{ $value }} stalled shards"
           description: >-
             Check the disk that the broker's log names. See specs/guides/alerts.md.
+      - alert: SeedlogLogDirectoryStalled
+        expr: kafka_server_kafkaserver_stalledlogdirectorycount > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} log directories that complete no fsync"
+          description: >-
+            Check the disk that the broker's log names. See specs/guides/alerts.md.
       - alert: SeedlogDiskFull
         expr: kafka_log_logmanager_usablebytes / kafka_log_logmanager_totalbytes < 0.1
         for: 5m

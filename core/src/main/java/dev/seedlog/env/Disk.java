@@ -89,6 +89,16 @@ public interface Disk {
     default void isolate(String directory) {
     }
 
+    /** The number of unfinished and finished flushes, including background writes and renames. */
+    record FlushCounts(long pending, long completed) {
+        public static final FlushCounts NONE = new FlushCounts(0, 0);
+    }
+
+    /** Counts the flushes of all shards in an {@linkplain #isolate isolated} directory. Never blocks on the disk. */
+    default FlushCounts flushCounts(String directory) {
+        return FlushCounts.NONE;
+    }
+
     /** Whether a path is the given directory or lies below it. */
     static boolean isWithin(String path, String directory) {
         return path.startsWith(directory)

@@ -147,7 +147,7 @@ final class BrokerRole {
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS),
                 requireLifecycle()::directoryEpochsFlushed).start();
         node.workers().follow(quorum, node.listeners().ofClients(), requireServing().apis(), () -> {
-            stalls = new StallHandler(node, requireLifecycle());
+            stalls = new StallHandler(node, requireLifecycle(), quorum.image());
             requireLifecycle().readyToUnfence();
         });
         channels.whenVersionsKnown(this::onControllerVersions);

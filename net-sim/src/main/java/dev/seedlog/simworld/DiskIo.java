@@ -82,7 +82,7 @@ final class DiskIo {
 
     /** Starts an operation at the end of the turn. It takes a random time, and its result arrives in a later turn. */
     void whenReleased(String path, Operation operation) {
-        beginning.add(() -> disk.later(() -> disk.devices().complete(path, () -> {
+        beginning.add(() -> disk.later(path, () -> disk.devices().complete(path, () -> {
             if (process.alive()) {
                 Runnable news = operation.end();
                 input.add(() -> {
@@ -93,9 +93,19 @@ final class DiskIo {
         })));
     }
 
+    /** Like {@link #whenReleased}, for an operation that counts as a flush. */
+    void flushWhenReleased(String path, Operation operation) {
+        String queue = disk.devices().queueOf(path);
+        beginning.add(() -> disk.devices().countFlushes(queue, 1, 0));
+        whenReleased(path, () -> {
+            disk.devices().countFlushes(queue, -1, 1);
+            return operation.end();
+        });
+    }
+
     /** Models synchronous operations on a helper thread: they wait in the I/O queue, and never stall the shard. */
     void inBackground(String path, Runnable operations, DiskDone onFailure) {
-        whenReleased(path, () -> () -> {
+        flushWhenReleased(path, () -> () -> {
             isOnHelperThread = true;
             try {
                 operations.run();

@@ -153,7 +153,7 @@ final class OpenFile implements DiskFile {
         io.trace().note(Trace.Kind.FLUSH, end, generation, path);
         long beganNanos = io.nowNanos();
         holders++;
-        io.whenReleased(path, () -> {
+        io.flushWhenReleased(path, () -> {
             release();
             DiskException failure = io.failureOfFlush(path);
             if (failure == null) {

@@ -193,7 +193,7 @@ final class ShardDisk implements Disk {
             });
         }
         io.trace().note(Trace.Kind.FLUSH, upTo, 0, path);
-        io.whenReleased(path, () -> {
+        io.flushWhenReleased(path, () -> {
             DiskException shortage = disk.descriptors().failureOfOpen(path, io.process().descriptors());
             DiskException failure = shortage != null ? shortage : io.failureOfFlush(path);
             if (failure == null) {
@@ -209,6 +209,11 @@ final class ShardDisk implements Disk {
     @Override
     public void isolate(String directory) {
         disk.devices().isolate(directory);
+    }
+
+    @Override
+    public FlushCounts flushCounts(String directory) {
+        return disk.devices().flushCounts(directory);
     }
 
     @Override

@@ -74,6 +74,7 @@ final class SimProcess {
     }
 
     void started() {
+        machine.disk().devices().onProcessStarted();
         machine.disk().pageCache().onProcessStarted();
         context.trace().note(Trace.Kind.START, node, shardCount, incarnation, 0);
         report(new HostEvent.Started());

@@ -230,6 +230,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_FILE_ACCESS = key("seedlog.file.access");
     public static final ConfigKey SEEDLOG_FORMAT_SCRAM_CREDENTIALS = key("seedlog.format.scram.credentials");
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");
+    public static final ConfigKey SEEDLOG_FSYNC_TIMEOUT_MS = key("seedlog.fsync.timeout.ms");
     public static final ConfigKey SEEDLOG_GROUP_STATE_MAX_BYTES = key("seedlog.group.state.max.bytes");
     public static final ConfigKey SEEDLOG_INTERNAL_TOPICS_WRITABLE = key("seedlog.internal.topics.writable");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");

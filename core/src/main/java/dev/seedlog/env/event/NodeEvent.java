@@ -137,11 +137,27 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
+    /** A log directory has completed none of its pending flushes for {@code seedlog.fsync.timeout.ms}. */
+    record FlushesStalled(String directory, long durationMs) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Log directory {} has completed no fsync for {} ms; check that disk", directory, durationMs);
+        }
+    }
+
+    /** A stalled log directory has completed a flush. */
+    record FlushesResumed(String directory, long durationMs) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Log directory {} completed an fsync after a stall of about {} ms", directory, durationMs);
+        }
+    }
+
     /** A running broker has learned that it is fenced. */
     record NoticedFencing() implements NodeEvent {
         @Override
         public void log(Logger to) {
-            to.warn("The controller has fenced this broker, because its heartbeat was late or a shard is stalled");
+            to.warn("The controller has fenced this broker, because its heartbeat was late or it is stalled");
         }
     }
 

@@ -98,6 +98,11 @@ public final class ReclaimingDisk implements Disk {
         disk.isolate(directory);
     }
 
+    @Override
+    public FlushCounts flushCounts(String directory) {
+        return disk.flushCounts(directory);
+    }
+
     /** Repeats an asynchronous operation until a file descriptor is available. */
     private void untilOpened(Consumer<DiskDone> operation, DiskDone done) {
         operation.accept(failure -> {

@@ -1,5 +1,6 @@
 package dev.seedlog.real.disk;
 
+import dev.seedlog.env.Disk;
 import dev.seedlog.real.base.HelperThreads;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,16 @@ final class DiskLanes {
     /** The flush thread for operations on a path that is not open. */
     Executor flushesOf(String path) {
         return flushes[Math.floorMod(path.hashCode(), flushes.length)];
+    }
+
+    Disk.FlushCounts flushCounts() {
+        long pending = 0;
+        long completed = 0;
+        for (ThreadPoolExecutor lane : flushes) {
+            pending += lane.getActiveCount() + lane.getQueue().size();
+            completed += lane.getCompletedTaskCount();
+        }
+        return new Disk.FlushCounts(pending, completed);
     }
 
     Unlinks unlinks() {

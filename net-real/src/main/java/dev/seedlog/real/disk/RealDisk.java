@@ -204,6 +204,11 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public FlushCounts flushCounts(String directory) {
+        return queues.of(directory).flushCounts();
+    }
+
+    @Override
     public void writeInBackground(String path, byte[] content, DiskDone done) {
         inBackground(path, () -> writeAndFlush(path, content), done);
     }

@@ -22,7 +22,7 @@ public final class DiskFaults {
     private int misdirectPermille;
     private int slowFactor = 1;
     private long latencyNanos;
-    private boolean stuck;
+    private Predicate<String> stuck = path -> false;
     private Runnable unstuck = () -> {};
     private long failed;
     private boolean flushesFailed;
@@ -98,13 +98,18 @@ public final class DiskFaults {
 
     /** Blocks all flushes and prefetches. */
     public DiskFaults stick() {
-        stuck = true;
+        return stick(path -> true);
+    }
+
+    /** Blocks the flushes and prefetches of some paths. */
+    public DiskFaults stick(Predicate<String> paths) {
+        stuck = paths;
         return this;
     }
 
     /** Completes the blocked operations, and unblocks the disk. */
     public DiskFaults unstick() {
-        stuck = false;
+        stuck = path -> false;
         unstuck.run();
         return this;
     }
@@ -153,8 +158,8 @@ public final class DiskFaults {
         report.accept("disk full");
     }
 
-    boolean stuck() {
-        return stuck;
+    boolean isStuck(String path) {
+        return stuck.test(path);
     }
 
     int slowFactor() {

@@ -4,8 +4,10 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.simworld.engine.Hits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -19,6 +21,8 @@ public final class SimDevices {
     private final NavigableSet<String> isolated = new TreeSet<>();
     private final Set<String> blockedQueues = new TreeSet<>();
     private final List<Runnable> waiting = new ArrayList<>();
+    /** The running process's flushes, by queue. */
+    private final Map<String, Disk.FlushCounts> flushes = new TreeMap<>();
 
     SimDevices(Hits hits) {
         this.hits = hits;
@@ -67,7 +71,24 @@ public final class SimDevices {
         }
     }
 
-    private String queueOf(String path) {
+    /** See {@link Disk#flushCounts}. */
+    public Disk.FlushCounts flushCounts(String queue) {
+        return flushes.getOrDefault(queue, Disk.FlushCounts.NONE);
+    }
+
+    /** Adds to the flush counts of a queue. */
+    public void countFlushes(String queue, int pending, int completed) {
+        Disk.FlushCounts before = flushCounts(queue);
+        flushes.put(queue, new Disk.FlushCounts(before.pending() + pending, before.completed() + completed));
+    }
+
+    /** Forgets the previous process's flushes, which never complete. */
+    public void onProcessStarted() {
+        flushes.clear();
+    }
+
+    /** The innermost isolated directory that contains a path, or an empty string. */
+    public String queueOf(String path) {
         return isolated.descendingSet().stream().filter(each -> Disk.isWithin(path, each)).findFirst().orElse("");
     }
 }

@@ -415,9 +415,9 @@ public final class SimDisk {
     }
 
     /** Completes an operation after its duration, or when the disk is unblocked. */
-    public void later(Runnable end) {
+    public void later(String path, Runnable end) {
         context.in(delay(), () -> {
-            if (faults.stuck()) {
+            if (faults.isStuck(path)) {
                 context.hits().hit(Hits.Kind.STUCK_FLUSH);
                 stuck.add(end);
             } else {

@@ -167,6 +167,7 @@ public final class PlanGenerator {
             node.put("replica.alter.log.dirs.io.max.bytes.per.second", String.valueOf(100 + moves.nextInt(1_000)));
         }
         generateTurnBudget(root.fork("turn budget"), node);
+        generateFsyncTimeout(root.fork("fsync timeout"), node);
         if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
             // With two windows, clients accumulate the unused quota of a second.
             node.put(RunSettings.QUOTA_WINDOWS, "2");
@@ -220,6 +221,13 @@ public final class PlanGenerator {
     private static void generateTurnBudget(RandomSource random, Map<String, String> node) {
         if (random.nextInt(4) == 0) {
             node.put("seedlog.event.loop.max.work", String.valueOf(300 + random.nextInt(2_000)));
+        }
+    }
+
+    /** In half of the runs, a stuck disk can outlast the fsync timeout. */
+    private static void generateFsyncTimeout(RandomSource random, Map<String, String> node) {
+        if (random.nextInt(2) == 0) {
+            node.put("seedlog.fsync.timeout.ms", String.valueOf(1_000 + random.nextInt(2_000)));
         }
     }
 
