@@ -21,7 +21,8 @@ public final class DiskFaults {
     private int flushPermille;
     private int misdirectPermille;
     private int slowFactor = 1;
-    private boolean stuck;
+    private long latencyNanos;
+    private Predicate<String> stuck = path -> false;
     private Runnable unstuck = () -> {};
     private long failed;
     private boolean flushesFailed;
@@ -84,15 +85,31 @@ public final class DiskFaults {
         return this;
     }
 
+    /** Sets how long a shard blocks when it creates, renames or deletes a file, or reads an uncached page. */
+    public DiskFaults latency(long nanos) {
+        latencyNanos = nanos;
+        return this;
+    }
+
+    /** See {@link #latency}. */
+    public long latencyNanos() {
+        return latencyNanos;
+    }
+
     /** Blocks all flushes and prefetches. */
     public DiskFaults stick() {
-        stuck = true;
+        return stick(path -> true);
+    }
+
+    /** Blocks the flushes and prefetches of some paths. */
+    public DiskFaults stick(Predicate<String> paths) {
+        stuck = paths;
         return this;
     }
 
     /** Completes the blocked operations, and unblocks the disk. */
     public DiskFaults unstick() {
-        stuck = false;
+        stuck = path -> false;
         unstuck.run();
         return this;
     }
@@ -106,6 +123,7 @@ public final class DiskFaults {
         flushPermille = 0;
         misdirectPermille = 0;
         slowFactor = 1;
+        latencyNanos = 0;
         mayFail = Long.MAX_VALUE;
         unstick();
     }
@@ -140,8 +158,8 @@ public final class DiskFaults {
         report.accept("disk full");
     }
 
-    boolean stuck() {
-        return stuck;
+    boolean isStuck(String path) {
+        return stuck.test(path);
     }
 
     int slowFactor() {
