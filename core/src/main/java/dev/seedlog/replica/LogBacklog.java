@@ -38,6 +38,8 @@ final class LogBacklog implements TurnBudget.Task {
     private final LogDirectories directories;
     private final Consumer<Replica> opener;
     private final Set<Replica> creations = new LinkedHashSet<>();
+    /** The part of {@link #creations} that goes first, because coordinators wait for these logs. */
+    private final Set<Replica> internalCreations = new LinkedHashSet<>();
     private final Map<TopicPartition, Runnable> deletions = new LinkedHashMap<>();
     private boolean isScheduled;
 
@@ -56,6 +58,9 @@ final class LogBacklog implements TurnBudget.Task {
             openNow(replica);
         } else {
             creations.add(replica);
+            if (InternalTopics.contains(replica.topic())) {
+                internalCreations.add(replica);
+            }
             schedule();
         }
     }
@@ -85,6 +90,7 @@ final class LogBacklog implements TurnBudget.Task {
     }
 
     void cancel(Replica replica) {
+        internalCreations.remove(replica);
         creations.remove(replica);
     }
 
@@ -106,11 +112,12 @@ final class LogBacklog implements TurnBudget.Task {
     /** Completes the queued deletions. Queued creations are left for the next startup. */
     void stop() {
         creations.clear();
+        internalCreations.clear();
         List.copyOf(deletions.keySet()).forEach(this::deleteNow);
     }
 
     private void openNow(Replica replica) {
-        creations.remove(replica);
+        cancel(replica);
         deleteNow(replica.name());
         runAndCharge(() -> opener.accept(replica), CREATION_WORK);
     }
@@ -138,7 +145,9 @@ final class LogBacklog implements TurnBudget.Task {
 
     @Override
     public TurnBudget.Progress attempt() {
-        if (!deletions.isEmpty()) {
+        if (!internalCreations.isEmpty()) {
+            openNow(internalCreations.iterator().next());
+        } else if (!deletions.isEmpty()) {
             deleteNow(deletions.keySet().iterator().next());
         } else if (!creations.isEmpty()) {
             openNow(creations.iterator().next());

@@ -38,6 +38,8 @@ public final class Replica {
     private final boolean olderThanProcess;
     /** Null until the log is opened. A log directory move keeps the same log object. */
     private @Nullable PartitionLog log;
+    /** Set from seeing the partition with epochs of 0 until the log is opened, which may be queued meanwhile. */
+    private boolean isNew;
     /** How far a loss of records has been reported to the controller. */
     private LossReport lossReport = LossReport.NONE;
     /** Set while this replica acts as the leader. */
@@ -203,16 +205,17 @@ public final class Replica {
 
     /**
      * Whether this replica can safely start with an empty log while a log directory is offline. That is the case if the
-     * leader epoch and partition epoch are still 0, because a leader restart would have increased both. It is also the
+     * leader epoch and partition epoch were still 0, because a leader restart would have increased both. It is also the
      * case if the replica has not reported a directory yet and cannot be elected before it has fetched.
      */
     boolean mayBeginEmpty(int brokerId) {
-        return metadata.leaderEpoch() == 0 && metadata.partitionEpoch() == 0
+        return isNew
                 || metadata.directoryOf(brokerId).equals(DirectoryIds.UNASSIGNED) && !metadata.mayBeElected(brokerId);
     }
 
     void metadata(PartitionImage image) {
         metadata = image;
+        isNew |= log == null && image.leaderEpoch() == 0 && image.partitionEpoch() == 0;
     }
 
     void assignedTo(Uuid directory) {
@@ -224,6 +227,7 @@ public final class Replica {
 
     void opened(PartitionLog newLog) {
         log = newLog;
+        isNew = false;
     }
 
     void follow(FollowerReadView newFollower) {

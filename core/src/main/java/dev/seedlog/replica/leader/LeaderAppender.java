@@ -62,7 +62,8 @@ public final class LeaderAppender {
     }
 
     /**
-     * Prepares to reject a batch because its log does not exist yet, so that no later batch overtakes the retry.
+     * Prepares to reject a batch because its log does not exist yet, so that no later batch of an idempotent producer
+     * overtakes the retry. As in Kafka, other producers' retries can be reordered.
      *
      * @return false if the order cannot be guaranteed, in which case the batch must not be rejected
      */

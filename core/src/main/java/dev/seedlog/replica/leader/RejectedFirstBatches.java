@@ -28,9 +28,12 @@ final class RejectedFirstBatches {
         }
     }
 
-    /** Records the rejection of a batch whose log does not exist yet. Returns false if the limit has been reached. */
+    /**
+     * Records the rejection of a batch whose log does not exist yet. Returns false once half of the limit is used, so
+     * that these optional rejections do not cause any rejection to be forgotten.
+     */
     boolean tryAdd(TopicPartitionId id, int leaderEpoch, BufferSlice records) {
-        if (sequences.size() >= MAX_PRODUCERS) {
+        if (sequences.size() >= MAX_PRODUCERS / 2) {
             return false;
         }
         if (records.lengthBytes() >= RecordBatch.HEADER_SIZE_BYTES) {

@@ -193,7 +193,7 @@ final class ResolvingConnection implements Connection {
     @Override
     public void close(CloseReason why) {
         if (connection != null) {
-            if (why.isWrongPeer()) {
+            if (why.isWrongPeer() || why == CloseReason.AUTHENTICATION_FAILED) {
                 host.avoid(connectedAddress);
             }
             connection.close(why);

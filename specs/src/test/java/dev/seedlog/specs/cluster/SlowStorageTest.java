@@ -1,6 +1,7 @@
 package dev.seedlog.specs.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -55,6 +57,31 @@ class SlowStorageTest {
 
         assertWritesContinue();
         assertTrue(node.disk().isDirectory("/data/__consumer_offsets-49"));
+    }
+
+    @Test
+    void anInternalTopicOvertakesQueuedLogs() {
+        slowDown();
+        create();
+        node.connect().send(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("group").build());
+        cluster.awaitUntil(() -> node.disk().isDirectory("/data/__consumer_offsets-49"));
+        assertFalse(node.disk().isDirectory("/data/large-" + (PARTITIONS - 1)));
+    }
+
+    /** Broker 2 reports its log directories, which changes the partitions while broker 1 still has to create them. */
+    @Test
+    void queuedLogsAreCreatedBesideAnOfflineDirectory() {
+        try (SimulatedCluster two = ClusterDriver.simulated(1).roles("broker", "broker", "controller").shards(1)
+                .config("log.dirs", "/data,/more,/third").start()) {
+            SimDisk disk = two.node(1).disk();
+            disk.faults().where(path -> path.startsWith("/more")).failWrites(1_000);
+            two.createTopic(TopicSpec.named("first").partitions(4).replicas(2, 1));
+            two.awaitUntil(() -> two.metadata().cluster().broker(1).logDirs().size() == 2);
+            disk.faults().clear();
+            disk.faults().latency(Nanos.ofMillis(20));
+            assertTrue(two.call(TopicCalls.create("large", 20, (short) 2, Map.of())).isOk());
+            two.awaitUntil(() -> disk.isDirectory("/data/large-19") || disk.isDirectory("/third/large-19"));
+        }
     }
 
     @Test
