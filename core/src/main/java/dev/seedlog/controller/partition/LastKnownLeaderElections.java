@@ -3,6 +3,7 @@ package dev.seedlog.controller.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.machine.ReplicatedStateMachine;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Elects leaders for partitions whose ISR and ELR members were all shut down uncleanly (KIP-966).
@@ -34,10 +37,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastKnownLeaderElections {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LastKnownLeaderElections.class);
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(100);
     private static final long NEVER = ReplicatedStateMachine.NEVER;
 
     private final ControllerState controller;
+    private final RepeatedEvents waits = new RepeatedEvents(LOG::warn);
     /** When each partition's wait ends; {@link #NEVER} while its last known leader is unavailable. */
     private final Map<TopicPartitionId, Long> deadlinesNanos = new LinkedHashMap<>();
     /** Whether a wait is in progress, or a metadata change may have started one. */
@@ -99,7 +104,12 @@ public final class LastKnownLeaderElections {
                 continue;
             }
             isCheckNeeded = true;
-            wait.setValue(Math.min(wait.getValue(), newDeadlineNanos));
+            if (wait.getValue() == NEVER) {
+                wait.setValue(newDeadlineNanos);
+                waits.add(nowNanos, "A partition's ISR and ELR members were all shut down uncleanly",
+                        ": " + topic.name() + "-" + id.partitionId() + ". Electing the longest log that is reported"
+                                + " within seedlog.log.comparison.timeout.ms");
+            }
             boolean isTimedOut = nowNanos >= wait.getValue();
             if (elections.size() < limit && (isTimedOut || recovery.haveAllReported(id, partition))) {
                 // Until the timeout, wait for the best replica even if its broker is still fenced.

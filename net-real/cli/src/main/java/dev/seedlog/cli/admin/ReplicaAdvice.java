@@ -44,7 +44,8 @@ final class ReplicaAdvice {
                                     + see("Stop waiting for a missing broker") + KAFKA_CONTROLLER
                             : "The replica will fetch the records from the leader; no action is needed.");
             case COMPARING_LOGS -> "The controller will elect the best log once the other brokers have reported their"
-                    + " logs. Start all brokers that are down." + KAFKA_CONTROLLER;
+                    + " logs. Start all brokers that are down. If this broker is the last known leader, the wait ends"
+                    + " after seedlog.log.comparison.timeout.ms." + KAFKA_CONTROLLER;
             case LOW_DISK_SPACE -> "The replica has stopped fetching, because its log directory" + where + " is low on"
                     + " disk space. Free some space or enlarge the disk; the replica then catches up.";
             case REPAIRING -> "The log has corrupt, missing or outdated records, which the replica fetches from the"
