@@ -127,14 +127,21 @@ class FollowerReadViewTest {
     }
 
     @Test
-    void reportsALogStartMovedByRetentionToTheLeader() {
+    void leavesRetentionToTheLeader() {
         fixture.withTopic(2, 1);
         replicate(3, 3);
         LogMaintenance maintenance = new LogMaintenance(fixture.replicas, 1_000, 1_000, fixture.timers);
         maintenance.start();
         fixture.world.nowMs += Duration.ofDays(8).toMillis();
         fixture.passMillis(1_000);
-        assertEquals(3, fixture.replica().log().logStartOffset());
+        assertEquals(0, fixture.replica().log().logStartOffset());
+    }
+
+    @Test
+    void reportsALogStartMovedByTieredStorageToTheLeader() {
+        fixture.withTopic(2, 1);
+        fixture.replicas.onStartMoved(fixture.replica().log());
+
         assertEquals(List.of(fixture.replica().log()), fixture.startsMoved,
                 "the leader must know the log start offset to select replicas");
     }
