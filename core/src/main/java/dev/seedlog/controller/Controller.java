@@ -37,11 +37,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
-import dev.seedlog.wire.metadata.RegisterBrokerRecord;
-import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +65,6 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     private final BrokerSessions sessions;
     private final Balancer balancer;
     private final LastKnownLeaderElections lastKnownLeaders = new LastKnownLeaderElections(this);
-    private final Map<Integer, Long> registrationOffsets = new TreeMap<>();
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
     private Predicate<ClientInfo> isAdministrator = client -> true;
@@ -132,7 +127,6 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         image = MetadataImage.EMPTY;
         usage = MetadataUsage.EMPTY;
         beforeTransaction = null;
-        registrationOffsets.clear();
         sessions.clear();
         balancer.reset();
         active = false;
@@ -163,16 +157,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         if (active) {
             lastKnownLeaders.onApplied(record);
         }
-        if (record.value() instanceof RegisterBrokerRecord registration) {
-            registrationOffsets.put(registration.brokerId(), offset);
-            boolean newProcess = registration.brokerEpoch() != before.cluster().brokerEpoch(registration.brokerId());
-            if (newProcess) {
-                sessions.begin(registration.brokerId());
-            }
-        } else if (record.value() instanceof UnregisterBrokerRecord gone) {
-            registrationOffsets.remove(gone.brokerId());
-            sessions.end(gone.brokerId());
-        }
+        sessions.onApplied(record, offset, before.cluster());
     }
 
     @Override
@@ -384,6 +369,6 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
 
     @Override
     public long registrationOffset(int brokerId) {
-        return registrationOffsets.getOrDefault(brokerId, 0L);
+        return sessions.registrationOffset(brokerId);
     }
 }

@@ -7,8 +7,11 @@ import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.metadata.RegisterBrokerRecord;
+import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +27,7 @@ public final class BrokerSessions {
     private final long timeoutNanos;
     private final RepeatedEvents absences = new RepeatedEvents(LOG::warn);
     private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
+    private final Map<Integer, Long> registrationOffsets = new TreeMap<>();
     private final StorageReports storage = new StorageReports();
     private boolean fencedEarly;
     private long fencedEarlyNanos;
@@ -35,6 +39,7 @@ public final class BrokerSessions {
 
     public void clear() {
         sessions.clear();
+        registrationOffsets.clear();
         storage.clear();
         fencedEarly = false;
     }
@@ -72,10 +77,25 @@ public final class BrokerSessions {
         registrationNanos = nowNanos;
     }
 
-    /** Starts a full session for a newly registered process. */
-    public void begin(int brokerId) {
-        sessions.put(brokerId, new BrokerSession(registrationNanos));
-        storage.forget(brokerId);
+    /** Starts a full session when a record registers a new process, and ends the session of an unregistered broker. */
+    public void onApplied(MetadataRecord record, long offset, ClusterImage before) {
+        if (record.value() instanceof RegisterBrokerRecord registration) {
+            int brokerId = registration.brokerId();
+            registrationOffsets.put(brokerId, offset);
+            if (registration.brokerEpoch() != before.brokerEpoch(brokerId)) {
+                sessions.put(brokerId, new BrokerSession(registrationNanos));
+                storage.forget(brokerId);
+            }
+        } else if (record.value() instanceof UnregisterBrokerRecord gone) {
+            registrationOffsets.remove(gone.brokerId());
+            sessions.remove(gone.brokerId());
+            storage.forget(gone.brokerId());
+        }
+    }
+
+    /** The offset of a broker's last registration; 0 if it has none. */
+    public long registrationOffset(int brokerId) {
+        return registrationOffsets.getOrDefault(brokerId, 0L);
     }
 
     /** The session of a registered broker. */
@@ -87,12 +107,6 @@ public final class BrokerSessions {
     public @Nullable BrokerSession heard(int brokerId) {
         BrokerSession session = sessions.get(brokerId);
         return session != null && session.isHeard() ? session : null;
-    }
-
-    /** Removes the session of an unregistered broker. */
-    public void end(int brokerId) {
-        sessions.remove(brokerId);
-        storage.forget(brokerId);
     }
 
     /**

@@ -39,7 +39,7 @@ class CompletionScriptTest {
             cluster --dir = da           | -o default
             start ser                    | -o default
             start --stop                 | ''
-            start -o seedlog.fs          | -o nospace seedlog.fsync.acks=
+            start -o seedlog.fsync.a     | -o nospace seedlog.fsync.acks=
             start --override = num.parti | -o nospace num.partitions=
             completion ""                | bash zsh
             """)
