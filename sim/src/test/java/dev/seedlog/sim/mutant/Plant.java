@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -39,14 +40,17 @@ public final class Plant {
                 .flatMap(Function.identity());
     }
 
+    static Optional<Bug> find(String name) {
+        return bugs().filter(each -> each.getKey().equals(name)).map(Map.Entry::getValue).findFirst();
+    }
+
     private static <E extends Enum<E>> Stream<Map.Entry<String, Bug>> named(E[] table, Function<E, Bug> bug) {
         return Stream.of(table).map(row -> Map.entry(row.name(), bug.apply(row)));
     }
 
     /** The arguments are the bug's name, the plan's file, and the directory for the results. */
     public static void main(String[] arguments) throws ReflectiveOperationException {
-        Bug bug = bugs().filter(each -> each.getKey().equals(arguments[0])).map(Map.Entry::getValue).findFirst()
-                .orElse(null);
+        Bug bug = find(arguments[0]).orElse(null);
         if (bug == null) {
             System.err.println("plant: there is no bug " + arguments[0] + "; specs/MUTANTS.md lists them");
             System.exit(2);
