@@ -22,6 +22,14 @@ final class ColdReadWatch {
     private static final List<String> SERVING = List.of(PartitionReader.class.getPackageName(),
             OffsetSearch.class.getName(), "dev.seedlog.server.partition.ListOffsets",
             "dev.seedlog.simworld.SimSendQueue");
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    /** Cached, because recovery and scrubbing cause thousands of stack walks per run. */
+    private static final ClassValue<Boolean> IS_SERVING = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return SERVING.stream().anyMatch(type.getName()::startsWith);
+        }
+    };
 
     private final SimNode node;
     private final Recorder recorder;
@@ -50,7 +58,6 @@ final class ColdReadWatch {
     }
 
     private static boolean isServingRequest() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> SERVING.stream().anyMatch(frame.getClassName()::startsWith)));
+        return STACK.walk(frames -> frames.anyMatch(frame -> IS_SERVING.get(frame.getDeclaringClass())));
     }
 }
