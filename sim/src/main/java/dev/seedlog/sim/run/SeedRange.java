@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -74,19 +75,19 @@ public final class SeedRange {
     public void run(LongFunction<SeedResult> run, Consumer<SeedResult> results) {
         ExecutorService pool = Executors.newFixedThreadPool(jobs);
         RunGuard guard = new RunGuard(jobs, RunGuard.MAX_CPU_TIME);
-        Deque<Future<SeedResult>> running = new ArrayDeque<>();
+        Deque<Future<Optional<SeedResult>>> running = new ArrayDeque<>();
         try {
             long next = first;
-            while (next <= last && !timeIsUp.getAsBoolean() || !running.isEmpty()) {
-                while (next <= last && !timeIsUp.getAsBoolean() && running.size() < WAITING_PER_JOB * jobs) {
+            while (next <= last || !running.isEmpty()) {
+                while (next <= last && running.size() < WAITING_PER_JOB * jobs) {
                     long seed = next++;
-                    running.add(pool.submit(() -> guard.run(seed, () -> runOne(seed, run))));
+                    running.add(pool.submit(() -> timeIsUp.getAsBoolean() ? Optional.empty()
+                            : Optional.of(guard.run(seed, () -> runOne(seed, run)))));
                 }
-                if (running.isEmpty()) {
-                    // The time ended between the two checks.
+                SeedResult result = running.remove().get().orElse(null);
+                if (result == null) {
                     return;
                 }
-                SeedResult result = running.poll().get();
                 take(result);
                 results.accept(result);
                 if (stopsAtFirstBad && !bad.isEmpty()) {
