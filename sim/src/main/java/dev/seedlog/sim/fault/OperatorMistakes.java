@@ -17,6 +17,7 @@ import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -113,10 +114,21 @@ final class OperatorMistakes {
             boolean isOlder = backup.processes <= process
                     || backup.epoch < registered.directoryEpochs().of(requireNonNull(backup.directoryId));
             if (isOlder && registered.logDirs().size() == server.directories().size()) {
-                mistakes.add(() -> requireNonNull(diskBackups.remove(directory)).restore.run());
+                mistakes.add(() -> restoreDisk(directory));
             }
         });
         return FaultSite.one(mistakes, random);
+    }
+
+    /** A backup of a disk that was replaced since has another directory id, so the operator must confirm the loss. */
+    private void restoreDisk(String directory) {
+        DiskBackup backup = requireNonNull(diskBackups.remove(directory));
+        byte[] identity = content(directory, LogFileNames.META_PROPERTIES);
+        backup.restore.run();
+        if (identity == null
+                || !Objects.equals(backup.directoryId, MetaProperties.decode(directory, identity).directoryId())) {
+            disk().touch(directory + "/" + LogFileNames.REPLACED);
+        }
     }
 
     private Runnable inLog(String log, Runnable mistake) {
