@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,8 +29,9 @@ import java.util.stream.Stream;
  * The saved results of {@code sim --search}, which let a search stop at any time and resume later.
  *
  * <p>A seed only reproduces on the commit that ran it, so each commit has its own directory. The file {@code seeds.tsv}
- * in that directory has one line per finished seed: the seed, a tab, and {@code ok} or the {@link Cause} of the
- * failure. The plan of a failed seed is saved before its line is appended. A seed without a complete line runs again.
+ * in that directory has one line per finished seed: the seed, {@code ok} or the {@link Cause} of the failure, and the
+ * milliseconds of CPU time that the process has used since the previous line, separated by tabs. The plan of a failed
+ * seed is saved before its line is appended. A seed without a complete line runs again.
  */
 final class SeedSearch implements Closeable {
 
@@ -37,12 +39,15 @@ final class SeedSearch implements Closeable {
     private static final int COMMIT_LENGTH = 12;
     private static final String RESULTS = "seeds.tsv";
     private static final String OK = "ok";
-    private static final Pattern LINE = Pattern.compile("(\\d{1,18})\t(.+)");
+    private static final double MILLIS_PER_HOUR = Duration.ofHours(1).toMillis();
+    private static final Pattern LINE = Pattern.compile("(\\d{1,18})\t([^\t]+)(?:\t(\\d{1,18}))?");
 
     private final Path directory;
     private final FileChannel lock;
+    /** The CPU time of this process when the previous seed was recorded. */
+    private long recordedCpuMs;
 
-    private record Outcome(long seed, String cause) {
+    private record Outcome(long seed, String cause, long cpuMs) {
     }
 
     private SeedSearch(Path directory, FileChannel lock) {
@@ -93,8 +98,10 @@ final class SeedSearch implements Closeable {
                 cause = Cause.of(result.violations().get(0));
                 PlanFile.of(run).write(directory.resolve("seed-" + result.seed() + ".edn"));
             }
-            Files.writeString(directory.resolve(RESULTS), result.seed() + "\t" + cause + "\n",
-                    StandardOpenOption.APPEND);
+            long cpuMs = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
+            Files.writeString(directory.resolve(RESULTS),
+                    result.seed() + "\t" + cause + "\t" + (cpuMs - recordedCpuMs) + "\n", StandardOpenOption.APPEND);
+            recordedCpuMs = cpuMs;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -112,9 +119,12 @@ final class SeedSearch implements Closeable {
             Map<String, List<String>> failures = new TreeMap<>();
             outcomes.stream().filter(outcome -> !outcome.cause().equals(OK)).forEach(outcome -> failures
                     .computeIfAbsent(outcome.cause(), cause -> new ArrayList<>()).add(String.valueOf(outcome.seed())));
-            out.printf(Locale.ROOT, "commit %s: %,d seeds in total, %,d failed%n",
-                    file.getName(file.getNameCount() - 2), outcomes.size(),
-                    failures.values().stream().mapToInt(List::size).sum());
+            int failed = failures.values().stream().mapToInt(List::size).sum();
+            double cpuHours = outcomes.stream().mapToLong(Outcome::cpuMs).sum() / MILLIS_PER_HOUR;
+            out.printf(Locale.ROOT, "commit %s: %,d seeds in total, %,d failed%s%n",
+                    file.getName(file.getNameCount() - 2), outcomes.size(), failed, cpuHours == 0 ? ""
+                            : String.format(Locale.ROOT, ", in %.2f CPU hours (%.1f failures per CPU hour)", cpuHours,
+                                    failed / cpuHours));
             failures.forEach((cause, seeds) -> out.println("  " + cause + ": " + String.join(", ", seeds)));
         }
         out.flush();
@@ -127,7 +137,8 @@ final class SeedSearch implements Closeable {
             if (!fields.matches()) {
                 throw new IOException(file + ", line " + (outcomes.size() + 1) + ": expected a seed and a result");
             }
-            outcomes.add(new Outcome(Long.parseLong(fields.group(1)), fields.group(2)));
+            outcomes.add(new Outcome(Long.parseLong(fields.group(1)), fields.group(2),
+                    fields.group(3) == null ? 0 : Long.parseLong(fields.group(3))));
         }
         return outcomes;
     }

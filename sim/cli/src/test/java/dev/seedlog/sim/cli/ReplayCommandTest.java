@@ -137,17 +137,20 @@ class ReplayCommandTest {
 
     @Test
     void aSearchResumesAfterItsLastCompleteResultAndSavesEveryFailure() throws IOException {
-        Files.writeString(Files.createDirectory(dir.resolve("older")).resolve("seeds.tsv"), "7\tok\n8\thot-loop\n");
+        Files.writeString(Files.createDirectory(dir.resolve("older")).resolve("seeds.tsv"),
+                "7\tok\n8\thot-loop\t1800000\n");
         Path results = writeSearchResults("40\tok\n41\tlost-wr");
 
         assertEquals(1, searchUntilFirstFailure());
         assertEquals(1, searchUntilFirstFailure());
 
-        assertEquals("40\tok\n41\tlost-write\n42\tlost-write\n", Files.readString(results));
+        assertEquals("40\tok\n41\tlost-write\n42\tlost-write\n", Files.readString(results).replaceAll("\t\\d+", ""));
         assertEquals("lost-write", PlanFile.read(results.resolveSibling("seed-41.edn")).violation());
         assertEquals("lost-write", PlanFile.read(results.resolveSibling("seed-42.edn")).violation());
-        assertPrinted("commit older: 2 seeds in total, 1 failed\n  hot-loop: 8\n");
-        assertPrinted(": 3 seeds in total, 2 failed\n  lost-write: 41, 42\n");
+        assertPrinted("commit older: 2 seeds in total, 1 failed, in 0.50 CPU hours (2.0 failures per CPU hour)\n"
+                + "  hot-loop: 8\n");
+        assertPrinted(": 3 seeds in total, 2 failed, in ");
+        assertPrinted("\n  lost-write: 41, 42\n");
     }
 
     @Test
