@@ -110,7 +110,7 @@ public final class Nemesis {
         this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
         this.detector = new WindowDetector(targets, windows);
         this.waiting = plan.topology().isMixed()
-                ? new WaitingPartitions(world, cluster, plan.settings().beyondBudget(), this::restart) : null;
+                ? new WaitingPartitions(world, cluster, totals, this::restart) : null;
         machines.beforeLoss(() -> nodes.forEach(node -> node.corruption().restore()));
         site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
         cluster.metadata().observe(events);

@@ -9,6 +9,7 @@ import dev.seedlog.replica.BrokerSideRecovery;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.report.Totals;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.frame.Dialect;
 import java.util.LinkedHashSet;
@@ -24,9 +25,8 @@ import java.util.function.Consumer;
  * <ul>
  * <li>A leader with a corrupt log cannot resign. The operator restarts that broker.
  * <li>The last eligible replica is incomplete (it has lost records), and another replica has a more up-to-date log
- *     ({@link BrokerSideRecovery}). The operator restarts the active controller as a Seedlog node. This happens only in
- *     runs that exceed the fault budget (the faults that the cluster must tolerate). Within the budget, such a
- *     partition is an availability defect and must fail the run.
+ *     ({@link BrokerSideRecovery}). The operator restarts the active controller as a Seedlog node. The run must then
+ *     recover, and pass all other checks.
  * </ul>
  *
  * <p>The operator also corrects a side effect of simulating Kafka with Seedlog nodes that imitate it. Unlike Kafka, an
@@ -43,14 +43,14 @@ final class WaitingPartitions {
     private final SimWorld world;
     private final ServerCluster cluster;
     private final Consumer<ServerNode> restart;
-    private final boolean isBeyondBudget;
+    private final Totals totals;
     /** The warnings of corrupt leaders that the operator has not handled yet. */
     private final Set<RepairEvent.FailedToResign> failedResignations = new LinkedHashSet<>();
 
-    WaitingPartitions(SimWorld world, ServerCluster cluster, boolean isBeyondBudget, Consumer<ServerNode> restart) {
+    WaitingPartitions(SimWorld world, ServerCluster cluster, Totals totals, Consumer<ServerNode> restart) {
         this.world = world;
         this.cluster = cluster;
-        this.isBeyondBudget = isBeyondBudget;
+        this.totals = totals;
         this.restart = restart;
         world.observe((node, event) -> {
             if (event instanceof RepairEvent.FailedToResign failed) {
@@ -63,13 +63,18 @@ final class WaitingPartitions {
     void watch() {
         long warnings = world.probes().count(WARNING_PROBE);
         world.in(INTERVAL_NANOS, () -> {
-            if (isBeyondBudget && world.probes().count(WARNING_PROBE) > warnings) {
+            if (world.probes().count(WARNING_PROBE) > warnings && isAnyPartitionInRecovery()) {
                 replaceActiveController();
             }
             restartCorruptLeaders();
             restoreSeedlogBroker();
             watch();
         });
+    }
+
+    private boolean isAnyPartitionInRecovery() {
+        MetadataImage image = cluster.metadata().newest();
+        return cluster.nodes().stream().anyMatch(server -> hasIncompleteReplicaInRecovery(image, server.id()));
     }
 
     private void restoreSeedlogBroker() {
@@ -117,6 +122,7 @@ final class WaitingPartitions {
     private void replaceActiveController() {
         for (ServerNode server : cluster.nodes()) {
             if (server.imitatesKafka() && server.isActiveController()) {
+                totals.add(Totals.Count.KAFKA_CONTROLLERS_REPLACED, 1);
                 restartAsSeedlog(server);
             }
         }

@@ -198,6 +198,8 @@ public final class Totals {
         AUTHENTICATIONS("authentications accepted"),
         /** Authentication attempts with a former SCRAM password, or with one that was never set. */
         REJECTED_AUTHENTICATIONS("authentications rejected"),
+        /** Restarts of a Kafka controller as a Seedlog node, because it left a partition without a leader. */
+        KAFKA_CONTROLLERS_REPLACED("Kafka controllers replaced to elect a leader"),
         /** Voters that lost their metadata and were replaced. */
         VOTERS_LOST("voters that lost their metadata");
 
@@ -209,7 +211,7 @@ public final class Totals {
 
         /** Whether a range that requires coverage may have none. */
         boolean isRare() {
-            return this == UNCLEAN_ELECTIONS || this == VOTERS_LOST;
+            return this == UNCLEAN_ELECTIONS || this == VOTERS_LOST || this == KAFKA_CONTROLLERS_REPLACED;
         }
 
         /** The printed name. */

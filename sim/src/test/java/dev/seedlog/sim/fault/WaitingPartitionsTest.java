@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.scenario.Scenario;
 import dev.seedlog.wire.frame.Dialect;
 import java.util.ArrayList;
@@ -23,6 +24,8 @@ class WaitingPartitionsTest {
     private static final String LOG = "/data/orders-0";
 
     private final List<Integer> restarted = new ArrayList<>();
+    private final Totals totals = new Totals();
+    private WaitingPartitions operator;
     @AutoClose
     private Scenario t;
 
@@ -34,14 +37,15 @@ class WaitingPartitionsTest {
                 .build();
         cluster.node(CONTROLLER).speak(Dialect.KAFKA_3_9);
         t = Scenario.on(cluster.start());
-        new WaitingPartitions(cluster.world(), cluster.servers(), false, server -> {
+        operator = new WaitingPartitions(cluster.world(), cluster.servers(), totals, server -> {
             restarted.add(server.id());
             cluster.node(server.id()).kill().start();
-        }).watch();
+        });
     }
 
     @Test
     void restartsACorruptLeaderThatCannotResign() {
+        operator.watch();
         t.topic("orders", partitions(1), replicas(2), minIsr(1), setting("segment.ms", "1"));
         for (int segment = 0; segment < 3; segment++) {
             t.producer().acksAll().send(1).expectAcked(1);
@@ -65,20 +69,26 @@ class WaitingPartitionsTest {
         t.node(1).start();
 
         t.runFor(5_000).expectLeaderless("orders-0", 30_000);
-        t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
+        operator.watch();
         t.expectIsr("orders-0", t.node(1), t.node(2));
+        assertEquals(1, totals.get(Totals.Count.KAFKA_CONTROLLERS_REPLACED));
     }
 
     @Test
-    void doesNotHideTheLossOfAnExistingLog() {
+    void replacesTheControllerOnlyAfterABrokerHasFoundABetterLog() {
         t.topic("orders", partitions(1), replicas(2), minIsr(1)).producer().acksAll().send(1).expectAcked(1);
         t.node(1).stop();
         t.node(2).stop().disk().loseDirectory(LOG);
         t.node(2).start();
-        t.node(1).start();
+        operator.watch();
 
         t.runFor(5_000).expectLeaderless("orders-0", 30_000);
-        t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
+        assertEquals(List.of(), restarted);
+        t.node(1).start();
+
+        t.expectIsr("orders-0", t.node(1), t.node(2));
+        t.consumer().expectReadsExactly(1);
+        assertEquals(List.of(CONTROLLER), restarted);
     }
 
     /** Seed 65834337075: the controller waits for log ends, and no broker can report them. */
@@ -101,6 +111,7 @@ class WaitingPartitionsTest {
     }
 
     private void loseLastLeadersLogOnKafkaBroker(Dialect otherBrokerDialect) {
+        operator.watch();
         t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
         t.topic("orders", partitions(1), replicas(2), minIsr(1)).producer().acksAll().send(1).expectAcked(1);
         t.node(1).speak(otherBrokerDialect).restart();
