@@ -2,8 +2,8 @@
 # Checks that a seed always has the same run: twice in one JVM with other seeds in between, in a new JVM, and in JVMs of
 # JDK 17 and 25 with other hash codes, collectors, locales and compilers, or without a compiler.
 #
-#   ci/sim/determinism.sh              24 seeds in each JVM, 4 short ones without a compiler
-#   ci/sim/determinism.sh 50 10        more
+#   ci/sim/determinism.sh              80 seeds in each JVM, 4 short ones without a compiler
+#   ci/sim/determinism.sh 200 10       more
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -11,7 +11,7 @@ source ci/lib/common.sh
 # The launcher sizes the heap of the simulator by its jobs.
 unset KAFKA_HEAP_OPTS
 
-seeds=${1:-24}
+seeds=${1:-80}
 interpreted=${2:-4}
 jobs=$(nproc)
 work=$(mktemp -d)

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class LeaderFaults {
 
     private static final long SECOND = 1_000 * FaultSite.MILLI;
-    private static final long PATIENCE_NANOS = 25 * SECOND;
     private static final int LONGEST_BAD_RETURN_MS = 5_000;
     private static final FaultOutcome NO_LEADER = FaultOutcome.incomplete("the partition had no leader");
     private static final FaultOutcome NO_SUCCESSOR = FaultOutcome.incomplete("no successor was elected in time");
@@ -31,13 +30,20 @@ final class LeaderFaults {
     private final CommittedMetadata metadata;
     private final ClusterEvents moments;
     private final TargetedFaults faults;
+    /** A ninth of the broker session timeout, or one second by default. The steps of a fault scale with it. */
+    private final long tickNanos;
+    /** How long a fault waits for an election. */
+    private final long patienceNanos;
     private long freeAtNanos;
 
-    LeaderFaults(FaultSite site, CommittedMetadata metadata, ClusterEvents moments, TargetedFaults faults) {
+    LeaderFaults(FaultSite site, CommittedMetadata metadata, ClusterEvents moments, TargetedFaults faults,
+            long sessionTimeoutNanos) {
         this.site = site;
         this.metadata = metadata;
         this.moments = moments;
         this.faults = faults;
+        this.tickNanos = sessionTimeoutNanos / 9;
+        this.patienceNanos = 25 * tickNanos;
     }
 
     /** A replicated partition. */
@@ -72,7 +78,7 @@ final class LeaderFaults {
         if (followers.size() != 2 || !faults.mayCutPowerOfBoth(partition.leader(), followers.get(0))) {
             return false;
         }
-        long downNanos = SECOND * (1 + random.nextInt(12));
+        long downNanos = tickNanos * (1 + random.nextInt(12));
         faults.cutPowerOfBoth(partition.leader(), followers.get(0), downNanos);
         faults.kill(followers.get(1), downNanos + FaultSite.duration(random, LONGEST_BAD_RETURN_MS));
         return true;
@@ -96,7 +102,7 @@ final class LeaderFaults {
         boolean untilBack = random.nextInt(3) > 0;
         var outcome = new FaultOutcome.Pending(NO_SUCCESSOR);
         if (number < max) {
-            moments.once(() -> anotherLeads(target, leader) && (!untilBack || isBack(leader, epoch)), PATIENCE_NANOS,
+            moments.once(() -> anotherLeads(target, leader) && (!untilBack || isBack(leader, epoch)), patienceNanos,
                     () -> moments.in(TargetedFaults.shortly(random),
                             () -> outcome.set(hit(target, number + 1, max, random))));
         }
@@ -113,13 +119,13 @@ final class LeaderFaults {
             return FaultOutcome.skipped("an earlier isolated-leader is in progress");
         }
         // Two concurrent faults of this kind could leave no available leader.
-        freeAtNanos = site.world().nowNanos() + 2 * PATIENCE_NANOS;
+        freeAtNanos = site.world().nowNanos() + 2 * patienceNanos;
         int leader = requireNonNull(partition(target)).leader();
         if (random.nextInt(2) == 0) {
             // Right after the election, no follower has fetched in the new epoch.
             faults.kill(leader, FaultSite.MILLI);
             var outcome = new FaultOutcome.Pending(NO_SUCCESSOR);
-            moments.once(() -> anotherLeads(target, leader), PATIENCE_NANOS,
+            moments.once(() -> anotherLeads(target, leader), patienceNanos,
                     () -> outcome.set(isolateLeader(target, random)));
             return outcome;
         }
@@ -132,7 +138,7 @@ final class LeaderFaults {
             return NO_LEADER;
         }
         int leader = partition.leader();
-        long nanos = SECOND * (10 + random.nextInt(15));
+        long nanos = tickNanos * (10 + random.nextInt(15));
         List<Episodes.Episode> cuts = new ArrayList<>(List.of(faults.cutOff(leader, ProcessRole.BROKER)));
         switch (random.nextInt(3)) {
             case 0 -> moments.in(FaultSite.MILLI * (50 + random.nextInt(500)),
@@ -142,13 +148,13 @@ final class LeaderFaults {
             default -> faults.delay(leader, ProcessRole.CONTROLLER, nanos);
         }
         Runnable reunite = () -> {
-            faults.slowLinks(ProcessRole.BROKER, PATIENCE_NANOS, random);
+            faults.slowLinks(ProcessRole.BROKER, patienceNanos, random);
             cuts.forEach(Episodes.Episode::end);
         };
         var outcome = new FaultOutcome.Pending(NO_SUCCESSOR);
         boolean atOnce = random.nextInt(2) == 0;
         moments.in(nanos + SECOND, reunite);
-        moments.once(() -> anotherLeads(target, leader), nanos + PATIENCE_NANOS, () -> {
+        moments.once(() -> anotherLeads(target, leader), nanos + patienceNanos, () -> {
             site.episodes().happened(FaultKind.ISOLATED_LEADER);
             outcome.set(FaultOutcome.HIT);
             if (atOnce) {
@@ -157,7 +163,7 @@ final class LeaderFaults {
             }
             moments.once(
                     () -> anotherLeads(target, leader) && requireNonNull(partition(target)).isr().containsInt(leader),
-                    nanos + PATIENCE_NANOS,
+                    nanos + patienceNanos,
                     () -> moments.in(TargetedFaults.shortly(random), () -> hitNext(target, random)));
         });
         return outcome;

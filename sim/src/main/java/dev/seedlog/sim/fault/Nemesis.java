@@ -100,7 +100,7 @@ public final class Nemesis {
         this.store = new ObjectStoreFaults(site, cluster);
         this.objectCorruption = new ObjectCorruption(site, cluster, recorder);
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
-        this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
+        this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps, plan.settings().sessionTimeoutNanos());
         this.expansions = new IsrExpansionFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);
         this.budget = budget;

@@ -125,6 +125,14 @@ final class TargetedFaults {
         others(id, others).forEach(other -> network().reset(server(id).node(), other));
     }
 
+    /** Resets all client connections of a node, so that the responses to requests in flight are lost. */
+    FaultOutcome resetClients(int id) {
+        Episodes.Episode episode = site.episodes().begin(FaultKind.RESET, () -> {});
+        site.clients().forEach(client -> network().reset(client, server(id).node()));
+        episode.end();
+        return episode;
+    }
+
     /** Delays everything that a node sends to others for a time. */
     void delay(int id, ProcessRole others, long nanos) {
         others(id, others).forEach(other -> network().clog(server(id).node(), other, nanos));

@@ -63,8 +63,8 @@ final class WindowDetector implements IoObserver, WorldObserver {
         // After a log directory move, an open segment still has the path of the future log.
         TopicPartition partition = name.endsWith(LogFileNames.FUTURE_DIRECTORY) ? LogFileNames.copiedPartitionOf(name)
                 : LogFileNames.partitionOf(name);
-        Window window = partition == null ? null : APPENDS.get(partition.topic());
-        if (partition != null && window != null) {
+        if (partition != null) {
+            Window window = APPENDS.getOrDefault(partition.topic(), Window.BATCH_APPEND);
             Target leader = window == Window.METADATA_APPEND ? Target.ACTIVE_CONTROLLER
                     : new Target.Leader(partition.topic(), partition.partition());
             if (targets.machine(leader).filter(machine -> machine.name().equals(node)).isPresent()) {

@@ -7,6 +7,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.plan.Fault.Scheduled;
+import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.report.Note;
 import dev.seedlog.sim.report.Totals;
@@ -49,7 +50,7 @@ final class WindowFaults implements WindowDetector.Listener {
             this.fault = fault;
             this.window = window;
             this.turnsToSkip = fault.variant() == 0 ? 0 : random.nextInt(window.turns());
-            this.holdsWindow = window.endsWithCommit() || random.nextInt(2) == 0;
+            this.holdsWindow = fault.kind() != FaultKind.RESET && (window.endsWithCommit() || random.nextInt(2) == 0);
         }
     }
 
@@ -120,6 +121,7 @@ final class WindowFaults implements WindowDetector.Listener {
         due.outcome.set(switch (due.fault.kind()) {
             case KILL -> process.kill(nanos, due.fault.timing());
             case POWER_CUT -> process.cutPower(nanos, due.fault.timing());
+            case RESET -> steps.resetClients(server.id());
             default -> steps.isolate(server.id(), nanos);
         });
         totals.hit(due.window);

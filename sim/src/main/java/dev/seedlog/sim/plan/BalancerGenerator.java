@@ -16,22 +16,19 @@ public final class BalancerGenerator {
 
     static final String AUTOMATIC = BrokerConfigKeys.SEEDLOG_BALANCER_AUTO_ENABLE.name();
 
-    /** Half of the seeds have several nodes, so these are a fifth of all. */
-    private static final int BALANCED_PERCENT = 40;
-
     private static final String INFLATED_SIZES = "balancer.sizes.inflated";
 
     private BalancerGenerator() {
     }
 
     /** Replaces some topologies with several nodes by one that has replicas, a spare broker and the balancer. */
-    static SimTopology applyTo(SimTopology generated, RandomSource random) {
-        if (generated.isSole() || random.nextInt(100) >= BALANCED_PERCENT) {
+    static SimTopology applyTo(SimTopology generated, Focus focus, RandomSource random) {
+        if (generated.isSole() || !focus.includes(Choice.BALANCER, random)) {
             return generated;
         }
         SimTopology topology = generated;
         while (!hasSpareBroker(topology)) {
-            topology = SimTopology.generate(random);
+            topology = SimTopology.generate(focus, random);
         }
         return topology.withReplication(AUTOMATIC, pick(random, "true", "false"))
                 .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS.name(),

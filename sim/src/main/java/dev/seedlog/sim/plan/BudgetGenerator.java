@@ -12,15 +12,14 @@ import java.util.Map;
  */
 final class BudgetGenerator {
 
-    private static final int BEYOND_PERCENT = 25;
     private static final String MIN_ISR = "min.insync.replicas";
 
     private BudgetGenerator() {
     }
 
-    static Plan generate(RandomSource random, Plan plan, FaultMix mix) {
+    static Plan generate(Focus focus, RandomSource random, Plan plan, FaultMix mix) {
         RunSettings settings = plan.settings();
-        if (random.nextInt(100) < BEYOND_PERCENT) {
+        if (focus.includes(Choice.BEYOND_BUDGET, random)) {
             return plan.withSettings(settings.withBeyondBudget(true));
         }
         ClusterFeatures features = settings.features();

@@ -162,7 +162,7 @@ public enum FaultKind {
     /** Whether a fault of this kind can have a target. */
     boolean accepts(Target target) {
         if (target instanceof Window) {
-            return this == KILL || this == POWER_CUT || this == PARTITION;
+            return this == KILL || this == POWER_CUT || this == PARTITION || this == RESET;
         }
         boolean isNode = target instanceof Target.Node || target instanceof Target.Leader
                 || target instanceof Target.ActiveController;

@@ -14,7 +14,6 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 final class FeatureGenerator {
 
     private static final int WITHOUT_ELIGIBLE_PERCENT = 30;
-    private static final int OLD_PERCENT = 35;
 
     private FeatureGenerator() {
     }
@@ -25,15 +24,15 @@ final class FeatureGenerator {
      * @param eligible a stream that decides on eligible leader replicas
      * @param versions a stream that decides on the metadata version
      */
-    static ClusterFeatures generate(RandomSource eligible, RandomSource versions, SimTopology topology,
+    static ClusterFeatures generate(Focus focus, RandomSource eligible, RandomSource versions, SimTopology topology,
             RunSettings settings) {
-        ClusterFeatures features = ClusterFeatures.byDefault(version(versions, lowest(topology, settings)));
+        ClusterFeatures features = ClusterFeatures.byDefault(version(focus, versions, lowest(topology, settings)));
         return eligible.nextInt(100) < WITHOUT_ELIGIBLE_PERCENT
                 ? features.with(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, 0) : features;
     }
 
-    private static MetadataVersion version(RandomSource random, MetadataVersion lowest) {
-        boolean old = random.nextInt(100) < OLD_PERCENT;
+    private static MetadataVersion version(Focus focus, RandomSource random, MetadataVersion lowest) {
+        boolean old = focus.includes(Choice.OLD_VERSION, random);
         int levels = MetadataVersion.LATEST.level() - lowest.level();
         MetadataVersion generated = MetadataVersion.ofLevel(lowest.level() + random.nextInt(levels));
         return old ? requireNonNull(generated) : MetadataVersion.LATEST;

@@ -50,7 +50,7 @@ final class GroupProtocolGenerator {
     }
 
     /** The plan with other protocols, if its cluster has the feature. */
-    static Plan applyTo(Plan plan, RandomSource random) {
+    static Plan applyTo(Plan plan, Focus focus, RandomSource random) {
         if (!plan.settings().features().levels().containsKey(SupportedFeatures.GROUP)) {
             return plan;
         }
@@ -59,7 +59,7 @@ final class GroupProtocolGenerator {
         node.putAll(timeouts("consumer", generator.pick(6_000, 10_000), generator.pick(500, 1_000, 2_000)));
         node.put("group.consumer.assignment.interval.ms", String.valueOf(generator.pick(0, 1_000, 3_000)));
         if (plan.settings().features().levels().containsKey(SupportedFeatures.STREAMS)) {
-            new GroupProtocolGenerator(random.fork("streams"), plan.workload()).generateStreams(node);
+            new GroupProtocolGenerator(random.fork("streams"), plan.workload()).generateStreams(focus, node);
         }
         return plan.withSettings(plan.settings().with(node)).withWorkload(plan.workload().withEach(generator::redraw));
     }
@@ -73,9 +73,9 @@ final class GroupProtocolGenerator {
                 : plan;
     }
 
-    /** A third of the plans get the {@link StreamsProgram}. */
-    private void generateStreams(Map<String, String> node) {
-        if (chance(33)) {
+    /** Some plans get the {@link StreamsProgram}. */
+    private void generateStreams(Focus focus, Map<String, String> node) {
+        if (focus.includes(Choice.STREAMS_GROUP, random)) {
             node.putAll(timeouts("streams", pick(6_000, 10_000), pick(1_000, 2_000)));
             node.put(StreamsProgram.STANDBY_REPLICAS, String.valueOf(pick(0, 1, 2)));
             node.put("group.streams.assignment.interval.ms", String.valueOf(pick(0, 1_000)));

@@ -24,8 +24,9 @@ final class LimitGenerator {
     private LimitGenerator() {
     }
 
-    static Plan applyTo(Plan plan, RandomSource root) {
-        if (plan.settings().node().containsKey(RunSettings.AUTHORIZER)) {
+    static Plan applyTo(Plan plan, Focus focus, RandomSource root) {
+        if (plan.settings().node().containsKey(RunSettings.AUTHORIZER)
+                || !focus.includes(Choice.LOW_LIMITS, root.fork("low limits"))) {
             return plan;
         }
         Map<String, String> node = new TreeMap<>();

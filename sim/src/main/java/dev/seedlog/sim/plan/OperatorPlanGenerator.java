@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class OperatorPlanGenerator {
 
     private static final long MILLI = 1_000_000;
-    private static final int OPERATED_PERCENT = 75;
     private static final int LEFT_OUT_PERCENT = 25;
     private static final int UNCLEAN_PERCENT = 60;
     private static final int VOTERS_WHERE_ONE_MOVES = 4;
@@ -34,9 +33,10 @@ final class OperatorPlanGenerator {
     }
 
     /** The operator's actions. */
-    static @Nullable ClusterPlan generate(RandomSource random, SimTopology topology, RunSettings settings) {
+    static @Nullable ClusterPlan generate(Focus focus, RandomSource random, SimTopology topology,
+            RunSettings settings) {
         MetadataVersion initialVersion = settings.features().version();
-        boolean operated = random.nextInt(100) < OPERATED_PERCENT || topology.changingVoters();
+        boolean operated = focus.includes(Choice.OPERATOR, random) || topology.changingVoters();
         long meanPauseNanos = MILLI * List.of(300, 1_000, 3_000).get(random.nextInt(3));
         EnumSet<ClusterAction> possible = possible(topology, initialVersion);
         List<ClusterAction> generated = new ArrayList<>();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates a plan from a seed. Each seed disables a random subset of features and faults, so that the remaining ones
- * are exercised more heavily (swarm testing).
+ * are exercised more heavily (swarm testing). The seed's {@link Focus} sets the probabilities.
  */
 public final class PlanGenerator {
 
@@ -26,30 +26,19 @@ public final class PlanGenerator {
 
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
-    private static final int MAX_SHARDS = 4;
     private static final int DEFAULT_OPEN_FILES = 16_384;
     private static final int MAX_FEW_FILES = 60;
-    private static final int SENDS_PER_RUN = 260;
-    private static final int TRANSACTIONS_PERCENT = 30;
-    /** One in so many runs has an authorizer. */
-    private static final int AUTHORIZED_RUNS = 3;
-    /** In one of so many runs, clients have quotas. */
-    private static final int QUOTA_RUNS = 4;
     private static final int SMALL_REPLICA_FETCH_RUNS = 6;
-    /** One in so many runs within the fault budget has stubborn clients. */
-    private static final int STUBBORN_RUNS = 5;
 
-    /** One in so many runs has tiered storage. */
-    private static final int TIERED_RUNS = 3;
-    /** In one of so many clusters without tiered storage, nodes imitate Kafka. */
-    private static final int MIXED_RUNS = 5;
     private static final int KAFKA_PERCENT = 50;
     /** In one of so many suitable static quorums, the nodes format themselves. */
     private static final int AUTO_FORMATTED_RUNS = 4;
 
+    private final Focus focus;
     private final RandomSource random;
 
-    private PlanGenerator(RandomSource random) {
+    private PlanGenerator(Focus focus, RandomSource random) {
+        this.focus = focus;
         this.random = random;
     }
 
@@ -66,34 +55,43 @@ public final class PlanGenerator {
 
     /** Generates the plan for a seed. The same value becomes the plan's noise seed. */
     public static Plan generate(long seed) {
+        return generate(seed, Focus.of(seed));
+    }
+
+    /** Generates the plan that a seed has with the given focus. */
+    public static Plan generate(long seed, Focus focus) {
         SeededRandom root = new SeededRandom(seed);
-        PlanGenerator generator = new PlanGenerator(root.fork("swarm"));
+        PlanGenerator generator = new PlanGenerator(focus, root.fork("swarm"));
         SimOptions world = SimOptions.generated(root.fork("world"));
-        int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
-        SimTopology topology =
-                BalancerGenerator.applyTo(SimTopology.generate(root.fork("topology")), root.fork("balancer"))
-                        .generateVoters(root.fork("voters")).generateRacks(root.fork("racks"))
-                        .generateRoles(root.fork("roles"));
-        long durationNanos = SECOND * generator.between(60, 85);
-        RunSettings settings = new RunSettings(generator.nodeSettings(shards, openFiles(root.fork("open files"))),
+        int shards = focus.pick(Choice.SHARDS, root.fork("shards"));
+        SimTopology topology = BalancerGenerator
+                .applyTo(SimTopology.generate(focus, root.fork("topology")), focus, root.fork("balancer"))
+                .generateVoters(focus, root.fork("voters")).generateRacks(focus, root.fork("racks"))
+                .generateRoles(focus, root.fork("roles"));
+        long durationNanos = SECOND * focus.pick(Choice.SECONDS, generator.random);
+        RunSettings settings = new RunSettings(generator.nodeSettings(shards, root.fork("open files")),
                 ClusterFeatures.LATEST, world, durationNanos, false, List.of());
         settings = settings.withFeatures(
-                FeatureGenerator.generate(root.fork("features"), root.fork("versions"), topology, settings));
+                FeatureGenerator.generate(focus, root.fork("features"), root.fork("versions"), topology, settings));
         FaultMix mix = OperatorPlanGenerator.faults(root.fork("disks of voters"), generator.faults(world), topology);
-        Plan plan = BudgetGenerator.generate(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
-        plan = plan.withSettings(generateTuning(root, plan, mix, shards));
-        plan = GroupProtocolGenerator.applyTo(plan.withWorkload(generateWorkload(root, plan)),
+        Plan plan = BudgetGenerator.generate(focus, root.fork("budget"), Plan.idle(topology, settings, seed), mix);
+        plan = plan.withSettings(generator.generateTuning(root, plan, mix, shards));
+        if (focus.includes(Choice.SHORT_TIMEOUTS, root.fork("short timeouts"))) {
+            plan = shortenTimeouts(plan, root.fork("replica lag"));
+        }
+        plan = GroupProtocolGenerator.applyTo(plan.withWorkload(generator.generateWorkload(root, plan)), focus,
                 root.fork("group protocols"));
         RandomSource tiers = root.fork("tiers");
-        if (tiers.nextInt(TIERED_RUNS) == 0) {
+        if (focus.includes(Choice.TIERING, tiers)) {
             plan = TierGenerator.applyTo(plan, tiers);
             mix = TierGenerator.addFaults(mix, root.fork("faults of the store"));
         } else if (!topology.isSole() && !BalancerGenerator.isIn(topology)
-                && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
+                && focus.includes(Choice.KAFKA_NODES, root.fork("dialects"))) {
             plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
-        plan = ShareWorkloadGenerator.applyTo(plan, root.fork("queues"), root.fork("strict queues"));
-        plan = GroupProtocolGenerator.addRackClient(LimitGenerator.applyTo(plan, root), root.fork("rack client"));
+        plan = ShareWorkloadGenerator.applyTo(plan, focus, root.fork("queues"), root.fork("strict queues"));
+        plan = GroupProtocolGenerator.addRackClient(LimitGenerator.applyTo(plan, focus, root),
+                root.fork("rack client"));
         mix = addLateIsrExpansions(root.fork("late ISR expansions"), plan.topology(), mix);
         if (toleratesDoublePowerCuts(plan)) {
             plan = plan.withSettings(plan.settings().with(Map.of(RunSettings.LOG_COMPARISON_TIMEOUT, "3600000")));
@@ -102,12 +100,22 @@ public final class PlanGenerator {
         List<Fault> faults =
                 new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
         plan = plan.withFaults(PossibleFaults.of(plan, faults));
-        plan = DisasterGenerator.addLostQuorum(plan, root.fork("lost quorum"));
-        plan = DisasterGenerator.addCorruptPartition(plan, root.fork("partition corruption"));
+        if (focus.includes(Choice.DISASTERS, root.fork("disasters"))) {
+            plan = DisasterGenerator.addLostQuorum(plan, root.fork("lost quorum"));
+            plan = DisasterGenerator.addCorruptPartition(plan, root.fork("partition corruption"));
+        }
         plan = addAutoFormatting(plan, root.fork("auto formatting"));
-        plan = WindowGenerator.addTo(plan, root.fork("windows"));
+        plan = WindowGenerator.addTo(plan, focus, root.fork("windows"));
         plan = BalancerGenerator.addLargeLogs(plan, root.fork("large logs"));
         return OperatorPlanGenerator.addMinIsrChanges(plan, root.fork("min ISR changes"));
+    }
+
+    private static Plan shortenTimeouts(Plan plan, RandomSource random) {
+        SimTopology topology = plan.topology().withReplication("replica.socket.timeout.ms", null)
+                .withReplication("replica.lag.time.max.ms", String.valueOf(1_500 + random.nextInt(3_000)))
+                .withReplication("replica.fetch.wait.max.ms", "700");
+        return plan.withSettings(plan.settings().with(RunSettings.SHORT_TIMEOUTS))
+                .withTopology(topology.replicas() > 1 ? topology : plan.topology());
     }
 
     /**
@@ -139,7 +147,7 @@ public final class PlanGenerator {
     }
 
     /** Adds the configurations that the fault budget does not depend on. */
-    private static RunSettings generateTuning(RandomSource root, Plan plan, FaultMix mix, int shards) {
+    private RunSettings generateTuning(RandomSource root, Plan plan, FaultMix mix, int shards) {
         Map<String, String> node = new TreeMap<>(plan.settings().node());
         RandomSource quorum = root.fork("quorum");
         node.put("controller.quorum.retry.backoff.ms", String.valueOf(20 * (1 + 4 * quorum.nextInt(3))));
@@ -152,11 +160,18 @@ public final class PlanGenerator {
             node.put("replica.fetch.response.max.bytes", "1");
         }
         generateRareSettings(root.fork("rare settings"), node);
+        if (!focus.includes(Choice.IDLE_WORK, root.fork("idle work"))) {
+            node.put("metadata.max.idle.interval.ms", "0");
+            node.put("seedlog.scrub.pause.ms", "20000");
+        }
+        String statePartitions = String.valueOf(focus.pick(Choice.STATE_PARTITIONS, root.fork("state partitions")));
+        node.put("transaction.state.log.num.partitions", statePartitions);
+        node.put("share.coordinator.state.topic.num.partitions", statePartitions);
         if (mix.mean(FaultKind.BIT_ROT) > 0 || mix.mean(FaultKind.MISDIRECTED_WRITE) > 0) {
             generateForCorruption(root.fork("damage"), node);
         }
         generateSnapshots(root.fork("snapshots"), node);
-        if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
+        if (focus.includes(Choice.AUTHORIZER, root.fork("authorizer"))) {
             // Nodes and other clients do not authenticate, and have all permissions.
             node.put(RunSettings.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
             node.put("super.users", "User:ANONYMOUS;User:node");
@@ -178,11 +193,11 @@ public final class PlanGenerator {
         }
         generateTurnBudget(root.fork("turn budget"), node);
         generateFsyncTimeout(root.fork("fsync timeout"), node);
-        if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
+        if (focus.includes(Choice.QUOTAS, root.fork("quotas"))) {
             // With two windows, clients accumulate the unused quota of a second.
             node.put(RunSettings.QUOTA_WINDOWS, "2");
         }
-        if (!plan.settings().beyondBudget() && root.fork("stubborn clients").nextInt(STUBBORN_RUNS) == 0) {
+        if (!plan.settings().beyondBudget() && focus.includes(Choice.STUBBORN_CLIENTS, root.fork("stubborn clients"))) {
             node.put(StubbornProgram.ABORT_INTERVAL_MS, "1000");
         }
         return plan.settings().with(node);
@@ -197,27 +212,28 @@ public final class PlanGenerator {
         }
     }
 
-    private static WorkloadPlan generateWorkload(RandomSource root, Plan plan) {
+    private WorkloadPlan generateWorkload(RandomSource root, Plan plan) {
         SimTopology topology = plan.topology();
         long durationNanos = plan.settings().durationNanos();
-        WorkloadPlan work = new WorkloadGenerator(root.fork("work"), durationNanos, SENDS_PER_RUN, "").generate();
+        int batches = focus.pick(Choice.BATCHES, root.fork("batches"));
+        WorkloadPlan work = new WorkloadGenerator(focus, root.fork("work"), durationNanos, batches, "").generate();
         if (topology.replicas() > 1) {
             work = work.forReplicas();
         }
-        ClusterPlan operator = OperatorPlanGenerator.generate(root.fork("cluster"), topology, plan.settings());
+        ClusterPlan operator = OperatorPlanGenerator.generate(focus, root.fork("cluster"), topology, plan.settings());
         if (operator != null) {
             work = work.withOperators(List.of(operator));
         }
         RandomSource transactions = root.fork("transactions");
-        if (!plan.settings().beyondBudget() && transactions.nextInt(100) < TRANSACTIONS_PERCENT) {
+        if (!plan.settings().beyondBudget() && focus.includes(Choice.TRANSACTIONS, transactions)) {
             work = work.plus(new TransactionGenerator(transactions, durationNanos, "").generate());
         }
         return topology.racks() > 0 ? work.inRacks(root.fork("racks of clients"), topology.racks()) : work;
     }
 
-    /** A third of the runs write metadata snapshots. Most keep only the latest, so a lagging node must fetch it. */
-    private static void generateSnapshots(RandomSource random, Map<String, String> node) {
-        if (random.nextInt(3) == 0) {
+    /** Most runs with metadata snapshots keep only the latest snapshot, so a lagging node must fetch it. */
+    private void generateSnapshots(RandomSource random, Map<String, String> node) {
+        if (focus.includes(Choice.SNAPSHOTS, random)) {
             node.put(SNAPSHOT_BYTES, String.valueOf(500 + random.nextInt(4_000)));
             node.put("metadata.log.segment.ms", String.valueOf(2_000 + random.nextInt(15_000)));
             node.put("metadata.max.retention.bytes", random.nextInt(4) == 0 ? "20000" : "0");
@@ -291,22 +307,19 @@ public final class PlanGenerator {
         }
     }
 
-    /** Picks the limit on open log files. In half of the runs it is low enough that files are closed and reopened. */
-    private static int openFiles(RandomSource random) {
-        return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MAX_FEW_FILES);
-    }
-
-    private Map<String, String> nodeSettings(int shards, int openFiles) {
+    private Map<String, String> nodeSettings(int shards, RandomSource files) {
+        int openFiles =
+                focus.includes(Choice.MANY_OPEN_FILES, files) ? DEFAULT_OPEN_FILES : 1 + files.nextInt(MAX_FEW_FILES);
         Map<String, String> node = new TreeMap<>();
         node.put(RunSettings.SHARDS, String.valueOf(shards));
         node.put("seedlog.log.open.files", String.valueOf(openFiles));
         if (openFiles != DEFAULT_OPEN_FILES) {
             node.put("seedlog.max.open.files", "1024");
         }
-        node.put(RunSettings.FLUSHED_ACKS, String.valueOf(chance(50)));
+        node.put(RunSettings.FLUSHED_ACKS, String.valueOf(focus.includes(Choice.FLUSHED_ACKS, random)));
         // Records of a client whose clock is ahead by hours must be accepted.
         node.put("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE));
-        if (chance(30)) {
+        if (focus.includes(Choice.TWO_LOG_DIRS, random)) {
             node.put(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR + ",/more");
         }
         // Retention must run often enough to have an effect within a run.
@@ -322,7 +335,7 @@ public final class PlanGenerator {
             node.put("log.cleaner.io.buffer.load.factor", "0.3");
         }
         node.put("log.segment.delete.delay.ms", String.valueOf(pick(0, 1_000, 60_000)));
-        node.put("offsets.topic.num.partitions", String.valueOf(between(1, 5)));
+        node.put("offsets.topic.num.partitions", String.valueOf(focus.pick(Choice.OFFSETS_PARTITIONS, random)));
         node.put("group.initial.rebalance.delay.ms", String.valueOf(pick(0, 500, 3_000)));
         return node;
     }
@@ -332,7 +345,7 @@ public final class PlanGenerator {
         boolean kills = kind < 13;
         boolean cuts = kind >= 7 && kind < 19;
         boolean both = kills && cuts;
-        long mean = SECOND * between(4, 12) * (both ? 2 : 1);
+        long mean = SECOND * focus.pick(Choice.CRASH_SECONDS, random) * (both ? 2 : 1);
         Map<FaultKind, Long> means = new EnumMap<>(FaultKind.class);
         if (kills) {
             means.put(FaultKind.KILL, mean);
@@ -343,20 +356,33 @@ public final class PlanGenerator {
         for (FaultKind each : Stream.of(FaultKind.values())
                 .filter(any -> !any.isOfStore() && !any.isDisaster() && any != FaultKind.LATE_ISR_EXPANSION).toList()) {
             // Always consume random numbers for each kind, so that adding a kind affects only the later kinds.
-            long other = SECOND * between(6, 40);
-            boolean wanted = chance(each.isOfClusters() ? 50 : 35);
+            long other = SECOND * focus.pick(Choice.FAULT_SECONDS, random);
+            boolean wanted = focus.includes(familyOf(each), random);
             if (wanted && !each.lasting() && each != FaultKind.KILL && each != FaultKind.POWER_CUT) {
                 means.put(each, other * each.gapPercent() / 100);
             }
         }
+        boolean hasSmallPackets = focus.includes(Choice.SMALL_PACKETS, random.fork("small packets"));
         Map<FaultKind, Integer> lasting = Map.of(FaultKind.RARE_PATHS, world.buggifyPermille(),
                 FaultKind.SLOW_PERIODS, world.network().slowLinkPermille(),
-                FaultKind.CHUNKS, world.network().chunkedPermille());
+                FaultKind.CHUNKS, hasSmallPackets ? world.network().chunkedPermille() : 0);
         return new FaultMix(means, lasting, pick(0, 300, 700), MILLI * pick(20, 500, 3_000));
     }
 
-    private int between(int lowest, int highest) {
-        return lowest + random.nextInt(highest - lowest + 1);
+    private static Choice familyOf(FaultKind kind) {
+        return switch (kind) {
+            case CLEAN_RESTART, POWER_CUT_AFTER_RESTART, LOST_CHECKPOINTS -> Choice.RESTART_FAULTS;
+            case PAUSE -> Choice.PAUSE_FAULTS;
+            case CLOCK_DRIFT, CLOCK_FORWARD, CLOCK_BACK -> Choice.CLOCK_FAULTS;
+            case SLOW_DISK, STUCK_DISK, FROZEN_DISK -> Choice.SLOW_DISK_FAULTS;
+            case READ_ERROR, WRITE_ERROR, FLUSH_ERROR, FULL_DISK -> Choice.DISK_ERROR_FAULTS;
+            case BIT_ROT, MISDIRECTED_WRITE -> Choice.CORRUPTION_FAULTS;
+            case LOST_DISK, CARELESS_OPERATOR -> Choice.DATA_LOSS_FAULTS;
+            case CLIENT_PAUSE, CLIENT_KILL -> Choice.CLIENT_FAULTS;
+            case FAILOVER_CHAIN, ISOLATED_LEADER -> Choice.LEADER_FAULTS;
+            case CONTROLLER_CHAIN, BLACKOUT -> Choice.QUORUM_FAULTS;
+            default -> Choice.NETWORK_FAULTS;
+        };
     }
 
     private boolean chance(int percent) {

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.plan;
 
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.simworld.engine.SimOptions;
 import java.time.Duration;
@@ -40,6 +43,9 @@ public record RunSettings(
     public static final String MOUNTED_LOG_DIR = "/mounted";
     /** The configuration for the log directories. */
     public static final String LOG_DIRS = "log.dirs";
+
+    static final Map<String, String> SHORT_TIMEOUTS = Map.of("broker.session.timeout.ms", "3000",
+            "broker.heartbeat.interval.ms", "700", "replica.socket.timeout.ms", "3000");
 
     /** Copies the configurations, and sorts the absent clients. */
     public RunSettings {
@@ -100,6 +106,17 @@ public record RunSettings(
     /** Whether acknowledgements wait for a flush. */
     public boolean flushedAcks() {
         return Boolean.parseBoolean(node.get(FLUSHED_ACKS));
+    }
+
+    /** The time without heartbeats after which the controller fences a broker. */
+    public long sessionTimeoutNanos() {
+        ConfigKey key = BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS;
+        return Nanos.ofMillis(Long.parseLong(node.getOrDefault(key.name(), key.defaultText())));
+    }
+
+    /** Whether nodes detect both failed brokers and dead replication connections within three seconds. */
+    public boolean hasShortTimeouts() {
+        return node.entrySet().containsAll(SHORT_TIMEOUTS.entrySet());
     }
 
     /** Whether the controller waits for log end reports much longer than any fault lasts. */

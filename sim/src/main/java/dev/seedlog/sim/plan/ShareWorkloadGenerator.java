@@ -21,7 +21,6 @@ import java.util.TreeMap;
  */
 final class ShareWorkloadGenerator {
 
-    private static final int QUEUES_PERCENT = 30;
     private static final int LEVEL_WITH_DEAD_LETTERS = 2;
 
     private final RandomSource random;
@@ -33,10 +32,10 @@ final class ShareWorkloadGenerator {
     }
 
     /** Adds share groups to some plans. Kafka 3.9 has none, and their progress needs the fault budget. */
-    static Plan applyTo(Plan plan, RandomSource random, RandomSource strictness) {
+    static Plan applyTo(Plan plan, Focus focus, RandomSource random, RandomSource strictness) {
         int level = plan.settings().features().levels().getOrDefault(SupportedFeatures.SHARE, (short) 0);
         if (level == 0 || plan.topology().kafkaPercent() > 0 || plan.settings().beyondBudget()
-                || random.nextInt(100) >= QUEUES_PERCENT) {
+                || !focus.includes(Choice.SHARE_GROUPS, random)) {
             return plan;
         }
         ShareWorkloadGenerator generator = new ShareWorkloadGenerator(random, plan.workload());

@@ -35,11 +35,6 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     private static final int CLIENT_PORT = 9092;
     private static final int CONTROLLER_PORT = 9093;
     private static final int OTHER_CONTROLLER_PORT = 9094;
-    private static final int SOLE_PERCENT = 50;
-    private static final int REPLICATED_PERCENT = 75;
-    private static final int CHANGING_PERCENT = 40;
-    private static final int RACKS_PERCENT = 50;
-    private static final int AUTHENTICATIONS_PERCENT = 30;
     private static final int MORE_FETCHERS_PERCENT = 15;
     private static final int UNCONTROLLED_SHUTDOWN_PERCENT = 10;
     private static final int AUTO_JOIN_PERCENT = 20;
@@ -77,26 +72,26 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         return replication.containsKey(AUTO_JOIN);
     }
 
-    /**
-     * Generates a topology. Half of all seeds get a single node; the rest get up to seven nodes, with one, three or
-     * five controllers.
-     */
-    static SimTopology generate(RandomSource random) {
-        boolean sole = random.nextInt(100) < SOLE_PERCENT;
-        int controllers = List.of(1, 3, 3, 3, 5).get(random.nextInt(5));
-        int brokers = 1 + random.nextInt(4);
+    /** Generates a topology. Nodes combine both roles where the cluster would otherwise exceed seven nodes. */
+    static SimTopology generate(Focus focus, RandomSource random) {
+        boolean sole = focus.includes(Choice.SINGLE_NODE, random);
+        int controllers = focus.pick(Choice.CONTROLLERS, random);
+        int brokers = focus.pick(Choice.BROKERS, random);
         int combined = random.nextInt(1 + Math.min(controllers, brokers));
         if (sole) {
             return SOLE;
         }
-        combined = Math.max(combined, controllers + brokers - 7);
-        return replicated(random, Topology.of(controllers, brokers, combined));
+        if (!focus.includes(Choice.COMBINED_ROLES, random.fork("combined roles"))) {
+            combined = 0;
+        }
+        combined = Math.max(combined, Math.min(controllers, controllers + brokers - 7));
+        return replicated(focus, random, Topology.of(controllers, brokers, combined));
     }
 
     /** Replicates partitions in most clusters with several brokers. */
-    private static SimTopology replicated(RandomSource random, Topology nodes) {
-        boolean wanted = random.nextInt(100) < REPLICATED_PERCENT;
-        int replicas = Math.min(nodes.brokers().size(), 2 + random.nextInt(2));
+    private static SimTopology replicated(Focus focus, RandomSource random, Topology nodes) {
+        boolean wanted = focus.includes(Choice.REPLICATED, random);
+        int replicas = Math.min(nodes.brokers().size(), focus.pick(Choice.REPLICAS, random));
         Map<String, String> settings = replicationFactors(replicas);
         settings.put("min.insync.replicas", String.valueOf(1 + random.nextInt(2)));
         int lagMs = 1_000 * (2 + random.nextInt(20));
@@ -110,7 +105,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         if (random.fork("fetchers").nextInt(100) < MORE_FETCHERS_PERCENT) {
             settings.put("num.replica.fetchers", "5");
         }
-        if (random.fork("logins").nextInt(100) < AUTHENTICATIONS_PERCENT) {
+        if (focus.includes(Choice.AUTHENTICATION, random.fork("logins"))) {
             settings.putAll(InterBrokerAuthentication.SETTINGS);
             if (random.fork("kerberos").nextInt(2) == 0) {
                 InterBrokerAuthentication.useKerberos(settings);
@@ -145,8 +140,8 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     }
 
     /** Gives some clusters with several controllers dynamic voters. */
-    SimTopology generateVoters(RandomSource random) {
-        boolean changing = random.nextInt(100) < CHANGING_PERCENT;
+    SimTopology generateVoters(Focus focus, RandomSource random) {
+        boolean changing = focus.includes(Choice.DYNAMIC_VOTERS, random);
         boolean moving = random.nextInt(2) == 0;
         int controllers = nodes.controllers().size();
         int mover = moving ? 1 + random.nextInt(controllers) : 0;
@@ -161,19 +156,20 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
                 : dynamic;
     }
 
-    /** Gives half of the clusters with replicas racks, where consumers fetch from followers. */
-    SimTopology generateRacks(RandomSource random) {
-        boolean wanted = random.nextInt(100) < RACKS_PERCENT;
-        int count = 2 + random.nextInt(2);
+    /** Gives some replicated clusters racks, where consumers fetch from followers. */
+    SimTopology generateRacks(Focus focus, RandomSource random) {
+        boolean wanted = focus.includes(Choice.RACK_AWARENESS, random);
+        int count = focus.pick(Choice.RACKS, random);
         return wanted && replicas > 1
                 ? new SimTopology(nodes, replicas, replication, portChangingController, count, roles, kafkaPercent)
                 : this;
     }
 
     /** Gives brokers and controllers different configurations if no node has both roles. */
-    SimTopology generateRoles(RandomSource random) {
+    SimTopology generateRoles(Focus focus, RandomSource random) {
         RoleSettings generated = RoleSettings.generate(random, nodes.brokers().size(), replicas);
-        return members().stream().allMatch(each -> each.roles().size() == 1) ? withRoles(generated) : this;
+        return members().stream().allMatch(each -> each.roles().size() == 1)
+                && focus.includes(Choice.ROLE_DEFAULTS, random) ? withRoles(generated) : this;
     }
 
     /** This topology with differences between brokers and controllers. */

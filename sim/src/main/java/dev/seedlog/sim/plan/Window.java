@@ -6,6 +6,8 @@ package dev.seedlog.sim.plan;
  * {@code kill the next node that appends a voter set at 12 s for 3 s}.
  */
 public enum Window implements Target {
+    /** A partition leader waits for the commit of a batch in a client's topic. */
+    BATCH_APPEND("appends a batch as leader", 1),
     /** A group coordinator waits for the commit of a record. */
     GROUP_APPEND("appends a group record", 1),
     /** A transaction coordinator waits for the commit of a record. */
@@ -55,7 +57,8 @@ public enum Window implements Target {
 
     /** Whether the window ends with a commit, which needs the other replicas. */
     public boolean endsWithCommit() {
-        return this == GROUP_APPEND || this == TRANSACTION_APPEND || this == SHARE_APPEND || isOfMetadataLog();
+        return this == BATCH_APPEND || this == GROUP_APPEND || this == TRANSACTION_APPEND || this == SHARE_APPEND
+                || isOfMetadataLog();
     }
 
     /** Whether the window begins with an append to the metadata log. */

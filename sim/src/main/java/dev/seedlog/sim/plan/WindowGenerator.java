@@ -18,25 +18,22 @@ import java.util.List;
  */
 final class WindowGenerator {
 
-    private static final int COMMON_PERCENT = 20;
-    private static final int RARE_PERCENT = 60;
-    private static final int MAX_FAULTS = 3;
     private static final int MAX_DOWN_MS = 3_000;
     /** Longer than the fetch timeout of the quorum, so that another controller is elected. */
     private static final int CONTROLLER_ISOLATION_MS = 4_000;
-    /** Longer than the session of a broker, so that another coordinator is elected. */
-    private static final int BROKER_ISOLATION_MS = 11_000;
+    /** A broker is isolated this much longer than its session, so that another leader is elected. */
+    private static final int ELECTION_MS = 2_000;
 
     private WindowGenerator() {
     }
 
     /** The plan with faults in some of the windows that it has. */
-    static Plan addTo(Plan plan, RandomSource streams) {
+    static Plan addTo(Plan plan, Focus focus, RandomSource streams) {
         List<Fault> faults = new ArrayList<>(plan.faults());
         for (Window window : Window.values()) {
             RandomSource random = streams.fork(window.name());
-            if (has(plan, window) && random.nextInt(100) < percent(window)) {
-                for (int left = 1 + random.nextInt(MAX_FAULTS); left > 0; left--) {
+            if (has(plan, window) && focus.includes(familyOf(window), random)) {
+                for (int left = focus.pick(Choice.FAULTS_PER_WINDOW, random); left > 0; left--) {
                     faults.add(fault(plan, window, random));
                 }
             }
@@ -48,7 +45,7 @@ final class WindowGenerator {
     private static boolean has(Plan plan, Window window) {
         WorkloadPlan work = plan.workload();
         return switch (window) {
-            case METADATA_APPEND, CHECKPOINT, QUORUM_STATE -> true;
+            case BATCH_APPEND, METADATA_APPEND, CHECKPOINT, QUORUM_STATE -> true;
             case GROUP_APPEND -> work.hasGroups();
             case SHARE_APPEND -> work.has(WorkerPlan.class);
             case TRANSACTION_APPEND -> work.has(TransactionPlan.Writer.class);
@@ -59,12 +56,12 @@ final class WindowGenerator {
         };
     }
 
-    /** A window that can occur in only a few plans is targeted in a higher percentage of those plans. */
-    private static int percent(Window window) {
+    private static Choice familyOf(Window window) {
         return switch (window) {
-            case TRANSACTION_APPEND, SHARE_APPEND, VOTERS_APPEND, SNAPSHOT, COMPACTION -> RARE_PERCENT;
-            case METADATA_APPEND, CHECKPOINT, QUORUM_STATE, GROUP_APPEND -> COMMON_PERCENT;
-            default -> 2 * COMMON_PERCENT;
+            case GROUP_APPEND, TRANSACTION_APPEND, SHARE_APPEND -> Choice.COORDINATOR_WINDOWS;
+            case METADATA_APPEND, VOTERS_APPEND, QUORUM_STATE, SNAPSHOT -> Choice.METADATA_WINDOWS;
+            case BATCH_APPEND -> Choice.APPEND_WINDOWS;
+            default -> Choice.LOG_WINDOWS;
         };
     }
 
@@ -76,8 +73,12 @@ final class WindowGenerator {
         boolean isOfQuorum = window.isOfMetadataLog();
         int replicas = isOfQuorum ? plan.topology().nodes().controllers().size() : plan.topology().replicas();
         if (window.endsWithCommit() && replicas > 1 && random.nextInt(2) == 0) {
-            int isolationMs = downMs + (isOfQuorum ? CONTROLLER_ISOLATION_MS : BROKER_ISOLATION_MS);
+            int sessionMs = (int) Nanos.toMillis(plan.settings().sessionTimeoutNanos());
+            int isolationMs = downMs + (isOfQuorum ? CONTROLLER_ISOLATION_MS : sessionMs + ELECTION_MS);
             return new Scheduled(FaultKind.PARTITION, window, atMs, isolationMs, Timing.IMMEDIATE, variant);
+        }
+        if (window.endsWithCommit() && !isOfQuorum && random.nextInt(2) == 0) {
+            return new Scheduled(FaultKind.RESET, window, atMs, 0, Timing.IMMEDIATE, variant);
         }
         FaultKind kind = random.nextInt(4) == 0 ? FaultKind.KILL : FaultKind.POWER_CUT;
         return new Scheduled(kind, window, atMs, downMs, Timing.IMMEDIATE, variant);

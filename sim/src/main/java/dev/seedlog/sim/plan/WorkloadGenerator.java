@@ -37,10 +37,12 @@ public final class WorkloadGenerator {
     private static final short[] PRODUCE_VERSIONS = {13, 13, 12, 9, 7, 3};
     private static final short[] FETCH_VERSIONS = {18, 17, 16, 13, 12, 11, 7, 4};
 
+    private final Focus focus;
     private final RandomSource random;
     private final String prefix;
     private final long nanos;
     private final int sends;
+    private final int minBackoffMs;
     /** Old versions of Produce and Fetch do not support zstd, so a run has either those versions or zstd. */
     private final boolean zstd;
     private final List<TopicPlan> topics = new ArrayList<>();
@@ -51,6 +53,12 @@ public final class WorkloadGenerator {
      * @param prefix the prefix of topics and groups
      */
     public WorkloadGenerator(RandomSource random, long nanos, int sends, String prefix) {
+        this(Focus.EVERYTHING, random, nanos, sends, prefix);
+    }
+
+    WorkloadGenerator(Focus focus, RandomSource random, long nanos, int sends, String prefix) {
+        this.focus = focus;
+        this.minBackoffMs = focus.pick(Choice.MIN_BACKOFF_MS, random.fork("backoff"));
         this.prefix = prefix;
         this.random = random;
         this.nanos = nanos;
@@ -60,28 +68,39 @@ public final class WorkloadGenerator {
 
     /** Generates the workload plan. */
     public WorkloadPlan generate() {
-        int topicCount = between(1, 3);
+        int topicCount = focus.pick(Choice.TOPICS, random);
         for (int i = 0; i < topicCount; i++) {
             topics.add(topic(prefix + "topic-" + i, i == 0 ? TopicPlan.Kind.KEPT : kind()));
         }
         List<ClientPlan> clients = new ArrayList<>();
-        int producerCount = between(1, 4);
+        int producerCount = focus.pick(Choice.PRODUCERS, random);
         for (int i = 0; i < producerCount; i++) {
             clients.add(producer("producer-" + i, nanos * producerCount / sends));
         }
-        int consumerCount = between(1, 3);
+        int consumerCount = focus.pick(Choice.CONSUMERS, random);
         for (int i = 0; i < consumerCount; i++) {
             clients.add(consumer("consumer-" + i));
         }
-        int groupCount = chance(65) ? between(1, 2) : 0;
+        int groupCount = focus.includes(Choice.CONSUMER_GROUPS, random) ? between(1, 2) : 0;
         for (int i = 0; i < groupCount; i++) {
             clients.addAll(group(prefix + "group-" + i));
         }
-        int adminCount = chance(70) ? between(1, 2) : 0;
+        int adminCount = focus.includes(Choice.ADMINS, random) ? between(1, 2) : 0;
         for (int i = 0; i < adminCount; i++) {
             clients.add(admin("admin-" + i));
         }
+        if (focus.includes(Choice.OFFSET_LOOKUPS, random)) {
+            clients.add(busyAdmin("offset-reader", 100, AdminAction.LIST_OFFSETS));
+        }
+        if (focus.includes(Choice.METADATA_WRITES, random)) {
+            clients.add(busyAdmin("config-writer", 200, AdminAction.WRITE_REGISTER, AdminAction.READ_REGISTER));
+        }
         return new WorkloadPlan(topics, clients);
+    }
+
+    private static AdminPlan busyAdmin(String name, int meanPauseMs, AdminAction... actions) {
+        return new AdminPlan(new ClientSettings(name, SECOND, 50 * MILLI, 200 * MILLI, Map.of()), meanPauseMs * MILLI,
+                List.of(actions));
     }
 
     private TopicPlan.Kind kind() {
@@ -123,7 +142,7 @@ public final class WorkloadGenerator {
         if (chance(20)) {
             configs.put("message.timestamp.type", "LogAppendTime");
         }
-        return new TopicPlan(name, between(1, 5), configs, kind);
+        return new TopicPlan(name, focus.pick(Choice.PARTITIONS, random), configs, kind);
     }
 
     private ProducerPlan producer(String name, long meanPauseNanos) {
@@ -204,7 +223,8 @@ public final class WorkloadGenerator {
         actions.removeIf(action -> chance(40));
         List<AdminAction> generated = new ArrayList<>(actions);
         generated.add(AdminAction.READ_REGISTER);
-        return new AdminPlan(client(name, new EnumMap<>(Api.class)), MILLI * pick(300, 1_000, 4_000), generated);
+        return new AdminPlan(client(name, new EnumMap<>(Api.class)), MILLI * focus.pick(Choice.ADMIN_PAUSE_MS, random),
+                generated);
     }
 
     /** Only clients that use topic ids get topics that may be deleted and created again. */
@@ -219,7 +239,8 @@ public final class WorkloadGenerator {
     }
 
     private ClientSettings client(String name, Map<Api, Short> versions) {
-        return new ClientSettings(name, MILLI * pick(1_000, 3_000, 10_000), MILLI * pick(5, 20, 100),
+        return new ClientSettings(name, MILLI * pick(1_000, 3_000, 10_000),
+                MILLI * Math.max(minBackoffMs, pick(5, 20, 100)),
                 MILLI * pick(500, 1_000), versions);
     }
 

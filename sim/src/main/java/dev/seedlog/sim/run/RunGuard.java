@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 public final class RunGuard {
 
-    /** A usual run takes about two seconds. */
+    /** A usual run takes about a second. */
     public static final Duration MAX_CPU_TIME = Duration.ofMinutes(5);
 
     private static final long POLL_MS = 100;

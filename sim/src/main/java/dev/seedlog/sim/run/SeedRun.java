@@ -99,7 +99,8 @@ public final class SeedRun {
     private static void drive(Plan plan, SimulatedCluster cluster, Workload workload, Substitutes substitutes) {
         ClientPrograms programs = new ClientPrograms(workload, CALM_CLIENT, substitutes);
         // Batches with acks=0 and earlier attempts of retried ones may still be in flight at the end.
-        cluster.oracle().checkClients(programs, plan.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
+        long settleNanos = plan.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS;
+        cluster.oracle().checkClients(programs, plan.settings().hasShortTimeouts() ? settleNanos / 3 : settleNanos);
         cluster.launch();
         programs.all().forEach(cluster::startPlannedClient);
         OptionalClient.of(plan)

@@ -7,6 +7,7 @@ import dev.seedlog.sim.plan.FaultGenerator;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.FaultMix;
 import dev.seedlog.sim.plan.FaultTargets;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanDefaults;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -44,7 +45,7 @@ public final class SingleFault {
     }
 
     private static Plan plan(long seed, FaultKind kind) {
-        Plan generated = PlanGenerator.generate(seed);
+        Plan generated = PlanGenerator.generate(seed, Focus.EVERYTHING);
         if (kind != null && kind.isOfStore() && !generated.settings().node().containsKey(RunSettings.STORE_URL)) {
             generated = TierGenerator.applyTo(generated, new SeededRandom(seed).fork("tiers"));
         }

@@ -2,22 +2,33 @@ package dev.seedlog.sim.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
+import dev.seedlog.histories.Mop;
+import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpType;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.plan.Fault;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopic;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +67,25 @@ class WindowFaultsTest {
             cluster.runFor(Duration.ofSeconds(15));
             assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.create("lost", 1, (short) 1, Map.of())).error());
         }
+    }
+
+    @Test
+    void aResetAfterAnAppendMakesAProducerWithoutIdempotenceWriteADuplicate() {
+        Plan plan = PlanFile.parse("""
+                {:topology {:nodes {:members [{}]}}
+                 :workload {:clients [{:kind :producer, :settings {:idempotent false}}]}
+                 :faults ["reset the next node that appends a batch as leader at 2s"]}
+                """).plan();
+        List<Op> history = new ArrayList<>();
+
+        SeedResult result = SeedRun.run(plan, new SeedlogNodes(), RunOptions.USUAL.recordedBy(history::addAll));
+
+        assertEquals(List.of(), result.violations());
+        long[] values = history.stream()
+                .filter(op -> op.type() == OpType.OK && op.f().equals(F.POLL) && op.extras().flag(Extras.FINAL))
+                .flatMap(op -> ((Mop.Poll) ((OpValue.Mops) op.value()).steps().get(0)).response().stream())
+                .flatMapToLong(polled -> LongStream.of(polled.values())).toArray();
+        assertTrue(LongStream.of(values).distinct().count() < values.length);
     }
 
     @Test

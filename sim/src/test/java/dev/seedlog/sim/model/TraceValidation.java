@@ -2,6 +2,7 @@ package dev.seedlog.sim.model;
 
 import dev.seedlog.sim.model.TraceStep.Action;
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.replay.PlanFile;
@@ -68,7 +69,8 @@ public final class TraceValidation implements ToIntFunction<String[]> {
         for (int recorded = 0; recorded < count; seed++) {
             // The specification does not model disaster recovery procedures.
             Plan plan =
-                    PlanGenerator.generate(seed).without(Set.of(FaultKind.LOST_QUORUM, FaultKind.CORRUPT_PARTITION));
+                    PlanGenerator.generate(seed, Focus.EVERYTHING)
+                            .without(Set.of(FaultKind.LOST_QUORUM, FaultKind.CORRUPT_PARTITION));
             if (plan.topology().replicas() > 1 && !plan.faults().isEmpty()) {
                 batch.addAll(TraceRecorder.record("seed " + seed, plan));
                 recorded++;

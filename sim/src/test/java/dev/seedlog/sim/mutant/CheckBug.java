@@ -7,6 +7,7 @@ import dev.seedlog.server.service.PlantedAccessBugs;
 import dev.seedlog.sim.plan.BalancerGenerator;
 import dev.seedlog.sim.plan.Fault;
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -357,7 +358,7 @@ enum CheckBug {
 
     /** Whether a seed's run can show it. Only some clusters have replicas, queues, ACLs, or the balancer. */
     boolean mayShow(long seed) {
-        Plan plan = PlanGenerator.generate(seed);
+        Plan plan = PlanGenerator.generate(seed, Focus.EVERYTHING);
         return switch (this) {
             case INDEXES_NOT_TRUNCATED -> plan.topology().replicas() > 1;
             case FETCHED_EPOCH_UNTOLD -> plan.settings().beyondBudget();

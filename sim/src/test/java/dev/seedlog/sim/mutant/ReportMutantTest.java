@@ -3,6 +3,7 @@ package dev.seedlog.sim.mutant;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.sim.fault.SingleFault;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.workload.plan.MemberPlan;
@@ -30,7 +31,7 @@ class ReportMutantTest {
     private static void assertReports(CheckBug bug, Predicate<WorkloadPlan> isSuitable, String regex) {
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug(), ReportOfSeed.class);
         String report = LongStream.rangeClosed(1, 100)
-                .filter(seed -> isSuitable.test(PlanGenerator.generate(seed).workload()))
+                .filter(seed -> isSuitable.test(PlanGenerator.generate(seed, Focus.EVERYTHING).workload()))
                 .mapToObj(seed -> world.apply(VerdictOfSeed.NONE, seed)).filter(text -> !text.isEmpty()).findFirst()
                 .orElseThrow();
         assertTrue(Pattern.compile(regex, Pattern.DOTALL).matcher(report).find(), report);

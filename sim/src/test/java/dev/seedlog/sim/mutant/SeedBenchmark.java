@@ -28,7 +28,7 @@ public final class SeedBenchmark {
         List<Long> failed = new ArrayList<>();
         long seed = firstSeed;
         for (; cpuTime().compareTo(limit) < 0; seed++) {
-            String verdict = withBug.apply(VerdictOfSeed.ALL, seed);
+            String verdict = withBug.apply(VerdictOfSeed.FOCUSED, seed);
             if (!verdict.isEmpty()) {
                 System.out.println("seed " + seed + " " + verdict);
                 failed.add(seed);
@@ -41,7 +41,7 @@ public final class SeedBenchmark {
     }
 
     private static boolean passesWithoutBug(long seed) {
-        String verdict = new VerdictOfSeed().apply(VerdictOfSeed.ALL, seed);
+        String verdict = new VerdictOfSeed().apply(VerdictOfSeed.FOCUSED, seed);
         if (!verdict.isEmpty()) {
             System.out.println("seed " + seed + " also fails without the bug: " + verdict);
         }

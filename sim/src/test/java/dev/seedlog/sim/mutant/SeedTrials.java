@@ -25,7 +25,7 @@ final class SeedTrials {
     /** Checks that seeds with generated faults detect each bug by one of its known symptoms. */
     static Stream<Trial> withAllFaults() {
         return Stream.of(Mutant.values()).map(mutant -> new Trial("seeds", mutant.name(), "any", () -> {
-            Found found = find(mutant.bug(), VerdictOfSeed.ALL, mutant::mayShow, mutant.maxSeeds(), kinds -> true);
+            Found found = find(mutant.bug(), VerdictOfSeed.FOCUSED, mutant::mayShow, mutant.maxSeeds(), kinds -> true);
             assertTrue(mutant.explains(found.verdict()), "an unknown symptom: " + found);
             return found.toString();
         }));

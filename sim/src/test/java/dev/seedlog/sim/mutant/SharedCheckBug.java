@@ -1,6 +1,7 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.histories.lists.ListAnomaly;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
@@ -76,7 +77,7 @@ enum SharedCheckBug {
 
     /** Whether a seed's run can show it. Only some have nodes that imitate Kafka, or clients that append to lists. */
     boolean mayShow(long seed) {
-        Plan plan = PlanGenerator.generate(seed);
+        Plan plan = PlanGenerator.generate(seed, Focus.EVERYTHING);
         if (this == LAGGARD_MISSES_ONE) {
             return plan.topology().isMixed();
         }

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.log.recovery.PlantedRecoveryBugs;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.PlanGenerator;
 
@@ -95,8 +96,10 @@ enum SingleFaultBug {
     /** Whether only a fault can expose the bug in a seed. Some seeds have a client that sends invalid requests. */
     boolean needsFault(long seed) {
         return switch (this) {
-            case STRANGERS_COMMIT -> !OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.HOSTILE);
-            case CHECKSUM_UNCHECKED -> !OptionalClient.of(PlanGenerator.generate(seed)).contains(OptionalClient.FUZZER);
+            case STRANGERS_COMMIT ->
+                    !OptionalClient.of(PlanGenerator.generate(seed, Focus.EVERYTHING)).contains(OptionalClient.HOSTILE);
+            case CHECKSUM_UNCHECKED ->
+                    !OptionalClient.of(PlanGenerator.generate(seed, Focus.EVERYTHING)).contains(OptionalClient.FUZZER);
             default -> true;
         };
     }

@@ -55,7 +55,7 @@ class PlanTest {
     @Test
     void seedsGenerateEveryKindOfFault() {
         Set<FaultKind> generated = EnumSet.noneOf(FaultKind.class);
-        for (long seed = 1; seed <= 50; seed++) {
+        for (long seed = 1; seed <= 200; seed++) {
             PlanGenerator.generate(seed).faults().forEach(fault -> generated.add(fault.kind()));
         }
         assertEquals(EnumSet.allOf(FaultKind.class), generated);

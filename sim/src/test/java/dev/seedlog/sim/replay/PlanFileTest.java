@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanDefaults;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -100,7 +101,7 @@ class PlanFileTest {
     /** A file without a key is what a build wrote before that component existed. */
     @Test
     void aSavedPlanSurvivesNewComponents() {
-        Plan plan = PlanGenerator.generate(7);
+        Plan plan = PlanGenerator.generate(7, Focus.EVERYTHING);
         String text = ScriptedRuns.fileOf(plan).text();
 
         for (String key : List.of(":gapless false", ":buggify-permille 0", ":replicas -1", ":read-committed false")) {

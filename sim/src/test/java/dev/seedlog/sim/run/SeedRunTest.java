@@ -21,6 +21,7 @@ import dev.seedlog.sim.cluster.LyingFlushes;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.plan.RunSettings;
@@ -35,6 +36,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,12 +125,27 @@ class SeedRunTest {
         return bytes.toByteArray();
     }
 
+    @Test
+    void queuedSeedsDoNotStartAfterTheTimeIsUp() {
+        SeedResult result = SeedRun.run(PlanGenerator.generate(1, Focus.RAFT));
+        AtomicInteger started = new AtomicInteger();
+        SeedRange range = new SeedRange(1, 100, 1, false, () -> started.get() >= 6);
+
+        range.run(seed -> {
+            started.incrementAndGet();
+            return result;
+        }, ignored -> {});
+
+        assertEquals(6, range.seeds());
+    }
+
     /** Guards against trivial runs. Checking that every kind of fault occurs takes more seeds: see ci/full seeds. */
     @Test
     @Tag("slow")
-    void aTypicalSeedHasEnoughOperationsAndFaults() {
+    void aTypicalUnfocusedSeedHasEnoughOperationsAndFaults() {
         SeedRange range = new SeedRange(1, 10, 1, false);
-        range.run(SeedRun::run, result -> assertEquals(List.of(), result.violations(), "seed " + result.seed()));
+        range.run(seed -> SeedRun.run(PlanGenerator.generate(seed, Focus.EVERYTHING)),
+                result -> assertEquals(List.of(), result.violations(), "seed " + result.seed()));
         assertEquals(0, range.exitStatus());
         assertTrue(range.medianVirtualNanos() >= 60_000_000_000L, range.medianVirtualNanos() + " ns");
         assertTrue(range.medianOperations() >= 300, range.medianOperations() + " operations");

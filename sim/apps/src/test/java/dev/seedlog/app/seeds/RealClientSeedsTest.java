@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.sim.plan.Fault;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
@@ -63,7 +64,7 @@ class RealClientSeedsTest {
     @Tag("slow")
     void aSeedWithEveryKindOfClientPassesAndRepeats(boolean isClassic) throws IOException {
         assumeTrue(isClassic || ClientBuilder.hasConsumerProtocol());
-        Plan plan = Stream.iterate(1L, seed -> seed + 1).map(PlanGenerator::generate)
+        Plan plan = Stream.iterate(1L, seed -> seed + 1).map(seed -> PlanGenerator.generate(seed, Focus.EVERYTHING))
                 .filter(generated -> generated.workload().has(WorkerPlan.class) != isClassic)
                 .filter(generated -> generated.topology().isSole() && OptionalClient.of(generated).isEmpty())
                 .filter(generated -> generated.faults().stream().noneMatch(RealClientSeedsTest::fencesTheBroker))
@@ -114,7 +115,7 @@ class RealClientSeedsTest {
     }
 
     private static Plan generate(long seed) {
-        Plan plan = PlanGenerator.generate(seed);
+        Plan plan = PlanGenerator.generate(seed, Focus.EVERYTHING);
         return ClientBuilder.hasConsumerProtocol() ? plan : withClassicPipelines(plan);
     }
 

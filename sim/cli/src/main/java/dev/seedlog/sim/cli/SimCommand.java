@@ -8,17 +8,15 @@ import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.Launcher;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.histories.Situation;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.plan.PlanGenerator;
 import dev.seedlog.sim.plan.RarePaths;
-import dev.seedlog.sim.plan.Window;
 import dev.seedlog.sim.replay.BadPlanException;
 import dev.seedlog.sim.replay.OpenSeeds;
 import dev.seedlog.sim.replay.Run;
-import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
@@ -44,13 +42,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Implements {@code seedlog sim}, which runs one deterministic simulation for each selected seed. */
 @Command(name = "sim", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
@@ -91,6 +92,11 @@ final class SimCommand implements Callable<Integer> {
                     + " seed. Prints only failing seeds, and saves and shrinks the first failure for each cause.")
     private @Nullable String duration;
 
+    @Option(names = "--focus", paramLabel = "NAME", converter = FocusConverter.class,
+            description = "Concentrates all seeds on one area: ${COMPLETION-CANDIDATES}. By default, each seed"
+                    + " chooses its own focus.")
+    private @Nullable Focus focus;
+
     @Option(names = "--search", paramLabel = "FOLDER",
             description = "With --for, runs a resumable search at low priority on a private build of the current"
                     + " commit. Saves every failure and the totals per commit in this directory.")
@@ -105,9 +111,9 @@ final class SimCommand implements Callable<Integer> {
                     + " is overwritten.")
     private Path saveFolder = Path.of("");
 
-    @Option(names = "--counters", description = "Also prints the simulation speed and the counts of operations,"
-            + " faults, checked situations and rare code paths. With --seed, lists each fault that was skipped or had"
-            + " no effect.")
+    @Option(names = "--counters", description = "Also prints the simulation speed, each focus's share of the CPU"
+            + " time, and the counts of operations, faults, checked situations and rare code paths. With --seed, lists"
+            + " each fault that was skipped or had no effect.")
     private boolean counters;
 
     @Option(names = {"-j", "--jobs"}, paramLabel = "J", defaultValue = "1",
@@ -149,7 +155,8 @@ final class SimCommand implements Callable<Integer> {
     private boolean verifyDeterminism;
 
     @Option(names = "--require-coverage", description = "Exits with status 1 if a kind of fault, a checked situation"
-            + " or an expected rare code path never occurred. Full coverage takes several hundred seeds.")
+            + " or an expected rare code path never occurred. Full coverage takes several hundred seeds"
++ " with --focus everything.")
     private boolean requireCoverage;
 
     @Option(names = "--skip-open", paramLabel = "FOLDER", description = "Skips known failures: seeds whose only"
@@ -167,6 +174,15 @@ final class SimCommand implements Callable<Integer> {
 
     @Mixin
     private final PlanOptions plans = new PlanOptions();
+
+    /** Picocli's own error message would list every focus twice. */
+    static final class FocusConverter implements ITypeConverter<Focus> {
+        @Override
+        public Focus convert(String name) {
+            return Stream.of(Focus.values()).filter(each -> each.toString().equals(name)).findFirst().orElseThrow(
+                    () -> new TypeConversionException("'" + name + "' is not one of " + List.of(Focus.values())));
+        }
+    }
 
     SimCommand() {
         this(null);
@@ -209,8 +225,9 @@ final class SimCommand implements Callable<Integer> {
     private int run(SeedChoice choice) {
         failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
                 (withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds))
+                        + (focus == null ? "" : " --focus " + focus)
                         + (windowsDisks ? " --windows-disks" : ""));
-        firstRun = new RunProgress(PlanGenerator.generate(choice.first()));
+        firstRun = new RunProgress(planOf(choice.first()));
         RunOptions options =
                 new RunOptions(without(), null).observedBy(choice.single() ? firstRun : VirtualTimeLog::install);
         if (openFolder != null) {
@@ -325,8 +342,12 @@ final class SimCommand implements Callable<Integer> {
         return new Run(planOf(result.seed()), result);
     }
 
+    private Focus focusOf(long planSeed) {
+        return focus == null ? Focus.of(planSeed) : focus;
+    }
+
     private Plan planOf(long planSeed) {
-        Plan plan = PlanGenerator.generate(planSeed).without(without());
+        Plan plan = PlanGenerator.generate(planSeed, focusOf(planSeed)).without(without());
         return windowsDisks ? plan.withSettings(plan.settings().withWorld(plan.settings().world().withWindowsDisks()))
                 : plan;
     }
@@ -408,7 +429,7 @@ final class SimCommand implements Callable<Integer> {
     private void sumUp(SeedChoice choice, SeedRange all, boolean isCovered, double wallSeconds) {
         PrintWriter out = spec.commandLine().getOut();
         if (counters) {
-            printCounters(out, all);
+            CounterReport.print(out, all, this::focusOf);
         }
         if (choice.single()) {
             failures.print(spec.commandLine().getErr());
@@ -422,30 +443,6 @@ final class SimCommand implements Callable<Integer> {
         if (bad == 0 && choice.limit() == null) {
             out.println("  next: " + Launcher.command() + " sim --for 5m");
         }
-    }
-
-    private static void printCounters(PrintWriter out, SeedRange all) {
-        out.println("medians: " + Report.seconds(all.medianVirtualNanos()) + " of virtual time, "
-                + all.medianOperations() + " client operations, " + all.medianFaults()
-                + " faults that had an effect, " + all.medianEvents() + " events");
-        out.println("speed: " + String.format(Locale.ROOT, "%,.0f events and %,.0f virtual seconds",
-                all.speed().eventsPerSecond(), all.speed().virtualSecondsPerSecond()) + " per second per core");
-        for (Totals.Count count : Totals.Count.values()) {
-            out.println("  " + count.title() + ": " + all.totals().get(count));
-        }
-        for (FaultKind kind : FaultKind.values()) {
-            out.println("  fault " + kind.id() + ": " + all.totals().hits(kind));
-        }
-        for (Window window : Window.values()) {
-            out.println("  faults while a node " + window.action() + ": " + all.totals().hits(window));
-        }
-        for (Situation situation : Totals.SITUATIONS) {
-            out.println("  situation " + situation.describe() + ": " + all.totals().situations().get(situation));
-        }
-        all.totals().paths().forEach((id, times) -> out.println("  forced " + id + ": " + times));
-        all.totals().probes().forEach((id, times) -> out.println("  probe " + id + ": " + times));
-        List<String> never = RarePaths.ofThisBuild().never(all.totals().paths(), all.totals().probes());
-        out.println("rare paths that never ran: " + (never.isEmpty() ? "none" : String.join(", ", never)));
     }
 
     private SeedChoice choice() {
@@ -493,7 +490,7 @@ final class SimCommand implements Callable<Integer> {
             throw usage("--search needs --for");
         }
         for (String option : List.of("--seed", "--seeds", "--save-in", "--without", "--skip-open", "--twice",
-                "--json", "--windows-disks")) {
+                "--json", "--windows-disks", "--focus")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw usage("--search cannot be combined with " + option);
             }

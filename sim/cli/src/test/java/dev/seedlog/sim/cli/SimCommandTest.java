@@ -278,6 +278,15 @@ class SimCommandTest {
     }
 
     @Test
+    void aFocusAppliesToEverySeedAndToTheSuggestedCommand() {
+        assertEquals(1, execute(seed -> result(seed, Verdict.VIOLATED), "--seeds", "7..9", "--focus", "share-groups",
+                "--counters"));
+
+        assertTrue(out.toString().contains("seeds with focus share-groups: 3 ("), out.toString());
+        assertTrue(out.toString().contains("sim --seed 7 --focus share-groups"), out.toString());
+    }
+
+    @Test
     void aTraceIsComparedWithTheSameRunOnly(@TempDir Path folder) throws IOException {
         Path trace = folder.resolve("trace");
         assertEquals(0, execute(null, "--seed", "3", "--trace", trace.toString()));
