@@ -134,7 +134,20 @@ public final class ClientPrograms implements Clients {
         }
         return Stream.of(workload.unfinished(), substituted.stream().map(Substitutes.Program::unfinished),
                 pipelines.stream().map(PipelineProgram::unfinished)).flatMap(Function.identity())
-                .filter(Objects::nonNull).findFirst().orElse(null);
+                .filter(Objects::nonNull).findFirst().orElse(unassignedInput());
+    }
+
+    /** A killed pipeline keeps its partitions until its session expires, while the running pipelines look finished. */
+    private @Nullable String unassignedInput() {
+        List<TransactionPlan.Pipeline> planned = workload.plan().clients(TransactionPlan.Pipeline.class);
+        if (planned.isEmpty() || pipelines.size() < planned.size()) {
+            // The assignments of substituted clients are unknown.
+            return null;
+        }
+        return workload.recorder().partitions().stream()
+                .filter(partition -> partition.topic().equals(planned.get(0).input())
+                        && pipelines.stream().noneMatch(pipeline -> pipeline.owns(partition)))
+                .findFirst().map(partition -> "no running pipeline has been assigned " + partition).orElse(null);
     }
 
     @Override

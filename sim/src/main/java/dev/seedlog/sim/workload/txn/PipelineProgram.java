@@ -62,6 +62,11 @@ public final class PipelineProgram implements KillableProgram {
                 : shard.unfinished();
     }
 
+    /** Whether the running client has been assigned this input partition. */
+    public boolean owns(TopicPartition partition) {
+        return shard != null && shard.pipeline != null && shard.pipeline.consumer().owned().contains(partition);
+    }
+
     @Override
     public void died() {
         if (shard != null && shard.transactions != null) {
