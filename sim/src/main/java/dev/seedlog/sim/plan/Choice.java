@@ -68,10 +68,6 @@ enum Choice {
     ADMINS,
     /** The mean time between two actions of an admin client. */
     ADMIN_PAUSE_MS,
-    /** An additional admin client continuously looks up offsets, so that some lookups reach a brand-new leader. */
-    OFFSET_LOOKUPS,
-    /** An additional admin client continuously changes a topic setting, so that the quorum is always busy. */
-    METADATA_WRITES,
     /** An operator reassigns partitions, elects leaders and changes features. */
     OPERATOR,
     /** An operator adds and removes brokers. The focus must allow more brokers than replicas. */

@@ -89,18 +89,7 @@ public final class WorkloadGenerator {
         for (int i = 0; i < adminCount; i++) {
             clients.add(admin("admin-" + i));
         }
-        if (focus.includes(Choice.OFFSET_LOOKUPS, random)) {
-            clients.add(busyAdmin("offset-reader", 100, AdminAction.LIST_OFFSETS));
-        }
-        if (focus.includes(Choice.METADATA_WRITES, random)) {
-            clients.add(busyAdmin("config-writer", 200, AdminAction.WRITE_REGISTER, AdminAction.READ_REGISTER));
-        }
         return new WorkloadPlan(topics, clients);
-    }
-
-    private static AdminPlan busyAdmin(String name, int meanPauseMs, AdminAction... actions) {
-        return new AdminPlan(new ClientSettings(name, SECOND, 50 * MILLI, 200 * MILLI, Map.of()), meanPauseMs * MILLI,
-                List.of(actions));
     }
 
     private TopicPlan.Kind kind() {
