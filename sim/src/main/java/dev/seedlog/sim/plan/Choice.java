@@ -41,7 +41,7 @@ enum Choice {
     MANY_OPEN_FILES,
     /** Nodes write metadata snapshots. */
     SNAPSHOTS,
-    /** Nodes scrub logs and write no-op records even if no fault depends on that. */
+    /** Nodes may scrub logs often, and write no-op records even if no fault depends on that. */
     IDLE_WORK,
     /** Failures are detected in about a third of the usual time, and the run has a shorter quiet ending. */
     SHORT_TIMEOUTS,

@@ -156,7 +156,7 @@ final class SimCommand implements Callable<Integer> {
 
     @Option(names = "--require-coverage", description = "Exits with status 1 if a kind of fault, a checked situation"
             + " or an expected rare code path never occurred. Full coverage takes several hundred seeds"
-+ " with --focus everything.")
+            + " with --focus everything.")
     private boolean requireCoverage;
 
     @Option(names = "--skip-open", paramLabel = "FOLDER", description = "Skips known failures: seeds whose only"
