@@ -139,13 +139,22 @@ final class LogListing {
      */
     private long expectedStart(long firstBaseOffset) {
         boolean wasDeleted = log.epochs.beginFrom(firstBaseOffset);
-        if (hints.startKnown()) {
+        if (hints.startKnown() || hasLostPowerBeforeFirstFlush()) {
             return wasDeleted ? firstBaseOffset : hints.logStartOffset();
         }
         Inventory inventory = log.inventory;
         long listedStart = wasDeleted || inventory == null || inventory.segments().isEmpty() ? firstBaseOffset
                 : Math.max(inventory.startOffset(), hints.logStartOffset());
         return Math.min(listedStart, corruption.firstMarkedHole());
+    }
+
+    /**
+     * Whether the host has rebooted, and the replica has none of the files that follow a flush. Retention waits for
+     * those files, so it cannot explain a missing segment.
+     */
+    private boolean hasLostPowerBeforeFirstFlush() {
+        return log.kind.isRepairable() && hints.machineWasBooted() && !hints.clean() && !hints.lastRun().wasKafka()
+                && log.snapshots.isEmpty() && (log.inventory == null || log.inventory.segments().isEmpty());
     }
 
     /**

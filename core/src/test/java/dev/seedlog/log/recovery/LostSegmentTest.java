@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogInternals;
@@ -15,6 +16,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,47 @@ class LostSegmentTest {
         compacted.restart();
         assertEquals(lost, compacted.log.logEndOffset());
         assertEquals(1, compacted.log.segmentCount());
+    }
+
+    /** Seed 32086: the replica returned to the ISR without its first records, and its followers later deleted them. */
+    @Test
+    void detectsTheLostFirstSegmentOfANeverFlushedLogWithoutCheckpoints() {
+        fourSegments();
+        cutPower();
+        deleteAllButLaterSegments(LogFileNames.LOG);
+
+        compacted.restart();
+
+        assertEquals(0, compacted.log.logStartOffset());
+        assertEquals(0, compacted.log.logEndOffset());
+        assertTrue(disk.list(compacted.log.directory()).stream().anyMatch(entry -> entry.name().endsWith("-stray")),
+                "the later segments must be quarantined");
+    }
+
+    @Test
+    void aProducerSnapshotShowsThatAPowerCutDidNotLoseTheFirstSegment() {
+        fourSegments();
+        long start = baseOffset(1);
+        cutPower();
+        deleteAllButLaterSegments(LogFileNames.LOG, LogFileNames.SNAPSHOT);
+
+        compacted.restart();
+
+        assertEquals(start, compacted.log.logStartOffset());
+    }
+
+    /** Empties the checkpoints. The log keeps its topic id, and files with these suffixes after its first segment. */
+    private void deleteAllButLaterSegments(String... suffixes) {
+        String directory = compacted.log.directory();
+        for (DirectoryEntry entry : disk.list(directory)) {
+            String name = entry.name();
+            boolean isKept = LogFileNames.offsetOf(name) > 0 && Stream.of(suffixes).anyMatch(name::endsWith);
+            if (!isKept && !name.equals(LogFileNames.PARTITION_METADATA)) {
+                disk.delete(directory + "/" + name);
+            }
+        }
+        disk.put(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS, new byte[0]);
+        disk.put(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS, new byte[0]);
     }
 
     @Test
