@@ -3,6 +3,7 @@ package dev.seedlog.sim.oracle;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimNode;
@@ -63,7 +64,8 @@ public final class EventRate {
         this.world = world;
         double actions =
                 work.clients(ClusterPlan.class).stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
-        double retries = work.clients(MemberPlan.class).stream()
+        double retries = work.clients().stream()
+                .filter(plan -> plan instanceof MemberPlan || plan instanceof TransactionPlan.Pipeline)
                 .mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
         retries += work.clients(WorkerPlan.class).stream()
                 .mapToDouble(plan -> SECOND / Math.min(plan.meanWorkNanos(), plan.client().minBackoffNanos())).sum();
