@@ -148,12 +148,28 @@ final class LeaderCatchUp {
             steps.retryQuietly(stores.laterLeader(writerEpoch, leaderEpoch), this::search);
         } else if (uploadedEndOffset < minEndToContinue() || !Lineage.precedes(log, uploaded, writerEpoch)) {
             continueWith(State.DONE);
+        } else if (uploadedEndOffset == log.logEndOffset() && !log.corruption().isEmpty()
+                && !openTransactions().isEmpty()) {
+            replaceCorruptLog(uploaded, found.listing());
         } else if (uploadedEndOffset == log.logEndOffset()) {
             readLast(uploaded, log.tiers().isMissingProducerState() ? State.INSTALLING : State.DONE);
         } else if (!mayHaveLostRecords && isOnlyInManifest(uploaded, found.listing())) {
             continueWith(State.DONE);
         } else {
             readLast(uploaded, isVerified(uploaded, found.listing()) ? State.RESTARTING : State.QUARANTINING);
+        }
+    }
+
+    /**
+     * Corruption may hide a transaction's marker, so the local producer state cannot tell which markers were lost. The
+     * uploaded state replaces it if the object store has all local records. Otherwise, no marker is restored.
+     */
+    private void replaceCorruptLog(RemoteSegments uploaded, List<ListedObject> listing) {
+        if (uploaded.startOffset() <= log.logStartOffset()
+                && objects.findBroken(uploaded.between(log.logStartOffset(), uploadedEndOffset), listing).isEmpty()) {
+            readLast(uploaded, isVerified(uploaded, listing) ? State.RESTARTING : State.QUARANTINING);
+        } else {
+            continueWith(State.DONE);
         }
     }
 

@@ -9,6 +9,9 @@ import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.message.FetchResponse;
@@ -49,6 +52,37 @@ class LeaderCatchUpTest {
             assertEquals(13, t.fetch(t.leader(), 10).lastStableOffset());
             assertEquals(List.of(8L), t.fetch(t.leader(), 10).abortedTransactions().stream()
                     .map(FetchResponse.AbortedTransaction::producerId).toList());
+        }
+    }
+
+    /** Seed 6561093787: the transaction looked open, and the leader ended it a second time, always as committed. */
+    @Test
+    void aCorruptLocalCopyOfAnUploadedAbortMarkerDoesNotCommitItsTransaction() {
+        try (var t = TieredTopic.cluster(1, "transaction.partition.verification.enable", "false")
+                .create("local.retention.bytes", "-2", "local.retention.ms", "-2")) {
+            t.produce(7).produce(Batches.at(t.nowMs()).producer(7, 0, 0).transactional());
+            t.endTransaction(7, false);
+            t.produce(3).awaitUploaded(10).runFor(90_000);
+            long end = t.manifest().segments().endOffset();
+            SimulatedNode broker = t.leader().kill();
+            String directory = "/data/" + PARTITION;
+            broker.disk().names(directory, false).stream()
+                    .filter(name -> LogFileNames.offsetOf(name) >= end || name.equals(LogFileNames.INVENTORY))
+                    .forEach(name -> broker.disk().lose(directory + "/" + name));
+            String segment = LogFileNames.file(directory, 0, LogFileNames.LOG);
+            BatchCursor batches = ReplicaLog.batches(broker.disk().content(segment));
+            int markerEnd = 0;
+            while (batches.next() == BatchCursor.Step.BATCH && batches.batch().baseOffset() <= 8) {
+                markerEnd += batches.batch().sizeBytes();
+            }
+            broker.disk().media().rot(segment, markerEnd - 1, 1);
+            t.cluster.allowDataLoss();
+            t.acknowledged.tailMap(end).clear();
+
+            broker.start().awaitServing();
+
+            assertEquals(end, t.produce(Batches.at(t.nowMs())));
+            assertEquals(end + 1, t.fetch(broker, end).lastStableOffset());
         }
     }
 
