@@ -5,10 +5,13 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.epoch.EpochEntry;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.CheckpointFile;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
@@ -50,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A failed flush is never retried. It takes the log directory offline.
  * </ul>
  */
-final class FlushTracker {
+public final class FlushTracker {
 
     /** The flush state. The tracker alternates between IDLE and FLUSHING, and moves to FAILED if a round fails. */
     enum State {
@@ -149,12 +152,12 @@ final class FlushTracker {
         this.flushTimer = log.context.timers().create("log flush", this::request);
     }
 
-    InventoryFile inventory() {
+    public InventoryFile inventory() {
         return inventory;
     }
 
     private CheckpointFile newEpochsFile() {
-        return new CheckpointFile(log.context.flushQueue(), log.directory,
+        return new CheckpointFile(log.context.flushQueue(), log.directory(),
                 LogFileNames.LEADER_EPOCHS, this::encodeEpochs);
     }
 
@@ -169,8 +172,8 @@ final class FlushTracker {
      * Called when the partition directory may be newly created. No record counts as flushed until the parent directory
      * and {@code partition.metadata} have been flushed.
      */
-    void onCreated() {
-        if (!log.topicId.isZero()) {
+    public void onCreated() {
+        if (!log.topicId().isZero()) {
             dirty.add(Dirty.TOPIC_ID);
         }
         dirty.add(Dirty.PARTITION_DIRECTORY);
@@ -178,7 +181,7 @@ final class FlushTracker {
     }
 
     /** Called after files are added to or removed from the partition directory. */
-    void onDirectoryChanged() {
+    public void onDirectoryChanged() {
         dirty.add(Dirty.PARTITION_DIRECTORY);
     }
 
@@ -200,7 +203,9 @@ final class FlushTracker {
     }
 
     /** Called after recovery, so that the next flush covers everything that may not be durable. */
-    void onRecovered(RecoveredState.Unflushed unflushed) {
+    void onRecovered(RecoveredState recovered) {
+        inventory.onRecovered(recovered);
+        RecoveredState.Unflushed unflushed = recovered.unflushed();
         unflushed.snapshots().forEach(this::keep);
         if (unflushed.directoryMayBeNew()) {
             onCreated();
@@ -233,16 +238,20 @@ final class FlushTracker {
         writtenEpochs = flushedEpochs();
     }
 
-    /** Called when the leader epoch checkpoint is found to be corrupt. The next flush rewrites it. */
-    void onEpochsCorrupt() {
-        writtenEpochs = null;
+    /** Returns whether the leader epoch checkpoint is intact. If not, the next flush rewrites it. */
+    public boolean verifyEpochs() {
+        boolean isIntact = inventory.matchesEpochsOnDisk();
+        if (!isIntact) {
+            writtenEpochs = null;
+        }
+        return isIntact;
     }
 
     /** Takes a producer snapshot; it is written when the records below {@code offset} are flushed. */
     void snapshotAt(long offset) {
         if (!log.snapshots.contains(offset) && (snapshots.isEmpty()
                 || snapshots.get(snapshots.size() - 1).offset() != offset)) {
-            snapshots.add(ProducerSnapshot.of(offset, log.producers.entries()));
+            snapshots.add(ProducerSnapshot.of(offset, log.producers().entries()));
         }
     }
 
@@ -252,14 +261,14 @@ final class FlushTracker {
     }
 
     /** Queues an existing producer snapshot for writing, for example a snapshot rebuilt by recovery. */
-    void keep(ProducerSnapshot found) {
+    public void keep(ProducerSnapshot found) {
         snapshots.removeIf(pending -> pending.offset() == found.offset());
         snapshots.add(found);
         snapshots.sort(Comparator.comparingLong(ProducerSnapshot::offset));
     }
 
     /** Whether the producer snapshot at this offset may not be on disk yet. */
-    boolean isSnapshotPending(long offset) {
+    public boolean isSnapshotPending(long offset) {
         return metadataOperations > 0 || leftovers == CrashLeftovers.FILES_AND_SNAPSHOT_NAMES
                 || !snapshots.isEmpty() && snapshots.get(0).offset() <= offset;
     }
@@ -268,7 +277,7 @@ final class FlushTracker {
      * Runs the callback when a metadata phase next completes, requesting a flush if necessary. The callback is never
      * run if the log directory goes offline first.
      */
-    void awaitSnapshots(Runnable then) {
+    public void awaitSnapshots(Runnable then) {
         onMetadataRest.add(then);
         if (metadataOperations == 0) {
             request();
@@ -278,7 +287,7 @@ final class FlushTracker {
     /** Called after a write. Starts or schedules a flush according to {@code flush.messages} and {@code flush.ms}. */
     void onWritten(long records) {
         unflushedRecords += records;
-        LogConfig config = log.config;
+        LogConfig config = log.config();
         // The limits are flush.messages (log.flush.interval.messages) and flush.ms (log.flush.interval.ms,
         // log.flush.scheduler.interval.ms).
         if (config.flushesAcknowledged() || unflushedRecords >= config.flushMessages()
@@ -297,7 +306,7 @@ final class FlushTracker {
     }
 
     /** Requests a flush of everything written so far. If a round is in progress, a new round starts after it. */
-    void request() {
+    public void request() {
         if (isPaused) {
             isRequested = true;
         } else if (state == State.FLUSHING) {
@@ -309,12 +318,12 @@ final class FlushTracker {
     }
 
     /** Prevents new rounds from starting until {@link #release}, so that the flushed end offset stops advancing. */
-    void hold() {
+    public void hold() {
         isPaused = true;
     }
 
     /** Resumes flushing, and starts a round if a flush was requested since {@link #hold}. */
-    void release() {
+    public void release() {
         isPaused = false;
         if (isRequested) {
             request();
@@ -322,7 +331,7 @@ final class FlushTracker {
     }
 
     /** Whether no flush or metadata file write is in progress. */
-    boolean isIdle() {
+    public boolean isIdle() {
         return state == State.IDLE && metadataOperations == 0 && !inventory.isWriting();
     }
 
@@ -340,7 +349,7 @@ final class FlushTracker {
         }
         state = State.FLUSHING;
         round = new Round(log.context.clock().nanoTime(), log.offsets.end(), log.segments.active().baseOffset(),
-                log.truncations, List.copyOf(sealed));
+                log.offsets.truncations(), List.copyOf(sealed));
         roundOperations = 1;
         Disk disk = log.context.disk();
         try {
@@ -380,7 +389,7 @@ final class FlushTracker {
         }
         if (dirty.remove(Dirty.PARTITION_DIRECTORY)) {
             roundOperations++;
-            disk.flushDirectory(log.directory, this::onOperation);
+            disk.flushDirectory(log.directory(), this::onOperation);
         }
         if (dirty.remove(Dirty.LOG_DIRECTORY)) {
             roundOperations++;
@@ -390,7 +399,7 @@ final class FlushTracker {
 
     private void flushIdentity() {
         if (state != State.STOPPED) {
-            DiskFile metadata = PartitionMetadata.open(log.context.flushQueue().disk(), log.directory);
+            DiskFile metadata = PartitionMetadata.open(log.context.flushQueue().disk(), log.directory());
             log.context.flushQueue().flush(metadata, (generation, end, failure) -> {
                 metadata.close();
                 onOperation(failure);
@@ -412,7 +421,7 @@ final class FlushTracker {
 
     private void fail(DiskException failure) {
         state = State.FAILED;
-        log.context.health().fail("flushing " + log.directory, failure);
+        log.context.health().fail("flushing " + log.directory(), failure);
     }
 
     private void onFlushed() {
@@ -422,7 +431,7 @@ final class FlushTracker {
             leftovers = CrashLeftovers.FILES;
         }
         // If the log was truncated during the round, the flushed records may be gone, so another round is needed.
-        boolean isValid = round.truncations() == log.truncations;
+        boolean isValid = round.truncations() == log.offsets.truncations();
         if (!isValid) {
             log.context.probes().hit("log.flush.outdated");
         } else {
@@ -445,7 +454,7 @@ final class FlushTracker {
             return;
         }
         metadataEndOffset = log.offsets.flushedEnd();
-        metadataTruncations = log.truncations;
+        metadataTruncations = log.offsets.truncations();
         metadataOperations = 1;
         try {
             while (!snapshots.isEmpty() && snapshots.get(0).offset() <= metadataEndOffset) {
@@ -453,8 +462,8 @@ final class FlushTracker {
                 metadataOperations++;
                 String path = log.snapshots.path(snapshot.offset());
                 replacements.removeIf(FileReplacement::isComplete);
-                replacements.add(FileReplacement.start(log.context.flushQueue(), log.directory,
-                        path.substring(log.directory.length() + 1), snapshot.bytes(), this::onMetadata));
+                replacements.add(FileReplacement.start(log.context.flushQueue(), log.directory(),
+                        path.substring(log.directory().length() + 1), snapshot.bytes(), this::onMetadata));
                 log.snapshots.add(snapshot.offset());
             }
             if (!flushedEpochs().equals(writtenEpochs)) {
@@ -467,20 +476,20 @@ final class FlushTracker {
                 inventory.update(this::onMetadata);
             }
         } catch (DiskException e) {
-            log.context.health().fail("writing an auxiliary file in " + log.directory, e);
+            log.context.health().fail("writing an auxiliary file in " + log.directory(), e);
         }
         onMetadata(null);
     }
 
     private byte[] encodeEpochs() {
         writtenEpochs = flushedEpochs();
-        log.epochsChecksum = LeaderEpochCache.checksum(writtenEpochs);
+        inventory.onWritingEpochs(writtenEpochs);
         return LeaderEpochCache.encode(writtenEpochs);
     }
 
     /** The leader epochs of flushed records. Recovery has no use for an epoch without flushed records. */
     private List<EpochEntry> flushedEpochs() {
-        return log.epochs.below(log.offsets.flushedEnd());
+        return log.epochs().below(log.offsets.flushedEnd());
     }
 
     /**
@@ -500,12 +509,12 @@ final class FlushTracker {
             return;
         }
         if (failure != null) {
-            log.context.health().fail("writing an auxiliary file in " + log.directory, failure);
+            log.context.health().fail("writing an auxiliary file in " + log.directory(), failure);
         }
         if (--metadataOperations > 0 || !log.context.health().isOnline()) {
             return;
         }
-        if (metadataTruncations == log.truncations) {
+        if (metadataTruncations == log.offsets.truncations()) {
             log.offsets.advanceRecoveryPoint(metadataEndOffset);
         }
         if (sealed.isEmpty()) {
@@ -516,7 +525,7 @@ final class FlushTracker {
             onMetadataRest.clear();
             waiting.forEach(Runnable::run);
         }
-        boolean more = metadataEndOffset < log.offsets.flushedEnd() || metadataTruncations != log.truncations
+        boolean more = metadataEndOffset < log.offsets.flushedEnd() || metadataTruncations != log.offsets.truncations()
                 || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.offsets.flushedEnd()
                 || inventory.isOutdated();
         if (more) {

@@ -2,8 +2,12 @@ package dev.seedlog.log;
 
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.log.epoch.EpochEntry;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.CheckpointFile;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.integrity.Inventory;
+import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentSummary;
 import java.util.ArrayList;
@@ -17,12 +21,20 @@ import org.jspecify.annotations.Nullable;
  * added once the segment is sealed and flushed. Entries and summaries are removed before a truncation or compaction
  * invalidates them, so that recovery does not mistake the change for corruption.
  */
-final class InventoryFile {
+public final class InventoryFile {
 
     private final LogState log;
+    /** Null until the first write, and after the partition directory is renamed. */
     private @Nullable CheckpointFile file;
+    /** The inventory on disk, or the inventory being written if a write is in progress; null if unknown. */
+    private @Nullable Inventory written = Inventory.EMPTY;
+    /** The checksum of the leader epoch checkpoint on disk, or of the checkpoint being written. */
+    private long epochsChecksum = Inventory.NO_CHECKSUM;
+    /** The number of updates that are not durable yet. */
     private int writes;
+    /** Whether anything but the last flushed segment may have changed since the previous update. */
     private boolean changed;
+    /** Set by a clean shutdown, which also records the active segment's summary. */
     private boolean closing;
     /** The base offset of the active segment in the last flush. */
     private long flushedBaseOffset = -1;
@@ -30,10 +42,27 @@ final class InventoryFile {
     private @Nullable Segment lastFlushed;
     /** The segments that a compaction replaces. */
     private List<Segment> replaced = List.of();
+    /** The highest offset passed to {@link #allowGapsBelow} since the last truncation. */
     private long requestedGapsBelow;
 
     InventoryFile(LogState log) {
         this.log = log;
+    }
+
+    void onRecovered(RecoveredState recovered) {
+        written = recovered.inventory();
+        epochsChecksum = recovered.epochsChecksum();
+    }
+
+    /** Called when the leader epoch checkpoint is about to be written with these entries. */
+    void onWritingEpochs(List<EpochEntry> epochs) {
+        epochsChecksum = LeaderEpochCache.checksum(epochs);
+    }
+
+    /** Reads the leader epoch checkpoint, and returns false if it differs from the checkpoint that was written. */
+    boolean matchesEpochsOnDisk() {
+        return epochsChecksum == Inventory.NO_CHECKSUM || new LeaderEpochCache().load(log.context, log.directory(),
+                Long.MAX_VALUE, found -> found == epochsChecksum);
     }
 
     /** Called when a flush completes, with the base offset of the segment that was active when the flush started. */
@@ -43,7 +72,7 @@ final class InventoryFile {
     }
 
     /** Called when the inventory may have changed for a reason other than a new segment. */
-    void onChanged() {
+    public void onChanged() {
         changed = true;
     }
 
@@ -64,7 +93,7 @@ final class InventoryFile {
         return changed || lastFlushed != log.segments.get(lastFlushedNumber());
     }
 
-    boolean isWriting() {
+    public boolean isWriting() {
         return writes > 0;
     }
 
@@ -85,7 +114,7 @@ final class InventoryFile {
     }
 
     /** Removes the segments that compaction is about to replace, and permits offset gaps in the compacted range. */
-    void prepareReplacement(List<Segment> segments, long compactedBelow, DiskDone done) {
+    public void prepareReplacement(List<Segment> segments, long compactedBelow, DiskDone done) {
         replaced = List.copyOf(segments);
         allowGapsBelow(compactedBelow, done);
     }
@@ -107,7 +136,7 @@ final class InventoryFile {
 
     private void onUpdated(@Nullable DiskException failure) {
         if (failure != null) {
-            log.context.health().fail("writing the inventory of " + log.directory, failure);
+            log.context.health().fail("writing the inventory of " + log.directory(), failure);
         }
     }
 
@@ -115,12 +144,12 @@ final class InventoryFile {
     void update(DiskDone done) {
         lastFlushed = log.segments.get(lastFlushedNumber());
         changed = false;
-        if (writes == 0 && current().equals(log.inventory)) {
+        if (writes == 0 && current().equals(written)) {
             done.onDone(null);
             return;
         }
         if (file == null) {
-            file = new CheckpointFile(log.context.flushQueue(), log.directory,
+            file = new CheckpointFile(log.context.flushQueue(), log.directory(),
                     LogFileNames.INVENTORY, this::encode);
         }
         writes++;
@@ -145,23 +174,23 @@ final class InventoryFile {
             }
         }
         return new Inventory(log.offsets.start(), Math.max(log.offsets.gapsBelow(), requestedGapsBelow),
-                log.epochsChecksum,
+                epochsChecksum,
                 listed);
     }
 
     private byte[] encode() {
-        log.inventory = current();
-        return log.inventory.encode();
+        written = current();
+        return written.encode();
     }
 
     /** Returns whether the file on disk matches the last inventory written. If not, the next update rewrites it. */
-    boolean verify() {
-        Inventory found = Inventory.read(log.context.disk(), log.directory);
-        if (writes > 0 || log.inventory == null
-                || Objects.requireNonNullElse(found, Inventory.EMPTY).equals(log.inventory)) {
+    public boolean verify() {
+        Inventory found = Inventory.read(log.context.disk(), log.directory());
+        if (writes > 0 || written == null
+                || Objects.requireNonNullElse(found, Inventory.EMPTY).equals(written)) {
             return true;
         }
-        log.inventory = null;
+        written = null;
         changed = true;
         return false;
     }

@@ -29,19 +29,24 @@ final class LogAppender {
 
     private final LogState log;
     private final FlushTracker flushes;
+    private final RecentAppends recentAppends;
     private final TurnWrites turnWrites;
     private final Runnable onWritten;
     private final Runnable write = this::write;
     private final AppendQueue queue = new AppendQueue();
     private final BatchCursor cursor = new BatchCursor();
     private final MutableRecordBatch mutableBatch = new MutableRecordBatch();
+    /** The offset after the last queued record; the log end offset if the queue is empty. */
     private long queuedEndOffset;
+    /** The latest leader epoch, including queued batches. Batches of earlier epochs are rejected. */
     private int queuedEpoch;
 
     /** An appender with an empty queue; {@code onWritten} is called after each write. */
-    LogAppender(LogState log, FlushTracker flushes, TurnWrites turnWrites, Runnable onWritten) {
+    LogAppender(LogState log, FlushTracker flushes, RecentAppends recentAppends, TurnWrites turnWrites,
+            Runnable onWritten) {
         this.log = log;
         this.flushes = flushes;
+        this.recentAppends = recentAppends;
         this.turnWrites = turnWrites;
         this.onWritten = onWritten;
         dropQueued();
@@ -59,7 +64,7 @@ final class LogAppender {
         }
         checkWhole(offset + lengthBytes, batches);
         // A transaction marker must fit into any log, or the transaction would never end.
-        if (lengthBytes > log.config.segmentBytes() && origin != AppendOrigin.COORDINATOR) {
+        if (lengthBytes > log.config().segmentBytes() && origin != AppendOrigin.COORDINATOR) {
             releaseViews();
             return AppendResult.rejected(AppendStatus.RECORD_LIST_TOO_LARGE);
         }
@@ -73,7 +78,7 @@ final class LogAppender {
         long timestampMs = RecordBatch.NO_TIMESTAMP;
         for (cursor.wrap(buffer, offset, lengthBytes); cursor.next() == BatchCursor.Step.BATCH;) {
             RecordBatch batch = cursor.batch();
-            AppendStatus status = log.producers.prepare(batch, next, origin);
+            AppendStatus status = log.producers().prepare(batch, next, origin);
             if (status != AppendStatus.APPENDED) {
                 Invariant.check(next == queuedEndOffset, "log-one-producer-batch", log.partition,
                         "a batch at offset %d is rejected, but the append began at %d", next, queuedEndOffset);
@@ -98,7 +103,7 @@ final class LogAppender {
     private AppendResult rejected(AppendStatus status) {
         if (status == AppendStatus.DUPLICATE) {
             log.context.probes().hit("log.producer.duplicate");
-            return log.producers.duplicate();
+            return log.producers().duplicate();
         }
         log.context.probes().hit("log.producer.rejected");
         return AppendResult.rejected(status);
@@ -124,7 +129,7 @@ final class LogAppender {
         checkWhole(offset + lengthBytes, batches);
         rollIfNeeded(lengthBytes, timestampMs, base, next - 1);
         for (cursor.wrap(buffer, offset, lengthBytes); cursor.next() == BatchCursor.Step.BATCH;) {
-            log.producers.prepare(cursor.batch(), cursor.batch().baseOffset(), AppendOrigin.REPLICATION);
+            log.producers().prepare(cursor.batch(), cursor.batch().baseOffset(), AppendOrigin.REPLICATION);
         }
         enqueue(new BufferSlice(buffer, offset, lengthBytes), next, epoch);
         return new AppendResult(AppendStatus.APPENDED, base, next - 1, timestampMs);
@@ -152,26 +157,28 @@ final class LogAppender {
     private void rollIfNeeded(int lengthBytes, long timestampMs, long baseOffset, long lastOffset) {
         try {
             Segment active = log.segments.active();
-            if (active.shouldRoll(log.config, lengthBytes, queue.sizeBytes(), timestampMs)
+            if (active.shouldRoll(log.config(), lengthBytes, queue.sizeBytes(), timestampMs)
                     && !flushes.holdsLargeSnapshot() && active.mayRoll(log.segments.size())
                     || active.mustRoll(lengthBytes, queue.sizeBytes(), lastOffset)) {
                 write();
                 roll(lastOffset - log.offsets.end() > Integer.MAX_VALUE ? baseOffset : log.offsets.end());
             }
         } catch (DiskException e) {
-            throw log.context.health().fail("rolling " + log.directory, e);
+            throw log.context.health().fail("rolling " + log.directory(), e);
         }
     }
 
-    /** Moves the log end to a higher offset, where a new segment begins. The queue must be empty. */
-    void skipTo(long offset) {
-        log.offsets.advanceEnd(offset);
-        log.reportOffsets();
-        dropQueued();
+    /** Rolls at the log end offset, or first moves the log end to a higher offset. The queue must be empty. */
+    void rollAt(long offset) {
+        if (offset != log.offsets.end()) {
+            log.offsets.advanceEnd(offset);
+            log.reportOffsets();
+            dropQueued();
+        }
         try {
             roll(offset);
         } catch (DiskException e) {
-            throw log.context.health().fail("rolling " + log.directory, e);
+            throw log.context.health().fail("rolling " + log.directory(), e);
         }
     }
 
@@ -184,7 +191,7 @@ final class LogAppender {
         active.seal();
         flushes.onRolled(active);
         flushes.snapshotAt(baseOffset);
-        log.segments.add(Segment.create(log.context, log.directory, baseOffset, log.config));
+        log.segments.add(Segment.create(log.context, log.directory(), baseOffset, log.config()));
         flushes.onDirectoryChanged();
         flushes.request();
     }
@@ -202,15 +209,15 @@ final class LogAppender {
             log.context.health().check();
             Segment active = log.segments.active();
             int position = active.sizeBytes();
-            log.recentAppends.beforeAppend();
+            recentAppends.beforeAppend();
             active.write(queue.slices(), queue.count(), queue.sizeBytes());
             for (int i = 0; i < queue.count(); i++) {
                 position = index(active, queue.slices()[i], position);
             }
-            log.producers.commit(active::noteAborted);
+            log.producers().commit(active::noteAborted);
         } catch (DiskException e) {
             dropQueued();
-            throw log.context.health().fail("writing to " + log.directory, e);
+            throw log.context.health().fail("writing to " + log.directory(), e);
         } catch (LogDirectoryOffline e) {
             dropQueued();
             throw e;
@@ -230,8 +237,8 @@ final class LogAppender {
                 batches.lengthBytes()); cursor.next() == BatchCursor.Step.BATCH;) {
             RecordBatch batch = cursor.batch();
             // The indexes get an entry every index.interval.bytes (log.index.interval.bytes).
-            active.noteBatch(batch, position, log.config.indexIntervalBytes());
-            log.epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+            active.noteBatch(batch, position, log.config().indexIntervalBytes());
+            log.epochs().assign(batch.partitionLeaderEpoch(), batch.baseOffset());
             position += batch.sizeBytes();
         }
         return position;
@@ -241,9 +248,9 @@ final class LogAppender {
     void dropQueued() {
         queue.clear();
         releaseViews();
-        log.producers.rollback();
+        log.producers().rollback();
         queuedEndOffset = log.offsets.end();
-        queuedEpoch = log.epochs.latestEpoch();
+        queuedEpoch = log.epochs().latestEpoch();
     }
 
     private void releaseViews() {

@@ -1,12 +1,11 @@
 package dev.seedlog.log;
 
-import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogOffsets;
-import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.integrity.Inventory;
 
 /**
  * Provides and persists the facts about a log that recovery reads after a restart.
@@ -55,13 +54,11 @@ public final class LogCheckpointing {
      * @throws LogDirectoryOffline if that fails
      */
     public void rememberTopicId(Uuid id) {
-        Invariant.check(log.topicId.isZero(), "log-topic-id", log.partition, "the topic id of a log cannot change");
         try {
-            log.topicId = id;
-            PartitionMetadata.write(log.context.disk(), log.directory, id);
+            log.assignTopicId(id);
             storage.flushes.onCreated();
         } catch (DiskException e) {
-            throw log.context.health().fail("writing the topic id of " + log.directory, e);
+            throw log.context.health().fail("writing the topic id of " + log.directory(), e);
         }
     }
 }

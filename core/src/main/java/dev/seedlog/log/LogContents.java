@@ -1,5 +1,7 @@
 package dev.seedlog.log;
 
+import dev.seedlog.log.epoch.LeaderEpochCache;
+import dev.seedlog.log.integrity.CorruptRanges;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.SegmentList;
@@ -18,6 +20,6 @@ public record LogContents(SegmentList segments, LeaderEpochCache epochs, Produce
         SegmentList segments = new SegmentList();
         return new LogContents(segments, new LeaderEpochCache(), new ProducerStateManager(),
                 new SnapshotFiles(location.context().disk(), location.directory()),
-                new CorruptRanges(location, segments));
+                new CorruptRanges(location.context(), location.partition(), segments));
     }
 }

@@ -2,16 +2,12 @@ package dev.seedlog.log;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.DiskException;
-import dev.seedlog.log.config.LogConfig;
-import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.segment.LogContext;
-import dev.seedlog.log.segment.Segment;
 
 /**
- * Identifies where a log is stored, and creates or opens the log at that location.
+ * Identifies where a log is stored.
  *
  * @param context the resources shared by all logs on the same shard and log directory
  * @param partition the partition
@@ -38,38 +34,5 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
     /** The kind of log stored at this location. */
     public LogKind kind() {
         return LogKind.of(partition, directory);
-    }
-
-    /**
-     * Creates an empty log and its directory.
-     *
-     * @param topicId the topic's id, or {@link Uuid#ZERO} if it has none
-     * @throws LogDirectoryOffline if that fails
-     */
-    public PartitionLog create(Uuid topicId, LogConfig config, TurnWrites writes, PartitionLog.Listener listener) {
-        context.health().check();
-        try {
-            boolean isNew = !context.disk().exists(directory);
-            context.disk().createDirectories(directory);
-            if (!topicId.isZero()) {
-                PartitionMetadata.write(context.disk(), directory, topicId);
-            }
-            LogState state = new LogState(this, topicId, config);
-            state.segments.add(isNew ? Segment.createFirst(context, directory, config)
-                    : Segment.create(context, directory, 0, config));
-            PartitionLog log = new PartitionLog(state, writes, listener);
-            log.flushes().onCreated();
-            return log;
-        } catch (DiskException e) {
-            throw context.health().fail("creating " + directory, e);
-        }
-    }
-
-    /** Opens the log from a recovery result. The log takes ownership of the contents of {@code recovered}. */
-    public PartitionLog open(RecoveredState recovered, LogConfig config, TurnWrites writes,
-            PartitionLog.Listener listener) {
-        PartitionLog log = new PartitionLog(new LogState(this, recovered, config), writes, listener);
-        log.flushes().onRecovered(recovered.unflushed());
-        return log;
     }
 }

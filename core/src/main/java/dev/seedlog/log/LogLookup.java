@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.segment.AbortedTransaction;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,7 @@
 package dev.seedlog.log;
 
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.integrity.BatchSequence;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.Segment;
@@ -12,10 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds batches in a log by offset and by timestamp. */
-final class LogReader {
+public final class LogReader {
 
     /** Identifies who a read is for. All reads fail at an unexpected offset gap. */
-    enum Purpose {
+    public enum Purpose {
         /** An internal read by this node. */
         PLAIN,
         /** A consumer fetch, which skips leading empty batches. */
@@ -29,15 +30,17 @@ final class LogReader {
     }
 
     private final LogState log;
+    private final RecentAppends recentAppends;
     private final PageCacheTracker coldReads;
     private final MissingMarkers missingMarkers;
     private final SnapshotPrefetch snapshots;
 
-    LogReader(LogState log, Runnable onPrefetched) {
+    LogReader(LogState log, RecentAppends recentAppends, Runnable onPrefetched) {
         this.log = log;
+        this.recentAppends = recentAppends;
         this.snapshots = new SnapshotPrefetch(log, onPrefetched);
         this.missingMarkers = new MissingMarkers(log, snapshots);
-        this.coldReads = new PageCacheTracker(log, onPrefetched);
+        this.coldReads = new PageCacheTracker(log, recentAppends, onPrefetched);
     }
 
     LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
@@ -45,7 +48,7 @@ final class LogReader {
     }
 
     /** Like {@link #read}, but both the offset lookup and the read use only data expected to be in the page cache. */
-    LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound, Purpose purpose) {
+    public LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound, Purpose purpose) {
         if (offset < log.offsets.start() || offset >= Math.min(upperBound, log.offsets.end())) {
             return read(offset, maxBytes, minOneBatch, upperBound);
         }
@@ -62,17 +65,17 @@ final class LogReader {
     }
 
     /** See {@link SnapshotPrefetch#require}. */
-    void requireStartSnapshot() {
+    public void requireStartSnapshot() {
         snapshots.require(log.offsets.start());
     }
 
     /** See {@link PageCacheTracker#tryLoad}. */
-    boolean tryLoad(Runnable lookup, Runnable retry) {
+    public boolean tryLoad(Runnable lookup, Runnable retry) {
         return coldReads.tryLoad(lookup, retry);
     }
 
     /** See {@link PageCacheTracker#readAhead}. */
-    int readAhead(int segmentNumber, int position) {
+    public int readAhead(int segmentNumber, int position) {
         return coldReads.readAhead(segmentNumber, position);
     }
 
@@ -97,7 +100,7 @@ final class LogReader {
                 return LogRead.COLD;
             }
             checkFirstBatch(offset, number);
-            bound = Math.min(bound, log.epochs.nextStartAfter(scan.batch().lastOffset()));
+            bound = Math.min(bound, log.epochs().nextStartAfter(scan.batch().lastOffset()));
         }
         int position = (int) scan.position();
         int firstBytes = (int) (scan.nextPosition() - position);
@@ -188,8 +191,9 @@ final class LogReader {
         }
     }
 
-    private boolean locateIn(Segment segment, long offset, int from) {
-        return segment.locate(offset, Math.max(from, log.recentAppends.searchStart(segment, offset)));
+    /** Positions the shared scan at an offset in a segment, starting the search at position {@code from} or later. */
+    public boolean locateIn(Segment segment, long offset, int from) {
+        return segment.locate(offset, Math.max(from, recentAppends.searchStart(segment, offset)));
     }
 
     /** Like {@link #locate}, but skips empty batches, except the last one before {@code bound}. */
@@ -208,7 +212,7 @@ final class LogReader {
     /** The position in a segment where the batches below {@code bound} end. */
     private int endPosition(int number, int from, long bound) {
         Segment segment = log.segments.get(number);
-        boolean wholly = bound >= log.segments.endOffset(number, log.offsets.end()) && !log.truncationDeferred;
+        boolean wholly = bound >= log.segments.endOffset(number, log.offsets.end()) && !log.offsets.hasStaleTail();
         if (wholly || !locateIn(segment, bound, from)) {
             return segment.sizeBytes();
         }

@@ -1,83 +1,54 @@
 package dev.seedlog.log;
 
+import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.integrity.CorruptRanges;
+import dev.seedlog.log.integrity.LogKind;
+import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.producer.SnapshotFiles;
-import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable state of a log: segments, leader epochs, producer state and offsets. It is shared by the classes in this
- * package and hidden from all others. Recovery supplies the initial values as a {@link RecoveredState}, and compaction
- * modifies the state through {@link CompactableLog}.
+ * A log's identity and configuration, and the components that describe its contents. Each component owns its state and
+ * checks its own invariants. This class adds the values that depend on several components, such as the last stable
+ * offset.
  */
-final class LogState implements LogView {
+public final class LogState implements LogView {
 
-    final LogContext context;
-    final TopicPartition partition;
+    public final LogContext context;
+    public final TopicPartition partition;
+    public final OrderedOffsets offsets;
+    public final SegmentList segments;
+    public final SnapshotFiles snapshots;
+    public final CorruptRanges corruption;
+    public final SegmentRewrites rewrites = new SegmentRewrites();
+
     /** The path of the partition directory. It changes only when a future log replaces the current log. */
-    String directory;
+    private String directory;
     /** Changes from COPY to REPLICA when a future log replaces the current log. */
-    LogKind kind;
-    final OrderedOffsets offsets;
-    final SegmentList segments;
-    LeaderEpochCache epochs;
-    ProducerStateManager producers;
-    final SnapshotFiles snapshots;
-    final RecentAppends recentAppends = new RecentAppends(this);
-    final CorruptRanges corruption;
-    /** The inventory on disk, or the inventory being written if a write is in progress; null if unknown. */
-    @Nullable Inventory inventory = Inventory.EMPTY;
-    /** The checksum of the leader epoch checkpoint on disk, or of the checkpoint being written. */
-    long epochsChecksum = Inventory.NO_CHECKSUM;
-    /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
-    Uuid topicId;
-    LogConfig config;
-    /** The number of committed offsets that truncations have quarantined since startup. */
-    long quarantinedCommittedRecords;
-    /** The number of truncations so far. Used to discard the result of a flush that started before a truncation. */
-    long truncations;
-    /**
-     * Counts changes to {@link #corruption} and completed truncations. Either event may leave new quarantined files.
-     */
-    long repairEvents;
-    /** The log was truncated, but its files still have the old records after the log's end. */
-    boolean truncationDeferred;
-    /** The compaction in progress, or null. */
-    @Nullable OngoingCompaction compaction;
-    /** The index rebuild in progress, or null. */
-    @Nullable IndexRebuild indexRebuild;
-    /** The repair in progress, or null. */
-    @Nullable RangeRepair repair;
-    /** A hole that must be repaired by truncation, because the batches around it could not be replayed; or null. */
-    @Nullable CorruptRange unfillableHole;
-    /** The number of segments that repairs have inserted. Each insertion changes where the previous segment ends. */
-    long insertedSegments;
-    /** See {@link LogCleanup#setFullyReplicated}. */
-    boolean isFullyReplicated = true;
-    boolean closed;
+    private LogKind kind;
+    /** {@link Uuid#ZERO} until the id is known. A known id never changes. */
+    private Uuid topicId;
+    private LogConfig config;
+    /** Replaced only by {@link #continueFrom}. */
+    private LeaderEpochCache epochs;
+    /** Replaced only by {@link #continueFrom} and {@link #replaceProducers}. */
+    private ProducerStateManager producers;
+    /** Once set, disk operations that are still in flight must not change the log. */
+    private boolean closed;
 
-    /** An empty log without a segment. */
-    LogState(LogLocation location, Uuid topicId, LogConfig config) {
-        this(location, topicId, config, LogContents.empty(location), RecoveredState.Offsets.EMPTY);
-    }
-
-    LogState(LogLocation location, RecoveredState recovered, LogConfig config) {
-        this(location, recovered.topicId(), config, recovered.contents(), recovered.offsets());
-        this.inventory = recovered.inventory();
-        this.epochsChecksum = recovered.epochsChecksum();
-    }
-
-    private LogState(LogLocation location, Uuid topicId, LogConfig config, LogContents contents,
+    LogState(LogLocation location, Uuid topicId, LogConfig config, LogContents contents,
             RecoveredState.Offsets offsets) {
         this.context = location.context();
         this.partition = location.partition();
@@ -94,12 +65,54 @@ final class LogState implements LogView {
         corruption.track(this);
     }
 
-    LogContents contents() {
+    public LogContents contents() {
         return new LogContents(segments, epochs, producers, snapshots, corruption);
     }
 
+    public Uuid topicId() {
+        return topicId;
+    }
+
+    /** Sets and writes the topic id of a log that was loaded without an id. The file is not flushed. */
+    void assignTopicId(Uuid id) {
+        Invariant.check(topicId.isZero(), "log-topic-id", partition, "the topic id of a log cannot change");
+        topicId = id;
+        PartitionMetadata.write(context.disk(), directory, id);
+    }
+
+    public LogConfig config() {
+        return config;
+    }
+
+    void updateConfig(LogConfig newConfig) {
+        config = newConfig;
+    }
+
+    public LeaderEpochCache epochs() {
+        return epochs;
+    }
+
+    public ProducerStateManager producers() {
+        return producers;
+    }
+
+    /** Switches to a producer state that was rebuilt from the batches up to the log end offset. */
+    public void replaceProducers(ProducerStateManager rebuilt) {
+        rebuilt.onHighWatermark(offsets.highWatermark());
+        producers = rebuilt;
+    }
+
+    void markClosed() {
+        closed = true;
+    }
+
+    /** Whether the log is open and its log directory is online. */
+    public boolean isUsable() {
+        return !closed && context.health().isOnline();
+    }
+
     /** Runs a file lookup. An I/O error takes the log directory offline, and corruption is reported to the scrubber. */
-    <T> T search(Supplier<T> search) {
+    public <T> T search(Supplier<T> search) {
         context.health().check();
         try {
             return search.get();
@@ -148,7 +161,8 @@ final class LogState implements LogView {
     @Override
     public int certainEpochOf(long offset) {
         boolean isUncertain =
-                offset < Math.max(offsets.gapsBelow(), offsets.start()) || truncationDeferred || corruption.has(offset);
+                offset < Math.max(offsets.gapsBelow(), offsets.start()) || offsets.hasStaleTail()
+                        || corruption.has(offset);
         return isUncertain ? -1 : epochs.epochOf(offset);
     }
 
@@ -174,27 +188,7 @@ final class LogState implements LogView {
         other.epochs = ownEpochs;
         other.producers = ownProducers;
         config = other.config;
-        isFullyReplicated = other.isFullyReplicated;
-        quarantinedCommittedRecords = other.quarantinedCommittedRecords;
         offsets.continueFrom(other.offsets);
-    }
-
-    /** See {@link RangeRepair#cancelFill}. */
-    void cancelFill() {
-        if (repair != null) {
-            repair.cancelFill();
-        }
-    }
-
-    /** Called after a truncation. Aborts the running compaction if it covers any of the removed records. */
-    void onTruncated() {
-        cancelFill();
-        if (offsets.start() == offsets.end()) {
-            context.probes().hit("log.restarted");
-        }
-        if (compaction != null && (offsets.end() < compaction.endOffset() || offsets.start() == offsets.end())) {
-            compaction.abandon();
-        }
     }
 
     /**
@@ -212,18 +206,6 @@ final class LogState implements LogView {
         return true;
     }
 
-    /**
-     * Whether truncating to {@code offset} requires discarding the entire log. This is the case if the offset precedes
-     * the first segment or lies in the compacted range. Compaction may have removed records below the offset because of
-     * newer values that the truncation is about to remove.
-     */
-    boolean mustDropAllToTruncateTo(long offset) {
-        if (offset < offsets.compactedBelow()) {
-            context.probes().hit("log.cut.compacted");
-        }
-        return offset < Math.max(segments.first().baseOffset(), offsets.compactedBelow());
-    }
-
     /** The last stable offset: no transaction below it is undecided. */
     long lastStableOffset() {
         long firstUnstable = Math.min(producers.firstUnstableOffset(), corruption.firstUndecidedOffset());
@@ -234,7 +216,7 @@ final class LogState implements LogView {
      * The offset below which compaction and tiered storage uploads may treat records as final, because no truncation
      * can remove the corresponding transaction markers.
      */
-    long settledOffset() {
+    public long settledOffset() {
         return producers.mayMissUncommittedMarker(offsets.highWatermark()) ? offsets.start() : lastStableOffset();
     }
 
@@ -249,7 +231,7 @@ final class LogState implements LogView {
     }
 
     /** The offsets for the directory's checkpoints. */
-    LogOffsets checkpointedOffsets() {
+    public LogOffsets checkpointedOffsets() {
         return new LogOffsets(offsets.recoveryPoint(), offsets.start(), checkpointedHighWatermark());
     }
 

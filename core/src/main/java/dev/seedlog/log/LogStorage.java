@@ -1,59 +1,130 @@
 package dev.seedlog.log;
 
+import dev.seedlog.base.Invariant;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.Segment;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, connects and closes the components that operate on a log's files in one log directory: appending, flushing,
  * truncation, reading and retention. When a log moves to another log directory (KIP-113), the {@link PartitionLog} and
  * the future log swap their {@code LogStorage} instances.
+ *
+ * <p>The public methods are for the subpackages that maintain a log's files. All other code uses {@link PartitionLog}.
  */
-final class LogStorage {
+public final class LogStorage {
 
-    final LogState state;
-    final FlushTracker flushes;
+    /** Receives the events of {@code PartitionLog.Listener} for the log that currently uses this storage. */
+    interface Owner {
+
+        void onWritten();
+
+        void onFlushed();
+
+        void onReadable();
+
+        void onAppendable();
+
+        void onCorruptionSuspected();
+
+        void onCorruptionChanged();
+
+        boolean isMissingProducerState();
+    }
+
+    public final LogState state;
+    public final FlushTracker flushes;
+    public final LogReader reader;
     final LogAppender appender;
     final Retention retention;
+    final TruncatedRecords truncated;
     final LogTruncation truncation;
-    final LogReader reader;
-    final LogLookup lookup;
-    final LogCheckpointing checkpointing;
-    final LogCleanup cleanup;
-    final CompactableLog compactable;
+
     private final DelayedDeletes deletes;
     @LateInit
-    private PartitionLog log;
-    @LateInit
-    private PartitionLog.Listener listener;
+    private Owner owner;
+    /** The number of completed truncations and of changes to the corrupt ranges. */
+    private long repairEvents;
+    /** The callback of a clean shutdown that waits for a truncation, or null. */
     private @Nullable Runnable closeWhenAppendable;
 
     LogStorage(LogState state, TurnWrites turnWrites) {
+        RecentAppends recentAppends = new RecentAppends(state);
         this.state = state;
-        this.flushes = new FlushTracker(state, () -> listener.onFlushed(log));
-        this.appender = new LogAppender(state, flushes, turnWrites, () -> listener.onWritten(log));
+        this.flushes = new FlushTracker(state, () -> owner.onFlushed());
+        this.appender = new LogAppender(state, flushes, recentAppends, turnWrites, () -> owner.onWritten());
         this.deletes = new DelayedDeletes(state);
         this.retention = new Retention(state, flushes, appender, deletes, () -> !isAppendable());
-        this.reader = new LogReader(state, this::onReadable);
-        this.truncation = new LogTruncation(state, flushes, appender, reader, retention, this::onTruncated);
-        this.lookup = new LogLookup(this);
-        this.checkpointing = new LogCheckpointing(this);
-        this.cleanup = new LogCleanup(this);
-        this.compactable = new CompactableStorage(this);
-        state.corruption.listen(() -> listener.onCorruptionSuspected(log), this::onCorruptionChanged);
+        this.reader = new LogReader(state, recentAppends, this::onReadable);
+        this.truncated = new TruncatedRecords(state);
+        this.truncation = new LogTruncation(state, flushes, appender, reader, retention, truncated, this::onTruncated);
+        state.corruption.listen(() -> owner.onCorruptionSuspected(), this::onCorruptionChanged);
     }
 
     private void onCorruptionChanged() {
-        state.repairEvents++;
-        listener.onCorruptionChanged(log);
+        repairEvents++;
+        owner.onCorruptionChanged();
     }
 
-    /** Sets the log that owns this storage and the listener that receives subsequent events. */
-    void reportTo(PartitionLog newLog, PartitionLog.Listener newListener) {
-        log = newLog;
-        listener = newListener;
+    void reportTo(Owner newOwner) {
+        owner = newOwner;
+    }
+
+    /** A counter that increases with every event that may quarantine data. */
+    public long quarantineEvents() {
+        return state.offsets.truncations() + repairEvents;
+    }
+
+    /** The offset after the last queued record. */
+    public long queuedEndOffset() {
+        return appender.queuedEndOffset();
+    }
+
+    /** Rolls the active segment, and starts the next segment at the log end offset or after a gap. */
+    public void rollAt(long baseOffset) {
+        appender.rollAt(baseOffset);
+    }
+
+    /** Advances a future log's start offset to the start offset of its source. */
+    public void adoptStartOffset(long offset) {
+        state.context.health().check();
+        state.offsets.advanceHighWatermark(offset);
+        retention.deleteBefore(offset, DeletionCause.START_OF_SOURCE);
+    }
+
+    /** Adds a flushed segment that fills a hole. It replaces an empty segment with the same base offset. */
+    public void insertSegment(Segment segment) {
+        Segment empty = state.segments.put(segment);
+        if (empty != null) {
+            flushes.onRemoved(empty);
+            empty.close();
+        }
+    }
+
+    /**
+     * Replaces a group of segments with the segment produced by compacting them.
+     *
+     * @param compactedBelow the end of the compacted range
+     */
+    public void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow) {
+        int number = state.segments.floor(replaced.get(0).baseOffset());
+        Invariant.check(number >= 0 && number + replaced.size() < state.segments.size()
+                && state.segments.all().subList(number, number + replaced.size()).equals(replaced),
+                "log-cleaning-pinned", state.partition,
+                "segments under compaction must remain in the log and must not include the active segment");
+        state.segments.replace(number, replaced.size(), compacted);
+        state.offsets.advanceCompactedBelow(compactedBelow);
+        replaced.forEach(retention::remove);
+        flushes.inventory().onReplaced();
+    }
+
+    /** Deletes the segments below the log start offset that were kept because a compaction was reading them. */
+    public void resumeRetention() {
+        retention.resume();
     }
 
     /**
@@ -68,13 +139,13 @@ final class LogStorage {
         try {
             state.renameDirectory(directory);
         } catch (DiskException e) {
-            throw state.context.health().fail("renaming " + state.directory, e);
+            throw state.context.health().fail("renaming " + state.directory(), e);
         }
         flushes.onDirectoryRenamed();
     }
 
     /** Whether no truncation is pending. */
-    boolean isAppendable() {
+    public boolean isAppendable() {
         return !truncation.isPending();
     }
 
@@ -88,43 +159,39 @@ final class LogStorage {
         try {
             flushes.inventory().allowGapsBelow(offset, failure -> {
                 if (failure != null) {
-                    state.context.health().fail("writing the inventory of " + state.directory, failure);
+                    state.context.health().fail("writing the inventory of " + state.directory(), failure);
                 } else {
                     reportAppendable();
                 }
             });
         } catch (DiskException e) {
-            throw state.context.health().fail("writing the inventory of " + state.directory, e);
+            throw state.context.health().fail("writing the inventory of " + state.directory(), e);
         }
     }
 
     /**
      * Tells the listener that appends may resume. If a truncation is pending, it notifies the listener on completion.
      */
-    void reportAppendable() {
+    public void reportAppendable() {
         if (isAppendable()) {
-            listener.onAppendable(log);
+            owner.onAppendable();
         }
     }
 
     /** Called when data that a reader is waiting for becomes readable. */
-    void onReadable() {
-        listener.onPrefetched(log);
-        RemoteLog remote = log.tiers().remote();
-        if (remote != null) {
-            remote.onLocalReadable();
-        }
+    public void onReadable() {
+        owner.onReadable();
     }
 
     private void onTruncated() {
-        state.repairEvents++;
+        repairEvents++;
         try {
             retention.resume();
         } catch (LogDirectoryOffline e) {
             // The log directory's failure listener has already been notified.
             return;
         }
-        listener.onAppendable(log);
+        owner.onAppendable();
         if (closeWhenAppendable != null) {
             Runnable done = closeWhenAppendable;
             closeWhenAppendable = null;
@@ -134,7 +201,7 @@ final class LogStorage {
 
     /** See {@link PartitionLog#closeCleanly}. */
     void closeCleanly(Runnable done) {
-        state.cancelFill();
+        state.rewrites.forEach(SegmentRewrites.Rewrite::onClosing);
         state.context.health().check();
         if (!isAppendable()) {
             closeWhenAppendable = done;
@@ -144,11 +211,11 @@ final class LogStorage {
         try {
             state.segments.active().seal();
         } catch (DiskException e) {
-            throw state.context.health().fail("closing " + state.directory, e);
+            throw state.context.health().fail("closing " + state.directory(), e);
         }
         flushes.onSealed(state.segments.active());
         // Writing a snapshot would hide the fact that producer state must still be loaded from the object store.
-        if (!log.tiers().isMissingProducerState()) {
+        if (!owner.isMissingProducerState()) {
             flushes.snapshotAt(state.offsets.end());
         }
         flushes.close(() -> {
@@ -159,20 +226,14 @@ final class LogStorage {
 
     /** See {@link PartitionLog#close}. */
     void close() {
-        if (state.closed) {
+        if (state.isClosed()) {
             return;
         }
-        state.closed = true;
+        state.markClosed();
         appender.dropQueued();
         flushes.stop();
         truncation.stop();
-        state.cancelFill();
-        if (state.compaction != null) {
-            state.compaction.stop();
-        }
-        if (state.indexRebuild != null) {
-            state.indexRebuild.stop();
-        }
+        state.rewrites.forEach(SegmentRewrites.Rewrite::stop);
         deletes.stop();
         state.segments.all().forEach(Segment::close);
     }

@@ -1,13 +1,14 @@
 package dev.seedlog.log;
 
-import dev.seedlog.base.Invariant;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.TruncationMarker;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.segment.Segment;
 import org.jspecify.annotations.Nullable;
@@ -17,30 +18,42 @@ import org.slf4j.LoggerFactory;
 /**
  * Truncates a log in a crash-safe way. The in-memory log end offset changes immediately, but appends are blocked until
  * the truncation is durable. Otherwise, a power failure could bring back truncated records and mix them with newer
- * records. The steps are:
+ * records.
  *
- * <ol>
- *   <li>If the new end offset is below the recovery point or high watermark, lower the checkpoints. Otherwise, recovery
- *       would trust a file that a power failure left partially truncated.
- *   <li>Update the segment list ({@link Inventory}), and quarantine records that may have been committed
- *       ({@link TruncatedRecords}).
- *   <li>Truncate the files, then flush the active segment and the directory while rebuilding the producer state.
- *   <li>Lower the cleaner checkpoint if necessary, and allow appends again.
- * </ol>
+ * <p>{@link #advance} performs the {@linkplain Step steps} in order. A crash between any two steps is safe. Before
+ * {@code TRUNCATING_FILES}, the segments are unchanged, and the other files only promise less than before. Afterwards,
+ * recovery may still find some truncated records. They are above the recovery point, so recovery validates them, and
+ * the replica truncates them again when it compares its log with the leader's log.
  *
- * <p>A new truncation supersedes a pending truncation. Each disk callback carries the log's truncation count as a
- * generation number, so that callbacks from the superseded truncation do not trigger any more steps.
+ * <p>A new truncation supersedes a pending truncation, and starts at the first step again.
  */
 final class LogTruncation {
 
-    /** The phases of a truncation. A new truncation restarts at LOWERING from any state. */
-    enum State {
-        /** The log can be appended to. */
-        NONE,
-        /** Writing checkpoints, the inventory or a quarantine copy; segments are unchanged. Followed by FLUSHING. */
-        LOWERING,
-        /** The files are truncated; flushes, producer state and cleaner checkpoint are pending. Then NONE. */
-        FLUSHING
+    /** The steps of a truncation, in order. */
+    private enum Step {
+        /**
+         * Lowers the checkpointed recovery point and high watermark, so that recovery does not trust a partially
+         * truncated file. Skipped if the checkpoints are still valid.
+         */
+        LOWERING_CHECKPOINTS,
+        /** Removes the truncated segments from the {@link Inventory}, so that recovery does not report them as lost. */
+        UPDATING_INVENTORY,
+        /** Makes a durable copy of the records that may have been committed; see {@link TruncatedRecords}. */
+        QUARANTINING,
+        /** Waits for the producer snapshots that are being written, so that the next step can delete them. */
+        AWAITING_SNAPSHOTS,
+        /** Truncates and removes segments, and starts to flush the active segment and the directory. */
+        TRUNCATING_FILES,
+        /** Loads the latest remaining producer snapshot. */
+        LOADING_SNAPSHOT,
+        /** Rebuilds the producer state from the batches after that snapshot, one slice at a time. */
+        REPLAYING,
+        /** Waits until the truncated files are durable. */
+        AWAITING_FLUSHES,
+        /** Lowers the cleaner checkpoint if necessary, and then removes the {@link TruncationMarker}. */
+        FINISHING,
+        /** No truncation is pending, so the log can be appended to. */
+        DONE
     }
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogTruncation.class);
@@ -53,36 +66,36 @@ final class LogTruncation {
     private final Retention retention;
     private final TruncatedRecords truncated;
     private final Runnable onTruncated;
+    /** Repeats the current step. */
     private final Timer stepTimer;
-    private State state = State.NONE;
+
+    private Step step = Step.DONE;
     /** Whether the pending truncation removes all segments. */
     private boolean full;
-    /** The number of operations that must still complete in the FLUSHING state. */
-    private int waitingFor;
+    /** The flushes that {@code TRUNCATING_FILES} has started. */
     @LateInit
+    private PendingFlushes fileFlushes;
     /** Rebuilds the producer state up to the new log end offset. */
-    private ProducerReplay replay;
     @LateInit
-    /** The action to run when {@link #stepTimer} fires. */
-    private Runnable step;
+    private ProducerReplay replay;
     /** The corruption error that is blocking the pending truncation, or null. */
     private @Nullable CorruptFileException obstacle;
 
     /** {@code onTruncated} is called when a truncation is durable. */
     LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, LogReader reader, Retention retention,
-            Runnable onTruncated) {
+            TruncatedRecords truncated, Runnable onTruncated) {
         this.log = log;
         this.flushes = flushes;
         this.appender = appender;
         this.reader = reader;
         this.retention = retention;
-        this.truncated = new TruncatedRecords(log);
+        this.truncated = truncated;
         this.onTruncated = onTruncated;
-        this.stepTimer = log.context.timers().create("log truncation", () -> step.run());
+        this.stepTimer = log.context.timers().create("log truncation", () -> advance(step));
     }
 
     boolean isPending() {
-        return state != State.NONE;
+        return step != Step.DONE;
     }
 
     /** See {@link PartitionLog#checkTruncation}. */
@@ -95,11 +108,11 @@ final class LogTruncation {
     /** See {@link PartitionLog#truncateTo}. */
     boolean truncateTo(long offset) {
         if (offset >= log.offsets.end()) {
-            log.epochs.truncateFromEnd(log.offsets.end());
+            log.epochs().truncateFromEnd(log.offsets.end());
             appender.dropQueued();
             return false;
         }
-        if (log.mustDropAllToTruncateTo(offset)) {
+        if (mustDropAllToTruncateTo(offset)) {
             truncateFullyAndStartAt(Math.min(offset, log.offsets.start()));
             return true;
         }
@@ -109,80 +122,101 @@ final class LogTruncation {
             if (offset > segment.baseOffset() && segment.locate(offset, 0)) {
                 end = Math.min(offset, log.context.scan().batch().baseOffset());
             }
-            endAt(end, log.offsets.start(), false);
+            begin(end, log.offsets.start(), false);
         } catch (DiskException e) {
-            throw log.context.health().fail("truncating " + log.directory, e);
+            throw log.context.health().fail("truncating " + log.directory(), e);
         }
         return true;
     }
 
     /** See {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset) {
-        log.epochs.clear();
-        endAt(offset, offset, true);
-    }
-
-    private void endAt(long endOffset, long startOffset, boolean removesAll) {
-        long checkpointedEnd = Math.max(log.offsets.recoveryPoint(), log.offsets.highWatermark());
-        boolean lowersFirst = isPending() || endOffset < checkpointedEnd || startOffset != log.offsets.start();
-        // The files of a pending full truncation are still there, and do not belong to the log.
-        full = removesAll || full && state == State.LOWERING;
-        log.truncations++;
-        log.context.probes().report(LOGGER,
-                endOffset > log.offsets.end() ? new LogEvent.SkippedAhead(log.partition, log.offsets.end(), endOffset)
-                        : new LogEvent.Truncated(log.partition, log.offsets.end(), endOffset,
-                                log.offsets.highWatermark()));
-        truncated.onTruncating(endOffset);
-        log.offsets.truncate(startOffset, endOffset);
-        log.reportOffsets();
-        log.epochs.truncateFromEnd(endOffset);
-        flushes.onTruncated(endOffset);
-        appender.dropQueued();
-        begin(lowersFirst);
+        log.epochs().clear();
+        begin(offset, offset, true);
     }
 
     /**
-     * Makes a truncation durable; the log's state has the new end already.
-     *
-     * @param lowersFirst whether the new end may be below the recovery point or high watermark on disk
+     * Whether truncating to {@code offset} requires discarding the entire log. This is the case if the offset precedes
+     * the first segment or lies in the compacted range. Compaction may have removed records below the offset because of
+     * newer values that the truncation is about to remove.
      */
-    private void begin(boolean lowersFirst) {
-        long generation = log.truncations;
+    private boolean mustDropAllToTruncateTo(long offset) {
+        if (offset < log.offsets.compactedBelow()) {
+            log.context.probes().hit("log.cut.compacted");
+        }
+        return offset < Math.max(log.segments.first().baseOffset(), log.offsets.compactedBelow());
+    }
+
+    /** Truncates the in-memory state, and starts the first step. */
+    private void begin(long endOffset, long startOffset, boolean removesAll) {
+        long checkpointedEnd = Math.max(log.offsets.recoveryPoint(), log.offsets.highWatermark());
+        boolean lowersCheckpoints = isPending() || endOffset < checkpointedEnd || startOffset != log.offsets.start();
+        // The files of a pending full truncation are still there, and do not belong to the log.
+        full = removesAll || full && log.offsets.hasStaleTail();
+        log.context.probes().report(LOGGER, endOffset > log.offsets.end()
+                ? new LogEvent.SkippedAhead(log.partition, log.offsets.end(), endOffset)
+                : new LogEvent.Truncated(log.partition, log.offsets.end(), endOffset, log.offsets.highWatermark()));
+        truncated.onTruncating(endOffset);
+        log.offsets.truncate(startOffset, endOffset);
+        log.reportOffsets();
+        log.epochs().truncateFromEnd(endOffset);
+        flushes.onTruncated(endOffset);
+        appender.dropQueued();
+
         stepTimer.stop();
         obstacle = null;
-        state = State.LOWERING;
-        log.truncationDeferred = true;
-        log.onTruncated();
-        if (!lowersFirst) {
-            onLowered(generation, null);
+        step = lowersCheckpoints ? Step.LOWERING_CHECKPOINTS : Step.UPDATING_INVENTORY;
+        if (log.offsets.start() == endOffset) {
+            log.context.probes().hit("log.restarted");
+        }
+        log.rewrites.forEach(rewrite -> rewrite.onTruncated(log.offsets.start(), endOffset));
+        advance(step);
+        if (step == Step.LOWERING_CHECKPOINTS) {
+            log.context.health().check();
+        }
+    }
+
+    /** Performs a step. After a disk failure, the truncation stays pending, which blocks all appends. */
+    private void advance(Step next) {
+        if (!log.isUsable()) {
             return;
         }
+        step = next;
+        boolean isFinished = false;
         try {
-            // Without the marker, a crash before the files are truncated would look like lost records.
-            TruncationMarker.put(log.context.disk(), log.directory);
-            log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(),
-                    failure -> onLowered(generation, failure));
+            switch (next) {
+                case LOWERING_CHECKPOINTS -> lowerCheckpoints();
+                case UPDATING_INVENTORY -> flushes.inventory()
+                        .update(afterDisk(truncated.isPending() ? Step.QUARANTINING : Step.AWAITING_SNAPSHOTS));
+                case QUARANTINING -> truncated.flush(continuedSegment(), afterDisk(Step.AWAITING_SNAPSHOTS));
+                case AWAITING_SNAPSHOTS -> flushes.afterSnapshotWrites(continueWith(Step.TRUNCATING_FILES));
+                case TRUNCATING_FILES -> truncateOnDisk();
+                case LOADING_SNAPSHOT -> loadSnapshot();
+                case REPLAYING -> replaySlice();
+                case AWAITING_FLUSHES -> finishIfFlushed();
+                case FINISHING -> isFinished = tryRemoveMarker();
+                case DONE -> throw new IllegalStateException("no truncation of " + log.partition + " is pending");
+            }
         } catch (DiskException e) {
-            throw log.context.health().fail("truncating " + log.directory, e);
+            log.context.health().fail("truncating " + log.directory(), e);
+        } catch (CorruptFileException e) {
+            retryLater(e);
+        } catch (LogDirectoryOffline e) {
+            // The log directory's failure listener has already been notified.
+        }
+        if (isFinished) {
+            step = Step.DONE;
+            flushes.inventory().onTruncated();
+            log.corruption.refresh();
+            onTruncated.run();
         }
     }
 
-    private void onLowered(long generation, @Nullable DiskException failure) {
-        proceed(generation, failure, () -> flushes.inventory().update(problem -> onUnlisted(generation, problem)));
-    }
-
-    private void onUnlisted(long generation, @Nullable DiskException failure) {
-        if (truncated.isPending()) {
-            proceed(generation, failure,
-                    () -> truncated.flush(continuedSegment(), problem -> onQuarantined(generation, problem)));
-        } else {
-            onQuarantined(generation, failure);
-        }
-    }
-
-    private void onQuarantined(long generation, @Nullable DiskException failure) {
-        proceed(generation, failure,
-                () -> flushes.afterSnapshotWrites(() -> proceed(generation, null, () -> truncateOnDisk(generation))));
+    private void lowerCheckpoints() {
+        // Without the marker, a crash before the files are truncated would look like lost records.
+        TruncationMarker.put(log.context.disk(), log.directory());
+        log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(),
+                afterDisk(Step.UPDATING_INVENTORY));
     }
 
     /** The existing segment at the new log end offset, or null if the log will continue in a new file. */
@@ -191,38 +225,19 @@ final class LogTruncation {
         return exists ? log.segments.get(log.segments.floor(log.offsets.end())) : null;
     }
 
-    /** Runs the next step, unless the previous step failed or a newer truncation has started. */
-    private void proceed(long generation, @Nullable DiskException failure, Runnable next) {
-        if (failure != null) {
-            log.context.health().fail("truncating " + log.directory, failure);
-        } else if (generation == log.truncations && log.context.health().isOnline() && !log.closed) {
-            try {
-                next.run();
-            } catch (DiskException e) {
-                // The truncation stays pending, so nothing is appended any more.
-                state = State.LOWERING;
-                log.context.health().fail("truncating " + log.directory, e);
-            } catch (CorruptFileException e) {
-                state = State.LOWERING;
-                tryAgain(e, () -> proceed(generation, null, next));
-            }
-        }
-    }
-
-    private void truncateOnDisk(long generation) {
-        state = State.FLUSHING;
-        waitingFor = 3;
-        TruncationMarker.put(log.context.disk(), log.directory);
+    private void truncateOnDisk() {
+        TruncationMarker.put(log.context.disk(), log.directory());
         truncated.renameSegments(continuedSegment(), retention::remove).forEach(flushes::onRemoved);
         if (full) {
             replaceSegments();
         } else {
             truncateFiles();
         }
-        log.truncationDeferred = false;
-        log.segments.active().file().flush((truncation, end, failure) -> onDone(generation, failure));
-        log.context.disk().flushDirectory(log.directory, failure -> onDone(generation, failure));
-        beginReplay();
+        log.offsets.onFilesTruncated();
+        fileFlushes = new PendingFlushes(log, "truncating", unlessSuperseded(this::finishIfFlushed));
+        fileFlushes.flush(log.segments.active().file());
+        fileFlushes.flushDirectory();
+        advance(Step.LOADING_SNAPSHOT);
     }
 
     /** Truncates the files to the log's end. */
@@ -242,95 +257,82 @@ final class LogTruncation {
             retention.remove(log.segments.removeLast());
         }
         log.snapshots.deleteAll();
-        log.segments.add(Segment.create(log.context, log.directory, log.offsets.end(), log.config));
+        log.segments.add(Segment.create(log.context, log.directory(), log.offsets.end(), log.config()));
+    }
+
+    private void loadSnapshot() {
+        replay = new ProducerReplay(log.context, log.segments, log.producers(), log.snapshots, log.offsets.end(),
+                log.offsets.compactedBelow(), log.offsets.end()).expectingRepair(true);
+        advance(Step.REPLAYING);
+    }
+
+    private void replaySlice() {
+        Runnable scheduleSlice = unlessSuperseded(() -> stepTimer.startIn(0));
+        if (!reader.tryLoad(replay::announceReads, scheduleSlice)) {
+            return;
+        }
+        if (replay.advance()) {
+            log.producers().onHighWatermark(log.offsets.highWatermark());
+            advance(Step.AWAITING_FLUSHES);
+        } else {
+            scheduleSlice.run();
+        }
+    }
+
+    /** Called when the replay or the flushes complete, which happens in either order. */
+    private void finishIfFlushed() {
+        if (step == Step.AWAITING_FLUSHES && fileFlushes.isEmpty()) {
+            advance(Step.FINISHING);
+        }
+    }
+
+    /** Returns false if the cleaner checkpoint must be lowered first. The step is then repeated. */
+    private boolean tryRemoveMarker() {
+        if (log.lowerCleanedOffset(afterDisk(Step.FINISHING))) {
+            return false;
+        }
+        TruncationMarker.remove(log.context.disk(), log.directory());
+        return true;
     }
 
     /**
      * Schedules a retry after hitting corruption below the new end offset. The retry can succeed once the scrubber has
      * identified the range to skip. Appends remain blocked in the meantime.
      */
-    private void tryAgain(CorruptFileException corruption, Runnable again) {
-        LOGGER.error("Failed to truncate log {}: {}; retrying in 1 s", log.directory, corruption.getMessage());
+    private void retryLater(CorruptFileException corruption) {
+        LOGGER.error("Failed to truncate log {}: {}; retrying in 1 s", log.directory(), corruption.getMessage());
         log.corruption.suspect(corruption);
         obstacle = corruption;
-        step = again;
+        if (step == Step.REPLAYING) {
+            step = Step.LOADING_SNAPSHOT;
+        }
         stepTimer.startIn(RETRY_NANOS);
     }
 
-    private void beginReplay() {
-        try {
-            replay = new ProducerReplay(log.context, log.segments, log.producers, log.snapshots, log.offsets.end(),
-                    log.offsets.compactedBelow(), log.offsets.end()).expectingRepair(true);
-        } catch (DiskException e) {
-            log.context.health().fail("reading " + log.directory, e);
-            return;
-        }
-        replay();
-    }
-
-    private void scheduleReplay(long generation) {
-        if (generation == log.truncations) {
-            step = this::replay;
-            stepTimer.startIn(0);
-        }
-    }
-
-    private void replay() {
-        long generation = log.truncations;
-        try {
-            if (!reader.tryLoad(replay::announceReads, () -> scheduleReplay(generation))) {
-                return;
-            }
-            if (replay.advance()) {
-                log.producers.onHighWatermark(log.offsets.highWatermark());
-                onDone(generation, null);
+    /** Returns a disk callback that performs the next step, or takes the log directory offline after a failure. */
+    private DiskDone afterDisk(Step next) {
+        Runnable continuation = continueWith(next);
+        return failure -> {
+            if (failure == null) {
+                continuation.run();
             } else {
-                scheduleReplay(generation);
+                log.context.health().fail("truncating " + log.directory(), failure);
             }
-        } catch (DiskException e) {
-            log.context.health().fail("reading " + log.directory, e);
-        } catch (CorruptFileException e) {
-            tryAgain(e, this::beginReplay);
-        }
+        };
     }
 
-    private void onDone(long generation, @Nullable DiskException failure) {
-        if (log.closed) {
-            // The partition was deleted meanwhile, and its directory renamed.
-            return;
-        }
-        if (failure != null) {
-            log.context.health().fail("truncating " + log.directory, failure);
-            return;
-        }
-        if (generation != log.truncations || state != State.FLUSHING) {
-            return;
-        }
-        Invariant.check(waitingFor > 0, "log-truncation-steps", log.partition, "a truncation step completed twice");
-        if (--waitingFor == 0) {
-            end();
-        }
+    private Runnable continueWith(Step next) {
+        return unlessSuperseded(() -> advance(next));
     }
 
-    private void end() {
-        long generation = log.truncations;
-        try {
-            if (log.lowerCleanedOffset(failure -> onDone(generation, failure))) {
-                waitingFor = 1;
-                return;
+    /** Returns a callback that does nothing if another truncation has started in the meantime. */
+    private Runnable unlessSuperseded(Runnable action) {
+        long truncations = log.offsets.truncations();
+        return () -> {
+            if (truncations == log.offsets.truncations()) {
+                action.run();
             }
-            TruncationMarker.remove(log.context.disk(), log.directory);
-        } catch (DiskException e) {
-            log.context.health().fail("truncating " + log.directory, e);
-            return;
-        } catch (LogDirectoryOffline e) {
-            // The failure listener has been notified. The truncation stays pending, which blocks all appends.
-            return;
-        }
-        state = State.NONE;
-        flushes.inventory().onTruncated();
-        log.corruption.refresh();
-        onTruncated.run();
+        };
     }
 
     void stop() {

@@ -3,6 +3,7 @@ package dev.seedlog.log;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.integrity.LogView;
 
 /**
  * Holds the offsets of a loaded log and enforces their ordering. Appends, flushes, replication, retention and
@@ -23,7 +24,7 @@ import dev.seedlog.log.file.LogOffsets;
  * <p>{@link #gapsBelow} is unconstrained, because a follower must permit the leader's offset gaps before it appends the
  * batches that follow them.
  */
-final class OrderedOffsets {
+public final class OrderedOffsets {
 
     private final TopicPartition partition;
     private long start;
@@ -33,6 +34,8 @@ final class OrderedOffsets {
     private long compactedBelow;
     private long gapsBelow;
     private long end;
+    private long truncations;
+    private boolean hasStaleTail;
 
     /** Initializes the offsets with values that recovery has already reconciled with the records on disk. */
     OrderedOffsets(TopicPartition partition, RecoveredState.Offsets recovered) {
@@ -47,12 +50,12 @@ final class OrderedOffsets {
     }
 
     /** The first offset that may be read. */
-    long start() {
+    public long start() {
         return start;
     }
 
     /** Records below this offset are committed. */
-    long highWatermark() {
+    public long highWatermark() {
         return highWatermark;
     }
 
@@ -60,12 +63,12 @@ final class OrderedOffsets {
      * The offset below which both the records and their metadata files are flushed, so that recovery can trust them. If
      * the checkpoint was lost, this is {@link LogOffsets#NOT_KNOWN} until the first flush.
      */
-    long recoveryPoint() {
+    public long recoveryPoint() {
         return recoveryPoint;
     }
 
     /** Records below this offset survive a power failure. */
-    long flushedEnd() {
+    public long flushedEnd() {
         return flushedEnd;
     }
 
@@ -74,18 +77,32 @@ final class OrderedOffsets {
      * this offset discards the entire log. The reason is that the truncated records may have superseded older records,
      * which this replica has compacted away but the new leader may still have.
      */
-    long compactedBelow() {
+    public long compactedBelow() {
         return compactedBelow;
     }
 
     /** See {@link LogView#gapsBelow}. The value is persisted before such a gap is created in the log. */
-    long gapsBelow() {
+    public long gapsBelow() {
         return gapsBelow;
     }
 
     /** The offset after the last written record. */
-    long end() {
+    public long end() {
         return end;
+    }
+
+    /** The number of truncations so far. An offset that was read before a truncation may now refer to other records. */
+    public long truncations() {
+        return truncations;
+    }
+
+    /** Whether the files still contain the records that the latest truncation has removed from the log. */
+    public boolean hasStaleTail() {
+        return hasStaleTail;
+    }
+
+    void onFilesTruncated() {
+        hasStaleTail = false;
     }
 
     void advanceEnd(long offset) {
@@ -155,6 +172,8 @@ final class OrderedOffsets {
      * may restart beyond its previous end offset.
      */
     void truncate(long newStart, long newEnd) {
+        truncations++;
+        hasStaleTail = true;
         end = newEnd;
         start = Math.min(newStart, end);
         setHighWatermark(highWatermark);

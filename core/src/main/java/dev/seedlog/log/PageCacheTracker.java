@@ -34,6 +34,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     private static final long ENTIRE_FILE = Long.MAX_VALUE;
 
     private final LogState log;
+    private final RecentAppends recentAppends;
     private final Runnable onPrefetched;
     private final List<Range> ranges = new ArrayList<>(0);
     /** Background work that waits for the next prefetch to complete. */
@@ -46,8 +47,9 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     private long scanStart;
     private long scanPosition;
 
-    PageCacheTracker(LogState log, Runnable onPrefetched) {
+    PageCacheTracker(LogState log, RecentAppends recentAppends, Runnable onPrefetched) {
         this.log = log;
+        this.recentAppends = recentAppends;
         this.onPrefetched = onPrefetched;
     }
 
@@ -122,7 +124,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     /** The end of the cached bytes that start at a position; the position itself if it is not cached. */
     private long cachedEnd(DiskFile file, long position) {
         long end = position;
-        while (distrustsAppends || !log.recentAppends.covers(file, end)) {
+        while (distrustsAppends || !recentAppends.covers(file, end)) {
             long before = end;
             for (Range range : ranges) {
                 end = range.arrival != null && range.covers(file, end) ? range.to : end;
@@ -180,7 +182,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     }
 
     private void arrived(Range range, @Nullable DiskException failure) {
-        if (log.closed) {
+        if (log.isClosed()) {
             return;
         }
         if (failure != null) {

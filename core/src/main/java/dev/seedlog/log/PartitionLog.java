@@ -1,22 +1,34 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.LogExtent;
 import dev.seedlog.log.LogReader.Purpose;
+import dev.seedlog.log.SegmentRewrites.Kind;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.epoch.EpochEnd;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.integrity.CorruptRanges;
+import dev.seedlog.log.integrity.LogKind;
+import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.DirectorySpace;
+import dev.seedlog.log.segment.LogContext;
+import dev.seedlog.log.segment.Segment;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one partition: record batches in offset order, stored in a sequence of segment files. A log is confined to
@@ -44,10 +56,13 @@ import org.agrona.MutableDirectBuffer;
 public final class PartitionLog {
 
     private final Listener listener;
-    private final TieredLog tiers = new TieredLog(this);
+    /** Replaced when the log moves to another log directory. */
     private LogStorage storage;
     /** The state of {@link #storage}. */
     private LogState log;
+    private LogLookup lookup;
+    private @Nullable RemoteLog remote;
+    private boolean isFullyReplicated = true;
 
     /** Receives a log's events, always on the log's shard. */
     public interface Listener {
@@ -78,16 +93,55 @@ public final class PartitionLog {
     }
 
     /** Creates a log with this state, which has at least one segment. */
-    PartitionLog(LogState state, TurnWrites turnWrites, Listener listener) {
+    private PartitionLog(LogState state, TurnWrites turnWrites, Listener listener) {
         this.listener = listener;
         use(new LogStorage(state, turnWrites));
-        state.producers.onHighWatermark(state.offsets.highWatermark());
+        state.producers().onHighWatermark(state.offsets.highWatermark());
+    }
+
+    /**
+     * Creates an empty log and its directory.
+     *
+     * @param topicId the topic's id, or {@link Uuid#ZERO} if it has none
+     * @throws LogDirectoryOffline if that fails
+     */
+    public static PartitionLog create(LogLocation location, Uuid topicId, LogConfig config, TurnWrites writes,
+            Listener listener) {
+        LogContext context = location.context();
+        String directory = location.directory();
+        context.health().check();
+        try {
+            boolean isNew = !context.disk().exists(directory);
+            context.disk().createDirectories(directory);
+            if (!topicId.isZero()) {
+                PartitionMetadata.write(context.disk(), directory, topicId);
+            }
+            LogState state =
+                    new LogState(location, topicId, config, LogContents.empty(location), RecoveredState.Offsets.EMPTY);
+            state.segments.add(isNew ? Segment.createFirst(context, directory, config)
+                    : Segment.create(context, directory, 0, config));
+            PartitionLog log = new PartitionLog(state, writes, listener);
+            log.flushes().onCreated();
+            return log;
+        } catch (DiskException e) {
+            throw context.health().fail("creating " + directory, e);
+        }
+    }
+
+    /** Opens a log from a recovery result. The log takes ownership of the contents of {@code recovered}. */
+    public static PartitionLog open(LogLocation location, RecoveredState recovered, LogConfig config, TurnWrites writes,
+            Listener listener) {
+        LogState state = new LogState(location, recovered.topicId(), config, recovered.contents(), recovered.offsets());
+        PartitionLog log = new PartitionLog(state, writes, listener);
+        log.flushes().onRecovered(recovered);
+        return log;
     }
 
     private void use(LogStorage files) {
         storage = files;
         log = files.state;
-        files.reportTo(this, listener);
+        lookup = new LogLookup(files);
+        files.reportTo(new StorageEvents());
     }
 
     /**
@@ -96,7 +150,7 @@ public final class PartitionLog {
      * @param directory the new path of the copy's directory
      * @throws LogDirectoryOffline if renaming it fails; then nothing is exchanged
      */
-    void exchangeFiles(PartitionLog copy, String directory) {
+    public void exchangeFiles(PartitionLog copy, String directory) {
         Invariant.check(
                 copy.log.offsets.end() == log.offsets.end() && copy.log.offsets.flushedEnd() >= log.offsets.flushedEnd()
                         && copy.log.offsets.start() == log.offsets.start() && isQuiet() && copy.isQuiet(),
@@ -105,21 +159,17 @@ public final class PartitionLog {
                 log.offsets.end(), copy.log.offsets.end());
         copy.storage.renameCopy(directory);
         copy.log.continueFrom(log);
+        copy.storage.truncated.continueFrom(storage.truncated);
         copy.storage.appender.dropQueued();
         LogStorage former = storage;
         use(copy.storage);
         copy.use(former);
     }
 
-    /** See {@link LogAppender#skipTo}. */
-    void skipTo(long offset) {
-        storage.appender.skipTo(offset);
-    }
-
     /** Whether the log is open, with no queued appends and no truncation, compaction or index rebuild in progress. */
-    boolean isQuiet() {
-        return storage.appender.isQueueEmpty() && isAppendable() && log.compaction == null
-                && log.indexRebuild == null && !log.closed;
+    public boolean isQuiet() {
+        return storage.appender.isQueueEmpty() && isAppendable() && !log.rewrites.isRunning(Kind.COMPACTION)
+                && !log.rewrites.isRunning(Kind.INDEX_REBUILD) && !log.isClosed();
     }
 
     /**
@@ -156,7 +206,7 @@ public final class PartitionLog {
 
     private void checkAppendable() {
         log.context.health().check();
-        Invariant.check(!log.closed, "log-open", log.partition, "cannot append to a closed log");
+        Invariant.check(!log.isClosed(), "log-open", log.partition, "cannot append to a closed log");
         Invariant.check(isAppendable(), "log-truncation-flushed", log.partition,
                 "cannot append before a truncation is durable");
     }
@@ -284,15 +334,16 @@ public final class PartitionLog {
 
     /** Replaces the configuration. */
     public void updateConfig(LogConfig config) {
-        log.config = config;
+        log.updateConfig(config);
     }
 
     /** Stores the high watermark computed by the replica, for use by checkpointing and retention. */
     public void highWatermark(long offset) {
         log.offsets.setHighWatermark(offset);
         log.reportOffsets();
-        log.producers.onHighWatermark(log.offsets.highWatermark());
-        log.context.probes().committed(log.topicId, log.directory, log.offsets.highWatermark(), log.lastStableOffset());
+        log.producers().onHighWatermark(log.offsets.highWatermark());
+        log.context.probes().committed(log.topicId(), log.directory(), log.offsets.highWatermark(),
+                log.lastStableOffset());
     }
 
     /** The most recently stored high watermark, initially loaded from the checkpoint. */
@@ -315,22 +366,61 @@ public final class PartitionLog {
 
     /** Finds batches by offset or timestamp, and aborted transactions by offset range. */
     public LogLookup lookup() {
-        return storage.lookup;
+        return lookup;
     }
 
     /** Provides and persists the facts about a log that recovery reads after a restart. */
     public LogCheckpointing checkpointing() {
-        return storage.checkpointing;
+        return new LogCheckpointing(storage);
     }
 
-    /** Gives background tasks access to retention, compaction and producer expiration. */
-    public LogCleanup cleanup() {
-        return storage.cleanup;
+    /**
+     * Applies retention by time and size. The log start offset advances immediately, and files are deleted later.
+     *
+     * @return the number of segments that will be deleted
+     */
+    public int applyRetention() {
+        return storage.retention.apply();
     }
 
-    /** A combined view of the local log and the records in tiered storage. */
-    public TieredLog tiers() {
-        return tiers;
+    /** Deletes the segments whose records are all below the log start offset, even the active segment. */
+    public void deleteBelowLogStart() {
+        storage.retention.deleteBelowStart();
+    }
+
+    /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
+    public void expireProducers() {
+        log.producers().expire(log.context.clock().nanoTime(), Nanos.ofMillis(log.config().producerIdExpirationMs()));
+    }
+
+    /**
+     * Sets whether all replicas are in sync. Tombstones and transaction markers expire only while they are. A replica
+     * that missed a tombstone would keep the deleted key, and a replica that missed an abort marker would treat the
+     * aborted records as part of a later transaction.
+     */
+    public void setFullyReplicated(boolean areAllInSync) {
+        isFullyReplicated = areAllInSync;
+    }
+
+    public boolean isFullyReplicated() {
+        return isFullyReplicated;
+    }
+
+    /** The records in the object store; null without tiered storage. */
+    public @Nullable RemoteLog remote() {
+        return remote;
+    }
+
+    /** Enables tiered storage, or disables it if the argument is null. */
+    public void attach(@Nullable RemoteLog newRemote) {
+        remote = newRemote;
+    }
+
+    /** Whether producer state must still be loaded, because the local log has no records and no producer snapshot. */
+    public boolean isMissingProducerState() {
+        return remote != null && segmentCount() == 1 && sizeBytes() == 0
+                && queuedEndOffset() == logEndOffset() && producers().size() == 0
+                && !log.snapshots.contains(logEndOffset());
     }
 
     /** The corrupt or missing offset ranges in this log. */
@@ -375,25 +465,25 @@ public final class PartitionLog {
 
     /** Starts a leader epoch at the log end, before the leader appends anything. */
     public void beginEpoch(int leaderEpoch) {
-        if (log.epochs.assign(leaderEpoch, log.offsets.end())) {
+        if (log.epochs().assign(leaderEpoch, log.offsets.end())) {
             storage.appender.beginEpoch(leaderEpoch);
         }
-        log.context.probes().leads(log.topicId, log.directory, leaderEpoch);
+        log.context.probes().leads(log.topicId(), log.directory(), leaderEpoch);
     }
 
     /** The end of a leader epoch in this log. */
     public EpochEnd endOffsetFor(int leaderEpoch) {
-        return log.epochs.endOf(leaderEpoch, log.offsets.end());
+        return log.epochs().endOf(leaderEpoch, log.offsets.end());
     }
 
     /** The leader epochs of the records. Callers must not change them. */
     public LeaderEpochCache leaderEpochs() {
-        return log.epochs;
+        return log.epochs();
     }
 
     /** The idempotent producers. Callers must not change them. */
     public ProducerStateManager producers() {
-        return log.producers;
+        return log.producers();
     }
 
     /** The size of all segments. */
@@ -411,27 +501,27 @@ public final class PartitionLog {
 
     /** The topic's id, or {@link Uuid#ZERO} if the directory does not have it. */
     public Uuid topicId() {
-        return log.topicId;
+        return log.topicId();
     }
 
     public String directory() {
-        return log.directory;
+        return log.directory();
     }
 
     public LogConfig config() {
-        return log.config;
+        return log.config();
     }
 
     public LogKind kind() {
-        return log.kind;
+        return log.kind();
     }
 
-    LogReader reader() {
+    public LogReader reader() {
         return storage.reader;
     }
 
     public boolean isClosed() {
-        return log.closed;
+        return log.isClosed();
     }
 
     /** Whether the log's directory is online. */
@@ -458,18 +548,61 @@ public final class PartitionLog {
 
     /** The number of committed offsets that truncations have quarantined since startup. */
     public long quarantinedCommittedRecords() {
-        return log.quarantinedCommittedRecords;
+        return storage.truncated.committedCount();
     }
 
-    FlushTracker flushes() {
+    public FlushTracker flushes() {
         return storage.flushes;
     }
 
-    LogStorage storage() {
+    /** The log's components, for the subpackages of this package only. */
+    public LogStorage storage() {
         return storage;
     }
 
-    LogState state() {
+    public LogState state() {
         return log;
+    }
+
+    /** Forwards the storage's events to the listener. */
+    private final class StorageEvents implements LogStorage.Owner {
+
+        @Override
+        public void onWritten() {
+            listener.onWritten(PartitionLog.this);
+        }
+
+        @Override
+        public void onFlushed() {
+            listener.onFlushed(PartitionLog.this);
+        }
+
+        @Override
+        public void onReadable() {
+            listener.onPrefetched(PartitionLog.this);
+            if (remote != null) {
+                remote.onLocalReadable();
+            }
+        }
+
+        @Override
+        public void onAppendable() {
+            listener.onAppendable(PartitionLog.this);
+        }
+
+        @Override
+        public void onCorruptionSuspected() {
+            listener.onCorruptionSuspected(PartitionLog.this);
+        }
+
+        @Override
+        public void onCorruptionChanged() {
+            listener.onCorruptionChanged(PartitionLog.this);
+        }
+
+        @Override
+        public boolean isMissingProducerState() {
+            return PartitionLog.this.isMissingProducerState();
+        }
     }
 }

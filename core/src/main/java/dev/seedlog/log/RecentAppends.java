@@ -35,7 +35,7 @@ final class RecentAppends {
                 - requireNonNull(newerFresh).arrival.nanos() >= PageCache.FRESH_NANOS / 2) {
             Segment active = log.segments.active();
             olderFresh = newerFresh;
-            newerFresh = new Mark(active, active.sizeBytes(), log.offsets.end(), log.truncations,
+            newerFresh = new Mark(active, active.sizeBytes(), log.offsets.end(), log.offsets.truncations(),
                     log.context.pageCache().now());
         }
         if (!isYoungerThan(newer, 0.5)) {
@@ -45,7 +45,8 @@ final class RecentAppends {
     }
 
     private boolean isYoungerThan(@Nullable Mark mark, double age) {
-        return mark != null && mark.truncations == log.truncations && log.context.pageCache().ageOf(mark.arrival) < age;
+        return mark != null && mark.truncations == log.offsets.truncations()
+                && log.context.pageCache().ageOf(mark.arrival) < age;
     }
 
     private @Nullable Mark start() {

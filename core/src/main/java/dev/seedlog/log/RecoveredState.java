@@ -2,13 +2,15 @@ package dev.seedlog.log;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.integrity.Inventory;
+import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of log recovery, which {@link LogLocation#open} turns into an open log.
+ * The result of log recovery, which {@link PartitionLog#open} turns into an open log.
  *
  * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not record a topic id
  * @param contents the recovered log contents, with at least one segment

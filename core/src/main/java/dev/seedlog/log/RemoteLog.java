@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.AbortedTransaction;

@@ -2,9 +2,11 @@ package dev.seedlog.log;
 
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.event.LogEvent;
+import dev.seedlog.log.SegmentRewrites.Kind;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -47,12 +49,12 @@ final class Retention {
         this.truncating = truncating;
     }
 
-    /** See {@link LogCleanup#applyRetention}. */
+    /** See {@link PartitionLog#applyRetention}. */
     int apply() {
         return deleteOldest(() -> countExpired(log.context.clock().expiryMillis()));
     }
 
-    /** See {@link LogCleanup#deleteBelowLogStart}. */
+    /** See {@link PartitionLog#deleteBelowLogStart}. */
     void deleteBelowStart() {
         deleteOldest(() -> log.offsets.start() == log.offsets.end() && log.segments.active().sizeBytes() > 0
                 ? log.segments.size() : countBelow(log.offsets.start()));
@@ -82,7 +84,7 @@ final class Retention {
                 onStartMoved();
             }
         } catch (DiskException e) {
-            throw log.context.health().fail("applying retention to " + log.directory, e);
+            throw log.context.health().fail("applying retention to " + log.directory(), e);
         }
         return expired;
     }
@@ -91,7 +93,7 @@ final class Retention {
     private LogEvent expiry(long newStart) {
         int expired = countBelow(newStart);
         long remainingBytes = log.segments.all().stream().skip(expired).mapToLong(Segment::sizeBytes).sum();
-        LogConfig config = log.config;
+        LogConfig config = log.config();
         if (config.retentionMs() < 0 || config.retentionBytes() >= 0 && remainingBytes >= config.retentionBytes()) {
             return new LogEvent.DeletedBySize(log.partition, log.offsets.start(), newStart - 1, config.retentionBytes(),
                     remainingBytes);
@@ -110,7 +112,7 @@ final class Retention {
     private void advanceStartTo(long offset, LogEvent deletion) {
         log.offsets.advanceStart(offset);
         log.context.probes().report(LOG, deletion);
-        log.context.probes().deleted(log.topicId, log.directory, offset);
+        log.context.probes().deleted(log.topicId(), log.directory(), offset);
         // If the checkpoint is lost, only the inventory's start offset distinguishes deleted segments from lost
         // segments.
         flushes.inventory().update();
@@ -128,7 +130,7 @@ final class Retention {
 
     /** The number of oldest segments that retention deletes. */
     private int countExpired(long nowMs) {
-        LogConfig config = log.config;
+        LogConfig config = log.config();
         int expired = 0;
         // Retention applies only if cleanup.policy (log.cleanup.policy) contains "delete". A tiered log follows the
         // manifest in its object store instead.
@@ -179,7 +181,7 @@ final class Retention {
             log.context.checkpoints().checkpoint(log.partition, offsets,
                     failure -> updateInventory(start, offsets.recoveryPoint(), failure));
         } catch (DiskException e) {
-            throw log.context.health().fail("writing the log start offset of " + log.directory, e);
+            throw log.context.health().fail("writing the log start offset of " + log.directory(), e);
         }
     }
 
@@ -190,18 +192,18 @@ final class Retention {
         try {
             flushes.inventory().update(problem -> removeBelowStart(durableStart, durableRecoveryPoint, problem));
         } catch (DiskException e) {
-            log.context.health().fail("writing the inventory of " + log.directory, e);
+            log.context.health().fail("writing the inventory of " + log.directory(), e);
         }
     }
 
     /** Whether a deletion continues after a write of the log start. A failure takes the directory offline. */
     private boolean mayProceed(@Nullable DiskException failure) {
         if (failure != null) {
-            log.context.health().fail("writing the log start offset of " + log.directory, failure);
+            log.context.health().fail("writing the log start offset of " + log.directory(), failure);
             return false;
         }
         // A compaction or truncation reads these segments; retention resumes when it has ended.
-        return log.context.health().isOnline() && !log.closed && log.compaction == null && !truncating.getAsBoolean();
+        return log.isUsable() && !log.rewrites.isRunning(Kind.COMPACTION) && !truncating.getAsBoolean();
     }
 
     /** Deletes the segments that a compaction or truncation was still reading. */
@@ -227,12 +229,12 @@ final class Retention {
                 checkpoint(start);
                 return;
             }
-            log.epochs.truncateFromStart(start);
+            log.epochs().truncateFromStart(start);
             for (int count = countBelow(start); count > 0; count--) {
                 remove(log.segments.removeFirst());
             }
         } catch (DiskException e) {
-            log.context.health().fail("deleting segments of " + log.directory, e);
+            log.context.health().fail("deleting segments of " + log.directory(), e);
         } catch (LogDirectoryOffline e) {
             // The log directory's failure listener has already been notified.
         }
@@ -264,6 +266,6 @@ final class Retention {
             log.snapshots.delete(segment.baseOffset());
         }
         // Running fetches may read the file for file.delete.delay.ms (log.segment.delete.delay.ms).
-        deletes.add(segment, renamed, log.config.fileDeleteDelayMs());
+        deletes.add(segment, renamed, log.config().fileDeleteDelayMs());
     }
 }

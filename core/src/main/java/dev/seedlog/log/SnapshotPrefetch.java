@@ -57,7 +57,7 @@ final class SnapshotPrefetch {
     private void arrived() {
         isPending = false;
         arrivedNanos = log.context.clock().nanoTime();
-        if (!log.closed) {
+        if (!log.isClosed()) {
             onPrefetched.run();
         }
     }

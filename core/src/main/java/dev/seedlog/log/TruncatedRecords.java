@@ -39,10 +39,15 @@ final class TruncatedRecords {
     private long loadedEndOffset;
     /** The first offset that the pending truncation quarantines, or {@link #NOTHING}. */
     private long fromOffset = NOTHING;
+    /** The flushed end offset before the pending truncation. Later segments are flushed before they are renamed. */
     private long flushedEndOffset = NOTHING;
+    /** The file name suffix of the pending truncation's quarantined files. */
     @LateInit
     private String ending;
+    /** The running copy and flush, or null. */
     private @Nullable Flush flush;
+    /** The number of committed offsets that have been quarantined since startup. */
+    private long committedCount;
 
     TruncatedRecords(LogState log) {
         this.log = log;
@@ -60,17 +65,17 @@ final class TruncatedRecords {
         long first = Math.max(offset, log.offsets.start());
         boolean mayBeCommitted = first < Math.max(log.offsets.highWatermark(), loadedEndOffset);
         loadedEndOffset = Math.min(loadedEndOffset, offset);
-        if (!mayBeCommitted || !log.kind.isRepairable()) {
+        if (!mayBeCommitted || !log.kind().isRepairable()) {
             return;
         }
         fromOffset = Math.min(fromOffset, first);
         flushedEndOffset = Math.min(flushedEndOffset, log.offsets.flushedEnd());
         if (first < log.offsets.highWatermark()) {
-            log.quarantinedCommittedRecords += log.offsets.highWatermark() - first;
+            committedCount += log.offsets.highWatermark() - first;
             reportCommitted(first);
         } else {
             log.context.probes().report(LOGGER,
-                    new LogEvent.QuarantinedUncertain(log.partition, first, log.offsets.end() - 1, log.directory));
+                    new LogEvent.QuarantinedUncertain(log.partition, first, log.offsets.end() - 1, log.directory()));
         }
     }
 
@@ -78,17 +83,26 @@ final class TruncatedRecords {
         if (log.corruption.isEmpty()) {
             log.context.probes().report(LOGGER,
                     new LogEvent.QuarantinedCommitted(log.partition, firstOffset, log.offsets.highWatermark() - 1,
-                            log.directory));
+                            log.directory()));
         } else {
             log.context.probes().report(LOGGER,
                     new LogEvent.QuarantinedForRepair(log.partition, firstOffset, log.offsets.highWatermark() - 1,
-                            log.directory));
+                            log.directory()));
         }
     }
 
     /** Whether the pending truncation quarantines records. */
     boolean isPending() {
         return fromOffset != NOTHING;
+    }
+
+    long committedCount() {
+        return committedCount;
+    }
+
+    /** Takes over the count of the log that this future log replaces. */
+    void continueFrom(TruncatedRecords original) {
+        committedCount = original.committedCount;
     }
 
     /**
@@ -98,11 +112,11 @@ final class TruncatedRecords {
      * @param continued the segment whose file is truncated or replaced; null if the log continues in a new segment
      */
     void flush(@Nullable Segment continued, DiskDone done) {
-        ending = log.context.newStrayEnding(log.directory, "truncated");
+        ending = log.context.newStrayEnding(log.directory(), "truncated");
         SegmentTailCopy copy = null;
         int position = continued == null ? 0 : continued.positionOf(fromOffset);
         if (continued != null && position < continued.sizeBytes()) {
-            String path = LogFileNames.file(log.directory, log.offsets.end(), LogFileNames.LOG);
+            String path = LogFileNames.file(log.directory(), log.offsets.end(), LogFileNames.LOG);
             copy = new SegmentTailCopy(log.context.disk(), continued, position, path + ending);
         }
         flush = new Flush(copy, done);
@@ -170,7 +184,7 @@ final class TruncatedRecords {
                 }
                 int first = Math.max(0, log.segments.floor(Math.max(fromOffset, flushedEndOffset)));
                 log.segments.all().subList(first, log.segments.size()).forEach(segment -> flush(segment.file()));
-                log.context.disk().flushDirectory(log.directory, this::onOperation);
+                log.context.disk().flushDirectory(log.directory(), this::onOperation);
             } catch (DiskException e) {
                 onOperation(e);
             }
@@ -185,8 +199,8 @@ final class TruncatedRecords {
             if (flush == this && (failure != null || --operations == 0)) {
                 close();
                 done.onDone(failure);
-            } else if (failure != null && !log.closed) {
-                log.context.health().fail("flushing " + log.directory, failure);
+            } else if (failure != null && !log.isClosed()) {
+                log.context.health().fail("flushing " + log.directory(), failure);
             }
         }
 

@@ -30,7 +30,7 @@ public final class LogMaintenance {
         this.replicas = replicas;
         this.retention = new Sweep("log retention", retentionIntervalMs, timers, this::applyRetention);
         this.producers = new Sweep("producer expiration", producersIntervalMs, timers,
-                replica -> replica.requireLog().cleanup().expireProducers());
+                replica -> replica.requireLog().expireProducers());
     }
 
     /** Starts the timers. */
@@ -52,8 +52,8 @@ public final class LogMaintenance {
     private void applyRetention(Replica replica) {
         PartitionLog log = replica.requireLog();
         if (replica.leader() == null) {
-            log.cleanup().deleteBelowLogStart();
-        } else if (log.cleanup().applyRetention() > 0) {
+            log.deleteBelowLogStart();
+        } else if (log.applyRetention() > 0) {
             // Followers and consumers with a fetch session need the new log start offset.
             replicas.onStartMoved(log);
         }

@@ -7,6 +7,7 @@ import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
@@ -72,13 +73,13 @@ public final class OffsetSearch {
      */
     public void beginByMaxTimestamp(PartitionLog searched, long visibleEnd) {
         begin(searched, visibleEnd, true);
-        BatchPosition largest = log.lookup().withoutBlocking(log.tiers()::batchOfMaxTimestamp);
+        BatchPosition largest = log.lookup().withoutBlocking(TieredLog.of(log)::batchOfMaxTimestamp);
         timestampMs = largest == null ? -1 : largest.maxTimestampMs();
         readOrEnd(largest);
     }
 
     private @Nullable BatchPosition nextBatchFrom(long offset) {
-        return log.lookup().withoutBlocking(() -> log.tiers().batchByTimestamp(timestampMs, offset));
+        return log.lookup().withoutBlocking(() -> TieredLog.of(log).batchByTimestamp(timestampMs, offset));
     }
 
     private void begin(PartitionLog searched, long visibleEnd, boolean ofMaxTimestamp) {
@@ -146,7 +147,7 @@ public final class OffsetSearch {
 
     /** Returns null if the work has reached the limit before the end of the batch. */
     private @Nullable OffsetFound searchBatch(long untilWork) {
-        long fromOffset = isOfMaxTimestamp ? 0 : log.tiers().startOffset();
+        long fromOffset = isOfMaxTimestamp ? 0 : TieredLog.of(log).startOffset();
         try {
             if (!isBatchBegun) {
                 requireReader().wrap(requireNonNull(batch));

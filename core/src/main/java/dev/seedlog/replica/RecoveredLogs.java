@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.metadata.storage.TopicTombstones;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package dev.seedlog.replica;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.metric.MetricColumns;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
@@ -86,7 +87,7 @@ public final class ReplicaMetrics {
 
     private static void addLog(MetricTable logs, String[] tags, PartitionLog log) {
         long limit = log.config().retentionBytes();
-        logs.add(tags, log.logEndOffset(), log.tiers().startOffset(), log.segmentCount(),
+        logs.add(tags, log.logEndOffset(), TieredLog.of(log).startOffset(), log.segmentCount(),
                 limit <= 0 ? 0 : PERCENT * log.sizeBytes() / limit, log.sizeBytes());
     }
 

@@ -50,7 +50,7 @@ final class ReplicaRoles {
     /** Makes the replica a leader or follower according to its metadata. The log must have no queued appends. */
     void update(Replica replica) {
         PartitionImage partition = replica.metadata();
-        replica.requireLog().cleanup().setFullyReplicated(partition.isr().size() == partition.replicas().size());
+        replica.requireLog().setFullyReplicated(partition.isr().size() == partition.replicas().size());
         incomplete.sendReports(replica);
         if (partition.leader() == brokerId) {
             replication.following().unfollow(replica.requireLog());

@@ -8,6 +8,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.PartitionObjects;
@@ -110,7 +111,7 @@ final class LeaderCatchUp {
      * offset, the local log may be missing producer state or transaction markers.
      */
     private long minEndToContinue() {
-        boolean isMissingState = log.tiers().isMissingProducerState() || !openTransactions().isEmpty();
+        boolean isMissingState = log.isMissingProducerState() || !openTransactions().isEmpty();
         return Math.max(1, log.logEndOffset() + (isMissingState ? 0 : 1));
     }
 
@@ -152,7 +153,7 @@ final class LeaderCatchUp {
                 && !openTransactions().isEmpty()) {
             replaceCorruptLog(uploaded, found.listing());
         } else if (uploadedEndOffset == log.logEndOffset()) {
-            readLast(uploaded, log.tiers().isMissingProducerState() ? State.INSTALLING : State.DONE);
+            readLast(uploaded, log.isMissingProducerState() ? State.INSTALLING : State.DONE);
         } else if (!mayHaveLostRecords && isOnlyInManifest(uploaded, found.listing())) {
             continueWith(State.DONE);
         } else {
@@ -236,7 +237,7 @@ final class LeaderCatchUp {
             log.truncateFullyAndStartAt(uploadedEndOffset);
         } else if (state == State.INSTALLING) {
             state = State.FLUSHING;
-            log.tiers().installProducers(producers(), () -> state = State.DONE);
+            TieredLog.of(log).installProducers(producers(), () -> state = State.DONE);
         }
         return state == State.DONE;
     }

@@ -3,7 +3,7 @@ package dev.seedlog.tier;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.StoreDone;
-import dev.seedlog.log.TieredMarker;
+import dev.seedlog.log.tier.TieredMarker;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.SegmentName;

@@ -1,9 +1,9 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.TieredMarker;
+import dev.seedlog.log.tier.LocalTier;
+import dev.seedlog.log.tier.TieredMarker;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.TopicDescription;

@@ -6,14 +6,14 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.BatchPosition;
-import dev.seedlog.log.EpochEntry;
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.tier.bucket.PartitionManifest;
@@ -124,7 +124,7 @@ final class PartitionTier implements RemoteLog, SegmentHealth {
         this.localRetention = new LocalRetention(context, stores, this, () -> leader == null ? null : leader.manifest,
                 this::wake);
         this.reader = new RemoteReader(context, stores, this::wake, this::onReadFailed);
-        log.tiers().attach(this);
+        log.attach(this);
         ticks.runIn(Math.floorMod(context.random.nextLong(), context.settings.intervalNanos()), this::tick);
     }
 

@@ -1,10 +1,10 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.PartitionObjects;

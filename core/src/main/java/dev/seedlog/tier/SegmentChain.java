@@ -1,7 +1,7 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.ArrayDeque;

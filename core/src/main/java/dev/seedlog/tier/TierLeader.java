@@ -1,7 +1,7 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.store.ListedObject;
-import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;

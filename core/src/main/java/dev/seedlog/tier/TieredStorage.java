@@ -244,7 +244,7 @@ public final class TieredStorage {
         PartitionTier tier = tiers.remove(log);
         if (tier != null) {
             tier.stop();
-            log.tiers().attach(null);
+            log.attach(null);
         }
         DisabledTieringSweep sweep = turnedOff.remove(log);
         if (sweep != null) {

@@ -1,6 +1,6 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.List;
 import java.util.function.LongPredicate;

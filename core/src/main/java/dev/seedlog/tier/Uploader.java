@@ -3,9 +3,9 @@ package dev.seedlog.tier;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;

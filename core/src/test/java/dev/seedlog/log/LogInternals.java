@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.log.SegmentRewrites.Kind;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
 
@@ -13,8 +14,8 @@ public final class LogInternals {
         return log.state().segments;
     }
 
-    public static OngoingCompaction compaction(PartitionLog log) {
-        return log.state().compaction;
+    public static SegmentRewrites.Rewrite compaction(PartitionLog log) {
+        return log.state().rewrites.get(Kind.COMPACTION);
     }
 
     public static long compactedBelow(PartitionLog log) {

@@ -22,8 +22,9 @@ class MovedLogTest {
         world.faults = "log.roll"::equals;
         PartitionLog log = world.create();
         LogContext context = log.state().context;
-        PartitionLog copy = LogLocation.ofCopy(context, LogWorld.PARTITION).create(LogWorld.TOPIC_ID, world.config,
-                world.directory.turnWrites(), world);
+        PartitionLog copy =
+                PartitionLog.create(LogLocation.ofCopy(context, LogWorld.PARTITION), LogWorld.TOPIC_ID, world.config,
+                        world.directory.turnWrites(), world);
         Segment deleted = copy.state().segments.active();
         for (PartitionLog each : List.of(copy, log)) {
             for (int i = 0; i < 5; i++) {

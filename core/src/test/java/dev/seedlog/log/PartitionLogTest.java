@@ -14,6 +14,7 @@ import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
@@ -244,9 +245,9 @@ class PartitionLogTest {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000).withRetention(-1, 3_000)
                 .withFileDeleteDelayMs(10_000);
         PartitionLog log = withBatches(40, 4);
-        assertEquals(0, log.cleanup().applyRetention(), "records above the high watermark are not deleted");
+        assertEquals(0, log.applyRetention(), "records above the high watermark are not deleted");
         log.highWatermark(log.logEndOffset());
-        assertTrue(log.cleanup().applyRetention() > 0);
+        assertTrue(log.applyRetention() > 0);
         assertTrue(log.logStartOffset() > 0);
         world.turns(3);
         assertTrue(log.sizeBytes() >= 3_000 && log.sizeBytes() < 4_200, "size " + log.sizeBytes());
@@ -262,7 +263,7 @@ class PartitionLogTest {
         world.config = LogConfig.DEFAULT.withRetention(60_000, -1);
         PartitionLog log = withBatches(3, 4);
         log.highWatermark(12);
-        assertEquals(1, log.cleanup().applyRetention());
+        assertEquals(1, log.applyRetention());
         world.turns(10);
         assertEquals(12, log.logStartOffset());
         assertEquals(12, log.logEndOffset());

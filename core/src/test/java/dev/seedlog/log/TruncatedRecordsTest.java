@@ -25,7 +25,7 @@ class TruncatedRecordsTest {
             LogWorld.append(writer.log, Batches.at(offset).keyed().records(1, 10), 0);
             writer.log.write();
             if (offset == 1 || offset == 3) {
-                writer.log.skipTo(offset + 1);
+                writer.log.storage().rollAt(offset + 1);
             }
         }
         writer.log.highWatermark(highWatermark);
@@ -62,7 +62,7 @@ class TruncatedRecordsTest {
     void committedRecordsAreQuarantinedWithAllLaterOnes() {
         logCommittedUpTo(3).truncateTo(1);
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L), quarantine());
-        assertEquals(2, writer.log.state().quarantinedCommittedRecords);
+        assertEquals(2, writer.log.quarantinedCommittedRecords());
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.seedlog.client.fetch;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
 
 /** The consumer's fetch state for one partition. */
 final class FetchState {

@@ -1,6 +1,6 @@
 package dev.seedlog.client.fetch;
 
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -11,7 +11,7 @@ import dev.seedlog.client.ClusterView;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;

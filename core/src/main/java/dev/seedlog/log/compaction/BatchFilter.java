@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Probes;
-import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.record.BatchBuilder;

@@ -1,6 +1,5 @@
 package dev.seedlog.log.compaction;
 
-import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.segment.Segment;

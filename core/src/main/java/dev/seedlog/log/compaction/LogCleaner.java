@@ -8,7 +8,6 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -191,7 +190,7 @@ public final class LogCleaner {
         if (dirtiest != null) {
             metrics.begin();
             currentLog = dirtiest;
-            current = new LogCompaction(dirtiest.cleanup().forCompaction(), requireNonNull(chosen), settings, mapper,
+            current = new LogCompaction(new CompactableLog(dirtiest), requireNonNull(chosen), settings, mapper,
                     filter,
                     metrics,
                     sliceWork, this::wake);
@@ -201,9 +200,9 @@ public final class LogCleaner {
 
     private boolean isCleanable(PartitionLog log) {
         return log.config().compacts() && !log.isClosed() && log.isAppendable()
-                && !log.cleanup().forCompaction().isCompacting()
+                && !new CompactableLog(log).isCompacting()
                 && !uncleanable.containsKey(log) && log.isOnline()
-                && !hasSegmentsBelowStart(log.cleanup().forCompaction()) && log.corruption().isEmpty();
+                && !hasSegmentsBelowStart(new CompactableLog(log)) && log.corruption().isEmpty();
     }
 
     /** Whether retention still has to delete segments. It cannot do that during a compaction. */
@@ -222,7 +221,7 @@ public final class LogCleaner {
             long bytes = 0;
             long partitions = 0;
             for (Map.Entry<PartitionLog, Long> log : uncleanable.entrySet()) {
-                if (log.getKey().cleanup().forCompaction().context().health().directory().equals(directory)) {
+                if (log.getKey().state().context.health().directory().equals(directory)) {
                     bytes += log.getValue();
                     partitions++;
                 }
@@ -234,10 +233,10 @@ public final class LogCleaner {
     /** The cleanable range of a log; null if reading it fails, which takes the directory offline. */
     private @Nullable CleanableRange rangeOf(PartitionLog log) {
         try {
-            long cleanedUpTo = log.cleanup().forCompaction().context().checkpoints().cleanedUpTo(log.partition());
-            return CleanableRange.of(log.cleanup().forCompaction(), cleanedUpTo, clock.expiryMillis());
+            long cleanedUpTo = log.state().context.checkpoints().cleanedUpTo(log.partition());
+            return CleanableRange.of(new CompactableLog(log), cleanedUpTo, clock.expiryMillis());
         } catch (DiskException e) {
-            log.cleanup().forCompaction().context().health().fail("reading " + log.directory(), e);
+            log.state().context.health().fail("reading " + log.directory(), e);
             return null;
         }
     }

@@ -6,12 +6,11 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.log.BatchSequence;
-import dev.seedlog.log.CompactableLog;
-import dev.seedlog.log.OngoingCompaction;
+import dev.seedlog.log.SegmentRewrites;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.integrity.BatchSequence;
 import dev.seedlog.log.segment.BatchChunks;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.BadBatchException;
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>The active segment is never compacted, and retention deletes no segments during the run. Batches are verified as
  * they are read, so that a corrupt key cannot cause valid records to be removed.
  */
-final class LogCompaction implements OngoingCompaction {
+final class LogCompaction implements SegmentRewrites.Rewrite {
 
     /** The steps. MAPPING, COPYING and SWAPPING may lead to ABANDONED, and every state to STOPPED. */
     enum State {
@@ -442,8 +441,7 @@ final class LogCompaction implements OngoingCompaction {
     }
 
     /** Aborts the compaction. A segment swap that has already been committed still completes. */
-    @Override
-    public void abandon() {
+    private void abandon() {
         if (swap != null && !swap.isUndecided()) {
             abandoning = true;
             return;
@@ -478,10 +476,16 @@ final class LogCompaction implements OngoingCompaction {
         wake.run();
     }
 
-    /** The end of the compacted range. */
     @Override
-    public long endOffset() {
-        return range.endOffset();
+    public void onTruncated(long startOffset, long endOffset) {
+        if (endOffset < range.endOffset() || startOffset == endOffset) {
+            abandon();
+        }
+    }
+
+    @Override
+    public void onCorruptionFound() {
+        abandon();
     }
 
     /** Whether the compaction is complete. */

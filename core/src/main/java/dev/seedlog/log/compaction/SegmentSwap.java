@@ -3,7 +3,6 @@ package dev.seedlog.log.compaction;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.LogEvent;
-import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;

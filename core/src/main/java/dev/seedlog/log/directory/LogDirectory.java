@@ -222,7 +222,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     private PartitionLog create(LogLocation location, Uuid topicId, LogConfig config,
             PartitionLog.Listener logListener) {
-        PartitionLog log = location.create(topicId, config, turnWrites, logListener);
+        PartitionLog log = PartitionLog.create(location, topicId, config, turnWrites, logListener);
         add(log);
         return log;
     }

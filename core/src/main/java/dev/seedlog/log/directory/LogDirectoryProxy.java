@@ -129,7 +129,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
 
     private PartitionLog create(LogLocation location, Uuid topicId, LogConfig config,
             PartitionLog.Listener logListener) {
-        PartitionLog log = location.create(topicId, config, turnWrites, logListener);
+        PartitionLog log = PartitionLog.create(location, topicId, config, turnWrites, logListener);
         add(log);
         return log;
     }

@@ -1,10 +1,10 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
-import dev.seedlog.log.SegmentVerification;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.CorruptionMarker;
 import dev.seedlog.log.producer.ProducerReplay;
+import dev.seedlog.log.scrub.SegmentVerification;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;

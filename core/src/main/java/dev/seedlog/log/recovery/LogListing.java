@@ -2,11 +2,11 @@ package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.event.RecoveryEvent;
-import dev.seedlog.log.Inventory;
-import dev.seedlog.log.LeaderEpochCache;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.file.SidecarFormatCheck;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;

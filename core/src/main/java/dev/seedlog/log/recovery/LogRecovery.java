@@ -5,12 +5,12 @@ import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
-import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RecoveredState;
 import dev.seedlog.log.TurnWrites;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogOffsets;
@@ -273,7 +273,7 @@ public final class LogRecovery {
         if (corruption.hasMarkers()) {
             log.epochsChecksum = LeaderEpochCache.checksum(log.epochs.entries());
         }
-        loaded = location.open(result(), log.config, turnWrites, listener);
+        loaded = PartitionLog.open(location, result(), log.config, turnWrites, listener);
         state = State.FLUSHING;
         afterFlushing = State.READY;
         if (changes.isTruncationMarked()) {

@@ -1,6 +1,6 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.CorruptRanges;
+import dev.seedlog.log.integrity.CorruptRanges;
 
 /**
  * Classifies records that recovery finds missing, to decide whether data loss must be reported. A replica that fails to

@@ -1,8 +1,8 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.LogKind;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.producer.SnapshotFiles;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
-import dev.seedlog.log.LogKind;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;

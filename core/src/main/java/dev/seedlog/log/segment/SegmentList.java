@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentList {
 
     private final ArrayList<Segment> segments = new ArrayList<>(1);
+    private long insertions;
 
     /** The number of segments. */
     public int size() {
@@ -46,12 +47,18 @@ public final class SegmentList {
 
     /** Inserts a segment in offset order. Returns the segment with the same base offset that it replaces, if any. */
     public @Nullable Segment put(Segment segment) {
+        insertions++;
         int number = floor(segment.baseOffset());
         if (hasBase(segment.baseOffset())) {
             return segments.set(number, segment);
         }
         segments.add(number + 1, segment);
         return null;
+    }
+
+    /** The number of calls to {@link #put}. Each insertion changes where the previous segment ends. */
+    public long insertions() {
+        return insertions;
     }
 
     public Segment removeLast() {

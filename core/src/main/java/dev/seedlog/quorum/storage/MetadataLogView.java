@@ -1,7 +1,7 @@
 package dev.seedlog.quorum.storage;
 
-import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.quorum.snapshot.SnapshotStore;
 import dev.seedlog.raft.OffsetAndEpoch;
 import dev.seedlog.raft.RaftLogView;

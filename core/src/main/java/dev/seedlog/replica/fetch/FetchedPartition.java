@@ -6,9 +6,10 @@ import static java.util.Objects.requireNonNullElse;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.env.FetchProbes;
-import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -176,7 +177,7 @@ public final class FetchedPartition {
 
     /** Whether the requested offset is before the local log, and may be in the object store. */
     boolean isOnlyRemote() {
-        return requireServed().log().tiers().isOnlyRemote(requested.wanted().fetchOffset());
+        return TieredLog.of(requireServed().log()).isOnlyRemote(requested.wanted().fetchOffset());
     }
 
     /** Overrides the minimum time that the fetch waits if the records are not in memory. */

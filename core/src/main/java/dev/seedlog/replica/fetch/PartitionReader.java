@@ -5,15 +5,15 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.FetchProbes;
-import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
-import dev.seedlog.log.TieredLog;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.AclsImage;
 import dev.seedlog.metric.MetricReport;
@@ -184,7 +184,7 @@ public final class PartitionReader {
             // After a truncation, the leader must return the error itself. A follower would only redirect the consumer
             // back. A follower also cannot validate an epoch for which the leader still needs the manifest.
             if (leader != null && found.isReadable()
-                    && leader.log().tiers().isEpochEndKnown(wanted.lastFetchedEpoch())) {
+                    && TieredLog.of(leader.log()).isEpochEndKnown(wanted.lastFetchedEpoch())) {
                 found.prefer(selector.select(leader, reader, wanted.fetchOffset()));
             }
         }
@@ -206,7 +206,7 @@ public final class PartitionReader {
             // A follower without records may have no epochs, and has nothing to diverge from.
             return;
         }
-        TieredLog tiers = log.tiers();
+        TieredLog tiers = TieredLog.of(log);
         if (tiers.isOnlyRemote(wanted.fetchOffset()) && (reader.isFollower() || !tiers.isStartKnown())) {
             // No check is needed: a follower will discard its entire log, and a consumer gets no records until the
             // manifest is loaded.
@@ -257,12 +257,12 @@ public final class PartitionReader {
             FetchRequest.FetchPartition wanted, boolean isElectable) {
         if (wanted.fetchOffset() == log.logStartOffset() && wanted.logStartOffset() < log.logStartOffset()
                 && wanted.lastFetchedEpoch() < requireNonNull(log.leaderEpochs().earliest()).epoch()) {
-            if (!log.tiers().isOnlyRemote(wanted.fetchOffset() - 1)) {
+            if (!TieredLog.of(log).isOnlyRemote(wanted.fetchOffset() - 1)) {
                 found.diverge(log.endOffsetFor(wanted.lastFetchedEpoch()));
                 return;
             }
-            int epoch = log.tiers().epochs().epochOf(wanted.fetchOffset() - 1);
-            boolean isKnown = epoch >= 0 && wanted.fetchOffset() <= requireNonNull(log.tiers().remote()).endOffset();
+            int epoch = TieredLog.of(log).epochs().epochOf(wanted.fetchOffset() - 1);
+            boolean isKnown = epoch >= 0 && wanted.fetchOffset() <= requireNonNull(log.remote()).endOffset();
             if (epoch != wanted.lastFetchedEpoch() && (isKnown || !isElectable)) {
                 found.fail(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
             }
@@ -277,7 +277,7 @@ public final class PartitionReader {
     private static void checkEmptyLog(FetchedPartition found, ServedPartition leader,
             FetchRequest.FetchPartition wanted) {
         long startOffset = leader.log().logStartOffset();
-        RemoteLog remote = leader.log().tiers().remote();
+        RemoteLog remote = leader.log().remote();
         boolean maySkip = remote != null && (!remote.isLoaded() || wanted.fetchOffset() <= remote.endOffset());
         if (wanted.fetchOffset() == wanted.logStartOffset() && wanted.fetchOffset() > startOffset && !maySkip) {
             found.diverge(new EpochEnd(leader.leaderEpoch(), startOffset));
@@ -316,7 +316,7 @@ public final class PartitionReader {
             }
             if (partition.error() == ErrorCode.NONE) {
                 PartitionLog log = partition.requireServed().log();
-                partition.offsets(log.highWatermark(), log.lastStableOffset(), log.tiers().startOffset());
+                partition.offsets(log.highWatermark(), log.lastStableOffset(), TieredLog.of(log).startOffset());
             }
             result.count(partition);
         }
@@ -413,7 +413,7 @@ public final class PartitionReader {
         } else if (!request.mayCopy().getAsBoolean()) {
             partition.found(LogRead.TOO_LARGE, reader.committedOnly() ? List.of() : null);
         } else if (partition.requireServed() instanceof PartitionLeader leader) {
-            RemoteLog.Read read = requireNonNull(leader.log().tiers().remote()).read(
+            RemoteLog.Read read = requireNonNull(leader.log().remote()).read(
                     partition.requested().wanted().fetchOffset(), maxBytes, minOneBatch,
                     leader.readableEnd(reader.committedOnly()), reader.committedOnly());
             partition.found(read.batches(), reader.committedOnly() ? read.aborted() : null);

@@ -7,11 +7,12 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.TierEvent;
-import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.append.AppendStatus;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -283,7 +284,7 @@ public final class FollowedPartition {
     void setLeaderOffsets(long highWatermark, long startOffset) {
         leaderHighWatermark = highWatermark;
         leaderStartOffset = startOffset;
-        RemoteLog remote = log.tiers().remote();
+        RemoteLog remote = log.remote();
         if (remote != null) {
             remote.onLeaderStart(startOffset);
         }
@@ -291,7 +292,7 @@ public final class FollowedPartition {
 
     /** Whether this log is empty and is missing the producer state for earlier records in the object store. */
     boolean isMissingProducerState() {
-        return leaderStartOffset < log.logEndOffset() && log.tiers().isMissingProducerState();
+        return leaderStartOffset < log.logEndOffset() && log.isMissingProducerState();
     }
 
     /** Whether this log contains the record just before {@code offset}, with the given leader epoch. */
@@ -385,7 +386,7 @@ public final class FollowedPartition {
                 ProducerSnapshot producers = requireNonNull(restartProducers);
                 restartProducers = null;
                 become(PartitionFetchState.INSTALLING_PRODUCERS);
-                log.tiers().installProducers(producers, () -> becomeUnlessFailed(PartitionFetchState.TRUNCATING));
+                TieredLog.of(log).installProducers(producers, () -> becomeUnlessFailed(PartitionFetchState.TRUNCATING));
             }
             case FETCHING, INSTALLING_PRODUCERS, LOCATING, BACKING_OFF, FAILED -> {
             }

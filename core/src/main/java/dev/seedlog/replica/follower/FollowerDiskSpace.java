@@ -1,8 +1,8 @@
 package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.wire.Payload;

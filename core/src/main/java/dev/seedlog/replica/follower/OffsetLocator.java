@@ -88,7 +88,7 @@ final class OffsetLocator {
     }
 
     private void restartFrom(FollowedPartition partition, long minOffset, @Nullable ProducerSnapshot ofLeader) {
-        RemoteLog remote = partition.log().tiers().remote();
+        RemoteLog remote = partition.log().remote();
         if (remote == null) {
             // This broker has yet to learn that the topic is tiered.
             listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);

@@ -1,6 +1,6 @@
 package dev.seedlog.replica.follower;
 
-import dev.seedlog.log.LeaderEpochCache;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.record.CorruptBatches;
 import dev.seedlog.record.RecordBatch;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.RangeRepair;
+import dev.seedlog.log.repair.RangeRepair;
 import dev.seedlog.record.BatchCursor;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.seedlog.replica.leader;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.log.CorruptRanges;
+import dev.seedlog.log.integrity.CorruptRanges;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

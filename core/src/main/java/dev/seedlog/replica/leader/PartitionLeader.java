@@ -11,6 +11,7 @@ import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.producer.ProducerEntry;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.replica.served.ServedPartition;
@@ -391,7 +392,7 @@ public final class PartitionLeader extends ServedPartition {
      * @throws LogDirectoryOffline if the log's directory is offline
      */
     public void deleteRecordsBefore(long offset) {
-        log.tiers().deleteRecordsBefore(offset);
+        TieredLog.of(log).deleteRecordsBefore(offset);
         context.moved().accept(log);
     }
 
@@ -403,7 +404,7 @@ public final class PartitionLeader extends ServedPartition {
 
     /** The low watermark: the smallest log start offset of all live replicas. */
     public long lowWatermark() {
-        return replicas.minStart(log.tiers().startOffset());
+        return replicas.minStart(TieredLog.of(log).startOffset());
     }
 
     /** Whether records up to {@code endOffset} can be acknowledged. */

@@ -1,9 +1,9 @@
 package dev.seedlog.replica.served;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.ProducersField;

@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
-import dev.seedlog.log.TieredLog;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ record ListedLog(PartitionLog log, int leaderEpoch) {
 
     /** The leader epoch of an offset in either tier. */
     int epochOf(long offset) {
-        return log.tiers().epochs().epochOf(offset);
+        return TieredLog.of(log).epochs().epochOf(offset);
     }
 
     /**
@@ -37,8 +37,8 @@ record ListedLog(PartitionLog log, int leaderEpoch) {
      * @throws NotLoadedException if the leader has yet to read it from the object store
      */
     long boundary(long timestamp, boolean isFollower) {
-        TieredLog tiers = log.tiers();
-        RemoteLog remote = tiers.remote();
+        TieredLog tiers = TieredLog.of(log);
+        RemoteLog remote = log.remote();
         if (timestamp == EARLIEST_LOCAL) {
             return log.logStartOffset();
         } else if (timestamp == EARLIEST && (isFollower || tiers.isStartKnown())) {

@@ -1,7 +1,8 @@
 package dev.seedlog.server.partition;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
@@ -47,12 +48,12 @@ public final class OffsetForLeaderEpochHandler {
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
         ErrorCode error = result.errorAt(asked.currentLeaderEpoch());
         if (error == ErrorCode.NONE && !isFollower
-                && !result.requireLeader().log().tiers().isEpochEndKnown(asked.leaderEpoch())) {
+                && !TieredLog.of(result.requireLeader().log()).isEpochEndKnown(asked.leaderEpoch())) {
             // An end offset that is too high would make a diverged consumer skip records.
             error = ErrorCode.OFFSET_NOT_AVAILABLE;
         }
         EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
-                : result.requireLeader().log().tiers().endOffsetFor(asked.leaderEpoch());
+                : TieredLog.of(result.requireLeader().log()).endOffsetFor(asked.leaderEpoch());
         return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())
                 .errorCode(error.code()).leaderEpoch(end.epoch()).endOffset(end.endOffset()).build();
     }

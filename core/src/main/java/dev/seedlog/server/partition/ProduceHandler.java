@@ -7,6 +7,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timers;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
@@ -272,7 +273,7 @@ final class ProduceHandler {
             return ProduceResponse.PartitionProduceResponse.builder().index(index).errorCode(part.error().code())
                     .baseOffset(acknowledged ? part.outcome().baseOffset() : -1)
                     .logAppendTimeMs(acknowledged ? part.outcome().appendTimeMs() : -1)
-                    .logStartOffset(part.leader() == null ? -1 : part.leader().log().tiers().startOffset())
+                    .logStartOffset(part.leader() == null ? -1 : TieredLog.of(part.leader().log()).startOffset())
                     .recordErrors(rejected).errorMessage(part.outcome().message()).build();
         }
 

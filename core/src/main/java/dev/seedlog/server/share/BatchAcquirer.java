@@ -4,6 +4,7 @@ import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.fetch.ConsumerRead;
 import dev.seedlog.share.Acquisition;
@@ -70,7 +71,7 @@ final class BatchAcquirer {
     Result acquire(SharePartition partition, String memberId, LockHolder holder, AcquireLimits limits,
             BooleanSupplier mayCopy) {
         InFlightRecords records = partition.records();
-        records.archiveBelow(partition.leader().log().tiers().startOffset());
+        records.archiveBelow(TieredLog.of(partition.leader().log()).startOffset());
         long offset = records.nextOffset(partition.settings().rules());
         if (offset == InFlightRecords.NONE) {
             return Result.of(Next.PARK);

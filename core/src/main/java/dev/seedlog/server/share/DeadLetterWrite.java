@@ -8,6 +8,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.HeapReservation;
 import dev.seedlog.env.Timer;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.BadBatchException;
@@ -179,8 +180,9 @@ final class DeadLetterWrite {
     /** Reads the source batches if there is anything to copy. Returns false if they cannot be read now. */
     private boolean tryRead(DeadLetterBuffer target) {
         long firstOffset = target.nextOffset();
-        target.addUpTo(partition.settings().copiesDeadLetters() ? partition.leader().log().tiers().startOffset() - 1
-                : Long.MAX_VALUE);
+        target.addUpTo(
+                partition.settings().copiesDeadLetters() ? TieredLog.of(partition.leader().log()).startOffset() - 1
+                        : Long.MAX_VALUE);
         if (target.count() > 0) {
             return true;
         }

@@ -4,6 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.StateBudget;
@@ -255,8 +256,8 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
         if (!checkEpoch()) {
             return;
         }
-        if (isActive() && leader.log().tiers().startOffset() > records.startOffset()) {
-            records.archiveBelow(leader.log().tiers().startOffset());
+        if (isActive() && TieredLog.of(leader.log()).startOffset() > records.startOffset()) {
+            records.archiveBelow(TieredLog.of(leader.log()).startOffset());
             advance();
         } else if (isActive()) {
             wakeIfReady();

@@ -3,7 +3,7 @@ package dev.seedlog.tier.bucket;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;

@@ -1,7 +1,7 @@
 package dev.seedlog.tier.bucket;
 
-import dev.seedlog.log.EpochEntry;
-import dev.seedlog.log.LeaderEpochCache;
+import dev.seedlog.log.epoch.EpochEntry;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
 import java.util.ArrayList;

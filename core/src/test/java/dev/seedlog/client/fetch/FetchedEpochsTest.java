@@ -2,7 +2,7 @@ package dev.seedlog.client.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
 import org.junit.jupiter.api.Test;
 
 class FetchedEpochsTest {

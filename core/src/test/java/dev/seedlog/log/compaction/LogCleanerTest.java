@@ -12,15 +12,15 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
-import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
-import dev.seedlog.log.OngoingCompaction;
+import dev.seedlog.log.SegmentRewrites;
 import dev.seedlog.log.compaction.CompactedLog.Header;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.config.CompactionConfig;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.log.file.SmallFiles;
@@ -471,7 +471,7 @@ class LogCleanerTest {
         compacted.world.nowMs += 60_000;
         compacted.put("b=1");
         awaitCompaction();
-        assertTrue(compacted.log.cleanup().applyRetention() > 0);
+        assertTrue(compacted.log.applyRetention() > 0);
         assertTrue(compacted.log.logStartOffset() > 0);
         compacted.clean();
         assertEquals(compacted.log.logStartOffset(), LogInternals.segments(compacted.log).first().baseOffset());
@@ -487,7 +487,7 @@ class LogCleanerTest {
             compacted.put("k" + key + "=" + "x".repeat(100));
         }
         awaitCompaction();
-        OngoingCompaction first = LogInternals.compaction(compacted.log);
+        SegmentRewrites.Rewrite first = LogInternals.compaction(compacted.log);
         compacted.log.deleteRecordsBefore(90, DeletionCause.DELETE_RECORDS);
         for (int i = 0; LogInternals.compaction(compacted.log) == first; i++) {
             assertTrue(i < 1_000, "the compaction does not end");
@@ -517,7 +517,7 @@ class LogCleanerTest {
         compacted.world.nowMs += 60_001;
         compacted.world.stop();
         compacted.restart();
-        assertEquals(compacted.log.segmentCount(), compacted.log.cleanup().applyRetention());
+        assertEquals(compacted.log.segmentCount(), compacted.log.applyRetention());
     }
 
     /** Recovery would use them for the segment that was not replaced. */

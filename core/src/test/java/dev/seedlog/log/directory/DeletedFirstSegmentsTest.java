@@ -94,7 +94,7 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
         PartitionLog loaded = restartWithAStartThatOnlyTheCheckpointHas();
         assertTrue(hasFirstSegment());
 
-        loaded.cleanup().applyRetention();
+        loaded.applyRetention();
         world.turns(20);
 
         assertFalse(hasFirstSegment());

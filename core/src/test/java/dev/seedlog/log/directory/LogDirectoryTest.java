@@ -16,13 +16,13 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.RangeRepair;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.repair.RangeRepair;
 import dev.seedlog.record.RecordBatch;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -95,7 +95,7 @@ class LogDirectoryTest {
             node.turn();
             for (int life = 0; life < 2; life++) {
                 log.highWatermark(2);
-                log.cleanup().applyRetention();
+                log.applyRetention();
                 node.turns(turns);
                 ownDisk.kill();
                 log = node.start().load();

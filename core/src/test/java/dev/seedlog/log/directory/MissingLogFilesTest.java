@@ -134,7 +134,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         PartitionLog log = world.load();
         log.highWatermark(3);
         assertEquals(1, log.corruption().all().get(0).startOffset());
-        assertEquals(0, log.cleanup().applyRetention());
+        assertEquals(0, log.applyRetention());
     }
 
     @Test

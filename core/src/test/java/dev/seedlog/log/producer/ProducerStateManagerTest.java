@@ -126,12 +126,12 @@ class ProducerStateManagerTest {
     void aNewMarkerDelaysTheExpiryOfAProducer() {
         LogWorld.append(log, Batches.at(1).producer(5, 0, 0).transactional().records(1, 1), 0);
         world.turn();
-        log.cleanup().expireProducers();
+        log.expireProducers();
         world.nowMs += LogConfig.DEFAULT.producerIdExpirationMs();
         log.appendAsLeader(Batches.at(2).producer(5, 0, -1).marker(true, 7), 0,
                 Batches.at(2).marker(true, 7).capacity(), 0, AppendOrigin.COORDINATOR);
         world.turn();
-        log.cleanup().expireProducers();
+        log.expireProducers();
         assertEquals(7, log.producers().entry(5).coordinatorEpoch());
     }
 
@@ -139,12 +139,12 @@ class ProducerStateManagerTest {
     void expiresInactiveProducers() {
         append(0, 0, 1);
         world.turn();
-        log.cleanup().expireProducers();
+        log.expireProducers();
         world.nowMs += LogConfig.DEFAULT.producerIdExpirationMs() - 1;
-        log.cleanup().expireProducers();
+        log.expireProducers();
         assertNotNull(log.producers().entry(5));
         world.nowMs++;
-        log.cleanup().expireProducers();
+        log.expireProducers();
         assertNull(log.producers().entry(5));
     }
 
@@ -154,8 +154,8 @@ class ProducerStateManagerTest {
         world.nowMs += 2 * LogConfig.DEFAULT.producerIdExpirationMs();
         append(0, 0, 1);
         world.turn();
-        log.cleanup().expireProducers();
-        log.cleanup().expireProducers();
+        log.expireProducers();
+        log.expireProducers();
         assertEquals(AppendStatus.DUPLICATE, append(0, 0, 1).status());
     }
 }

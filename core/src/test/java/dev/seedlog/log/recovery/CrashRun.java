@@ -187,7 +187,7 @@ final class CrashRun {
                             DeletionCause.DELETE_RECORDS);
                     totals.startsMoved++;
                 } else {
-                    log.cleanup().applyRetention();
+                    log.applyRetention();
                 }
             }
             case 3 -> {

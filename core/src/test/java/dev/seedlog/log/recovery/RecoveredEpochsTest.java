@@ -2,11 +2,11 @@ package dev.seedlog.log.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.log.EpochEnd;
-import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.compaction.CompactedLog;
+import dev.seedlog.log.epoch.EpochEnd;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.LogFileNames;
 import org.junit.jupiter.api.Test;
 

@@ -55,7 +55,7 @@ class SegmentBudgetTest {
         LogInternals.context(log).segments().addSegments(20_000);
         log.updateConfig(world.config.withRetention(-1, 0).withFileDeleteDelayMs(Long.MAX_VALUE));
         log.highWatermark(log.logEndOffset());
-        assertTrue(log.cleanup().applyRetention() > 0);
+        assertTrue(log.applyRetention() > 0);
         world.turns(10);
         world.nowMs++;
         world.turn();

@@ -3,11 +3,11 @@ package dev.seedlog.replica.follower;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
-import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.epoch.EpochEnd;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 

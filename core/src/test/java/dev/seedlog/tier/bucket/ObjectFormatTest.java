@@ -9,7 +9,7 @@ import dev.seedlog.base.GoldenFile;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.metadata.storage.FencingToken;
 import java.nio.charset.StandardCharsets;

@@ -38,7 +38,7 @@ enum Mutant {
     TORN_BATCH_KEPT(Bug.in("log.segment.BatchScan", "isCrcValid/0", PlantedBugs.Always.class),
             new Trait(200, "no-progress", "lost-write", "corrupt")),
     /** The scrubber makes no passes, so corruption remains in a replica that no reader needs. */
-    NEVER_SCRUBBED(Bug.in("log.LogScrubber", "start/0", PlantedBugs.Nothing.class),
+    NEVER_SCRUBBED(Bug.in("log.scrub.LogScrubber", "start/0", PlantedBugs.Nothing.class),
             new Trait(seed -> PlanGenerator.generate(seed).topology().replicas() > 1
                     && PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
     /** A failed flush counts as successful. */
@@ -95,7 +95,7 @@ enum Mutant {
     TRUNCATED_TO_HIGH_WATERMARK(ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug(),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
     /** A past leader epoch is treated as if it had ended at its start, so followers truncate all of its records. */
-    EPOCH_END_TOO_EARLY(Bug.in("log.LeaderEpochCache", "endOf/2", PlantedClusterBugs.EndsAtItsStart.class),
+    EPOCH_END_TOO_EARLY(Bug.in("log.epoch.LeaderEpochCache", "endOf/2", PlantedClusterBugs.EndsAtItsStart.class),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
     /** A broker that lost its disk stays eligible to lead. */
     LOST_DISK_OVERLOOKED(ClusterBug.LOST_DISK_OVERLOOKED.bug(),

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.controller.partition.PartitionChangeBuilder;
-import dev.seedlog.log.EpochEnd;
-import dev.seedlog.log.EpochEntry;
-import dev.seedlog.log.LeaderEpochCache;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.epoch.EpochEnd;
+import dev.seedlog.log.epoch.EpochEntry;
+import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.machine.CommitQueue;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.replica.fetch.FetchReader;

@@ -57,7 +57,7 @@ enum ScenarioBug {
             "sim.share.KnownShareBugsTest", "newRecordsAtTheOffsetsOfLostOnesAreDelivered"),
     /** Retention counts records twice that are in both tiers (KAFKA-20732). */
     RECORDS_COUNTED_TWICE(
-            Bug.in("log.LocalTier", "bytesFrom/1", PlantedTieringBugs.FromTheStart.class),
+            Bug.in("log.tier.LocalTier", "bytesFrom/1", PlantedTieringBugs.FromTheStart.class),
             "sim.tier.KnownTieringBugsTest", "aNewLeaderCountsRecordsThatAreInBothTiersOnce"),
     /** The objects of failed uploads stay (KAFKA-17062). */
     FAILED_UPLOADS_KEPT(
@@ -93,7 +93,7 @@ enum ScenarioBug {
             "sim.tier.KnownTieringBugsTest", "aLeaderThatWasReplacedWithoutKnowingItChangesNothing"),
     /** Local retention does not wait for the manifest. */
     SEGMENT_DELETED_BEFORE_UPLOAD(
-            Bug.in("log.LocalTier", "expiredEnd/0", PlantedTieringBugs.DeletedAtOnce.class),
+            Bug.in("log.tier.LocalTier", "expiredEnd/0", PlantedTieringBugs.DeletedAtOnce.class),
             "sim.tier.KnownTieringBugsTest", "aSegmentStaysUntilTheManifestListsIt"),
     /** A leader applies the start offset of a manifest to records of later epochs. */
     LOST_HISTORY_BELIEVED(
@@ -129,7 +129,7 @@ enum ScenarioBug {
             "sim.tier.RecordedDeletionTest", "objectsThatReturnBeforeAnAssumedStartAreTakenBack"),
     /** A replica that skips uploaded records does not load their producers. */
     NEW_REPLICA_WITHOUT_PRODUCERS(
-            Bug.in("log.TieredLog", "installProducers/2", PlantedTieringBugs.NoProducers.class),
+            Bug.in("log.tier.TieredLog", "installProducers/2", PlantedTieringBugs.NoProducers.class),
             "sim.tier.TieringTest", "aNewReplicaCopiesOnlyTheLocalTailAndKnowsTheProducers");
 
     private final Bug bug;

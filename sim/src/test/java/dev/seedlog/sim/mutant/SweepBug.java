@@ -9,7 +9,7 @@ enum SweepBug {
     SMALL_FILES_BELIEVED(Bug.in("log.file.CheckpointText", "checksumOf/1", PlantedBugs.Nothing.class)),
     /** A start, the scrubber and a follower take each gap in a log for a compaction. */
     GAPS_BELIEVED(SingleFaultBug.MISSING_SEGMENT_OVERLOOKED.bug(),
-            Bug.in("log.LogView", "isLoss/2", PlantedBugs.Nothing.class),
+            Bug.in("log.integrity.LogView", "isLoss/2", PlantedBugs.Nothing.class),
             Bug.in("replica.follower.ReplicaFetcher", "gapsBelow/1", Everywhere.class));
 
     static final String STORY = "theSampleKeepsTheGuarantees";

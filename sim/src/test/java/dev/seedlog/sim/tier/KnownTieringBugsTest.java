@@ -12,7 +12,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.engine.StoreFault;

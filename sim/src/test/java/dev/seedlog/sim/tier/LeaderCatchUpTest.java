@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
-import dev.seedlog.log.EpochEnd;
+import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;

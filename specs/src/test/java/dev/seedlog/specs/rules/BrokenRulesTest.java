@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -146,6 +147,13 @@ class BrokenRulesTest {
         snippets.writeClass("dev.seedlog.log.First", "Second next;");
         snippets.writeClass("dev.seedlog.log.Second", "First next;");
         assertFalse(evaluate(HouseRules.noPackageRings(), snippets.compile()).hasViolation());
+    }
+
+    @Test
+    void usingTheStateOfALogFromOutsideIsRejected() throws IOException {
+        snippets.writeClass("dev.seedlog.log.LogState", "");
+        snippets.writeClass("dev.seedlog.replica.Bad", "dev.seedlog.log.LogState state;");
+        assertRejected(HouseRules.logInternalsStayInTheLog(), "Bad");
     }
 
     @ParameterizedTest

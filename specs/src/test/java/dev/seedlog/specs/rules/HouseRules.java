@@ -77,6 +77,13 @@ final class HouseRules {
                 .allowEmptyShould(true).because("a forgotten check must not expose a partition");
     }
 
+    /** A log's components are public only for the subpackages of {@code log}. */
+    static ArchRule logInternalsStayInTheLog() {
+        return noClasses().that().resideOutsideOfPackage("dev.seedlog.log..").should().dependOnClassesThat()
+                .haveNameMatching("dev\\.seedlog\\.log\\.(LogState|LogStorage|LogReader|FlushTracker)")
+                .allowEmptyShould(true).because("PartitionLog checks the preconditions of each operation");
+    }
+
     /** Tables with keys of clients do not become lists if hash codes collide. */
     static ArchRule comparableHashKeys() {
         return fields().that().areDeclaredInClassesThat()

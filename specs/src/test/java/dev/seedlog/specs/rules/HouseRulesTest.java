@@ -79,6 +79,11 @@ class HouseRulesTest {
     }
 
     @Test
+    void onlyTheLogUsesItsComponents() {
+        HouseRules.logInternalsStayInTheLog().check(CORE);
+    }
+
+    @Test
     void collidingKeysOfClientsDoNotSlowDownATable() {
         HouseRules.comparableHashKeys().check(CORE);
     }

@@ -9,7 +9,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.node.ObjectStoreConfig;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.Chunk;
 import dev.seedlog.tier.bucket.PartitionManifest;

@@ -1,0 +1,163 @@
+package dev.seedlog.log.quarantine;
+
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.log.LogState;
+import dev.seedlog.log.LogStorage;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.StrayFiles;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages the quarantined files in a replica's partition directory, which preserve corrupt or truncated records that
+ * were removed from the log. Once all records in a file have been re-fetched into the log, the file is renamed to
+ * {@code *.refetched-<hex>-stray} if the re-fetched files fit within {@code seedlog.quarantine.max.bytes}, and deleted
+ * otherwise. All other quarantined files are kept.
+ *
+ * <p>Invariant: a file is deleted only in the same event loop iteration in which its {@link RefetchCheck} succeeds. The
+ * {@code refetched} name only makes a file count toward that size limit. It does not prove that deletion is safe,
+ * because the log may have lost the records again.
+ */
+final class QuarantinedFiles {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(QuarantinedFiles.class);
+
+    private final LogStorage storage;
+    private final LogState log;
+    private final long maxBytes;
+    private final Runnable onDiskDone;
+    private final Map<String, RefetchCheck> checks = new LinkedHashMap<>();
+    /** The files that are not checked again until the log is truncated or repaired. */
+    private final Set<String> different = new LinkedHashSet<>();
+    private final ArrayDeque<String> leftInRound = new ArrayDeque<>();
+    private Map<String, Long> sizes = new TreeMap<>();
+    private long seenEvents = -1;
+
+    /**
+     * @param maxBytes the limit for refetched files
+     * @param onDiskDone called when the disk operations of a check have ended
+     */
+    QuarantinedFiles(LogStorage storage, long maxBytes, Runnable onDiskDone) {
+        this.storage = storage;
+        this.log = storage.state;
+        this.maxBytes = maxBytes;
+        this.onDiskDone = onDiskDone;
+    }
+
+    /** Whether the log is open, and its directory online. */
+    boolean isUsable() {
+        return log.isUsable();
+    }
+
+    /** Whether the directory contains quarantined files, or may have gained some since the last round. */
+    boolean needsRound() {
+        return !sizes.isEmpty() || seenEvents != storage.quarantineEvents();
+    }
+
+    /** Lists the files. {@link #advance} then visits each one. */
+    void beginRound() {
+        if (seenEvents != storage.quarantineEvents()) {
+            seenEvents = storage.quarantineEvents();
+            checks.clear();
+            different.clear();
+        }
+        leftInRound.clear();
+        if (isUsable()) {
+            sizes = StrayFiles.sizes(log.context.disk(), log.directory(), name -> name.endsWith(LogFileNames.STRAY));
+            checks.keySet().retainAll(sizes.keySet());
+            leftInRound.addAll(sizes.keySet());
+        }
+    }
+
+    /** Whether the check of the current file is waiting for disk I/O. */
+    boolean isBlocked() {
+        RefetchCheck check = checks.get(leftInRound.peek());
+        return check != null && check.isBlocked() && isUsable();
+    }
+
+    /** Advances the check of the current file. Returns false when the round is over. */
+    boolean advance(Supplier<UnsafeBuffer> buffer) {
+        while (!leftInRound.isEmpty() && !needsCheck(leftInRound.peek())) {
+            leftInRound.poll();
+        }
+        String name = leftInRound.peek();
+        if (name == null || !isUsable() || !log.kind().isRepairable() || !storage.isAppendable()
+                || !log.corruption.isEmpty() || seenEvents != storage.quarantineEvents()) {
+            return false;
+        }
+        RefetchCheck check = checks.computeIfAbsent(name,
+                any -> new RefetchCheck(storage, name, sizeOf(name), onDiskDone));
+        RefetchCheck.Result result;
+        try {
+            result = check.advance(buffer);
+        } catch (LogDirectoryOffline | CorruptFileException e) {
+            // Already handled: the failure listener was notified, or the segment was reported to the scrubber.
+            checks.remove(name);
+            return false;
+        }
+        if (result != RefetchCheck.Result.RUNNING && !check.isBlocked()) {
+            leftInRound.poll();
+        }
+        if (result == RefetchCheck.Result.DIFFERENT) {
+            checks.remove(name);
+            different.add(name);
+        } else if (result == RefetchCheck.Result.REFETCHED) {
+            checks.remove(name);
+            applyLimit(name);
+        }
+        return true;
+    }
+
+    private boolean needsCheck(String name) {
+        return LogFileNames.isStraySegment(name) && sizeOf(name) > 0 && !different.contains(name)
+                && (!LogFileNames.isRefetched(name) || refetchedBytes() > maxBytes);
+    }
+
+    private void applyLimit(String name) {
+        String path = log.directory() + "/" + name;
+        long sizeBytes = sizeOf(name);
+        log.context.probes().refetched(log.topicId(), log.directory(), name);
+        try {
+            if (refetchedBytes() + (LogFileNames.isRefetched(name) ? 0 : sizeBytes) > maxBytes) {
+                log.context.disk().delete(path);
+                log.context.probes().report(LOGGER,
+                        new RepairEvent.DeletedRefetchedFile(log.partition, path, sizeBytes));
+            } else {
+                String renamed = LogFileNames.refetched(name);
+                log.context.disk().rename(path, log.directory() + "/" + renamed);
+                sizes.put(renamed, sizeBytes);
+                log.context.probes().report(LOGGER, new RepairEvent.RenamedRefetchedFile(log.partition, path, renamed));
+            }
+            sizes.remove(name);
+        } catch (DiskException e) {
+            if (e.kind() != DiskException.Kind.NOT_FOUND) {
+                log.context.health().fail("deleting or renaming " + path, e);
+            }
+        }
+    }
+
+    private long sizeOf(String name) {
+        return sizes.getOrDefault(name, 0L);
+    }
+
+    /** The size of all files. */
+    long sizeBytes() {
+        return StrayFiles.sum(sizes);
+    }
+
+    /** The size of the files that count towards the limit. */
+    long refetchedBytes() {
+        return sizes.keySet().stream().filter(LogFileNames::isRefetched).mapToLong(this::sizeOf).sum();
+    }
+}
