@@ -16,6 +16,8 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.follower.FetcherMetrics;
+import dev.seedlog.replica.report.DirectoryReports;
+import dev.seedlog.replica.storage.LogDirectories;
 import dev.seedlog.replica.throttle.ByteBudget;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -197,7 +199,7 @@ public final class DirectoryMoves {
     }
 
     /** The directory that should be recorded in the metadata. The replica must have a log. */
-    Uuid directoryOf(Replica replica) {
+    public Uuid directoryOf(Replica replica) {
         DirectoryMove move = moves.get(replica.requireLog().partition());
         return move == null ? directories.of(replica.requireLog()).requireDirectoryId() : move.directory();
     }

@@ -6,6 +6,8 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.storage.DirectoryIds;
+import dev.seedlog.replica.report.DirectoryReports;
+import dev.seedlog.replica.report.LogEndReports;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

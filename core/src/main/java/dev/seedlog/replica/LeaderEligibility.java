@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.replica.storage.LogDirectories;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ final class LeaderEligibility {
     enum Fact {
         /** The log's directory has failed, or a failed directory may contain the log ({@link LogDirectories}). */
         DIRECTORY_OFFLINE,
-        /** The log's files exist, but were not loaded ({@link RecoveredLogs}). */
+        /** The log's files exist, but were not loaded ({@code RecoveredLogs}). */
         LOAD_FAILED,
         /** The assigned directory is absent, and its loss is not confirmed ({@link MissingDirectories}). */
         DIRECTORY_MISSING,
@@ -70,11 +71,11 @@ final class LeaderEligibility {
         IN_ISR,
         /** The partition has no leader until the controller has compared the replicas' logs. */
         NEEDS_COMPARISON,
-        /** The log directory has less free space than its reserve ({@link DiskSpaceMonitor}). */
+        /** The log directory has less free space than its reserve ({@code DiskSpaceMonitor}). */
         LOW_DISK_SPACE,
         /** The log has corrupt, missing or outdated ranges ({@code CorruptRanges}). */
         CORRUPT,
-        /** Another ISR member can take over, and the controller accepts resignations ({@link ReplicaRepairs}). */
+        /** Another ISR member can take over, and the controller accepts resignations ({@code ReplicaRepairs}). */
         CAN_RESIGN,
         /** The replica has already started to lead. */
         LEADING,

@@ -7,6 +7,7 @@ import dev.seedlog.env.WorkTime;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.replica.storage.LogDirectories;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

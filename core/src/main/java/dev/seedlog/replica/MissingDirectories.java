@@ -8,6 +8,7 @@ import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.replica.storage.LogDirectories;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

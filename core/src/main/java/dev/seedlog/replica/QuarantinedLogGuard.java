@@ -9,6 +9,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.replica.storage.LogDirectories;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import dev.seedlog.wire.ErrorCode;
 
 /**
  * The progress of one replica's repair, from the detection of corruption until the log is intact. The {@link Replica}
- * holds this object, and {@link ReplicaRepairs} advances it in periodic checks.
+ * holds this object, and {@code ReplicaRepairs} advances it in periodic checks.
  *
  * <p>Two things progress independently: the request to leave the ISR, and the fetch of the corrupt range.
  */
-final class RepairProgress {
+public final class RepairProgress {
 
     /** A corrupt range is re-read at every 25th check, in case an operator has restored the file. */
     private static final int CHECKS_PER_READ = 25;
@@ -30,7 +30,7 @@ final class RepairProgress {
     }
 
     /** The state of the fetch of the corrupt range. */
-    enum Refetch {
+    public enum Refetch {
         /** No leader has failed to supply the range. */
         FIRST_ATTEMPT,
         /** The current leader cannot supply the range, so the fetcher has deferred the repair. */
@@ -56,32 +56,32 @@ final class RepairProgress {
     /** The leader epoch of the last {@link #awaitFollowers} call. */
     private int awaitedLeaderEpoch = -1;
 
-    void onRangesChanged() {
+    public void onRangesChanged() {
         rangesVersion++;
     }
 
-    int rangesVersion() {
+    public int rangesVersion() {
         return rangesVersion;
     }
 
     /** Returns true once after each change of the corrupt ranges, because the fetcher must then restart. */
-    boolean pollRangesChanged() {
+    public boolean pollRangesChanged() {
         boolean hasChanged = fetcherVersion != rangesVersion;
         fetcherVersion = rangesVersion;
         return hasChanged;
     }
 
     /** Counts a check, and returns whether to read the corrupt range again. */
-    boolean pollReread() {
+    public boolean pollReread() {
         return ++rangeChecks % CHECKS_PER_READ == 0;
     }
 
-    Refetch refetch() {
+    public Refetch refetch() {
         return refetch;
     }
 
     /** Counts a check with the fetcher's current state, and returns whether to retry a deferred fetch. */
-    boolean pollRetry(boolean isDeferred) {
+    public boolean pollRetry(boolean isDeferred) {
         if (isDeferred) {
             refetch = Refetch.DEFERRED;
             return ++deferredChecks % CHECKS_PER_RETRY == 0;
@@ -92,7 +92,7 @@ final class RepairProgress {
     }
 
     /** Delays the resignation at the start of a leader epoch. */
-    void awaitFollowers(int leaderEpoch) {
+    public void awaitFollowers(int leaderEpoch) {
         if (awaitedLeaderEpoch != leaderEpoch) {
             awaitedLeaderEpoch = leaderEpoch;
             backoffChecks = Math.max(backoffChecks, CHECKS_UNTIL_FETCHED);
@@ -100,12 +100,12 @@ final class RepairProgress {
     }
 
     /** Counts a check, and returns whether the backoff before a resignation has ended. */
-    boolean pollBackoffEnded() {
+    public boolean pollBackoffEnded() {
         backoffChecks = Math.max(0, backoffChecks - 1);
         return backoffChecks == 0;
     }
 
-    boolean isResigning() {
+    public boolean isResigning() {
         return resignation == Resignation.SENT || resignation == Resignation.RETRIED;
     }
 
@@ -113,12 +113,12 @@ final class RepairProgress {
         return resignation == Resignation.UNSUPPORTED || resignation == Resignation.RETRIED;
     }
 
-    void onResignationSent() {
+    public void onResignationSent() {
         resignation = isResignationUnsupported() ? Resignation.RETRIED : Resignation.SENT;
     }
 
     /** A Kafka controller responds with INVALID_REQUEST. Other errors say nothing about the controller's software. */
-    void onResignationResponse(ErrorCode error) {
+    public void onResignationResponse(ErrorCode error) {
         if (error == ErrorCode.INVALID_REQUEST) {
             resignation = Resignation.UNSUPPORTED;
             backoffChecks = CHECKS_PER_RETRY;
@@ -129,7 +129,7 @@ final class RepairProgress {
     }
 
     /** Returns true once per leader epoch. */
-    boolean pollWarning(int leaderEpoch) {
+    public boolean pollWarning(int leaderEpoch) {
         boolean isFirst = warnedLeaderEpoch != leaderEpoch;
         warnedLeaderEpoch = leaderEpoch;
         return isFirst;

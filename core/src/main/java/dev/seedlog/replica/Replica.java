@@ -80,11 +80,11 @@ public final class Replica {
         return partition;
     }
 
-    TopicPartition name() {
+    public TopicPartition name() {
         return new TopicPartition(topic, partition);
     }
 
-    TopicPartitionId id() {
+    public TopicPartitionId id() {
         return new TopicPartitionId(topicId, partition);
     }
 
@@ -132,7 +132,7 @@ public final class Replica {
     }
 
     /** The log directory of this replica in the metadata. */
-    Uuid assignedDirectory() {
+    public Uuid assignedDirectory() {
         return assignedDirectory;
     }
 
@@ -142,7 +142,7 @@ public final class Replica {
     }
 
     /** Whether this replica should leave the ISR, because its log is corrupt and another ISR member could lead. */
-    boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
+    public boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
         return !requireLog().corruption().isEmpty() && metadata.isr().containsInt(brokerId)
                 && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id) && mayRepairThis(id));
     }
@@ -161,24 +161,24 @@ public final class Replica {
      * reassignment elects its target whenever the target rejoins the ISR, so resigning immediately could repeat
      * forever.
      */
-    boolean leadsBeforeResigning() {
+    public boolean leadsBeforeResigning() {
         return repair != null && repair.refetch() != RepairProgress.Refetch.FIRST_ATTEMPT
                 && metadata.assignment().isChanging();
     }
 
-    @Nullable RepairProgress repair() {
+    public @Nullable RepairProgress repair() {
         return repair;
     }
 
     /** Returns the current repair, or starts a repair if there is none. */
-    RepairProgress beginRepair() {
+    public RepairProgress beginRepair() {
         if (repair == null) {
             repair = new RepairProgress();
         }
         return repair;
     }
 
-    void endRepair() {
+    public void endRepair() {
         repair = null;
     }
 
@@ -253,7 +253,7 @@ public final class Replica {
     }
 
     /** Whether the replica is elected, and will start to lead as soon as it is ready. */
-    boolean isWaitingToLead() {
+    public boolean isWaitingToLead() {
         return state.role() == ReplicaState.Role.ELECTED;
     }
 

@@ -7,6 +7,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.replica.LeaderEligibility.Fact;
 import dev.seedlog.replica.leader.BrokerRegistrations;
+import dev.seedlog.replica.storage.LogDirectories;
 import java.util.EnumSet;
 import java.util.Set;
 

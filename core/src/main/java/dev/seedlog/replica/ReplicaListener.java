@@ -3,7 +3,7 @@ package dev.seedlog.replica;
 import dev.seedlog.log.PartitionLog;
 
 /** Receives lifecycle events for the logs of a shard's leaders and followers. */
-interface ReplicaListener {
+public interface ReplicaListener {
     ReplicaListener NONE = new ReplicaListener() {
     };
 

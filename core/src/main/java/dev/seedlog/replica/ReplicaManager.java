@@ -26,6 +26,10 @@ import dev.seedlog.replica.leader.BrokerRegistrations;
 import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.LeaderContext;
 import dev.seedlog.replica.metrics.IsrMeters;
+import dev.seedlog.replica.storage.LogDirectories;
+import dev.seedlog.replica.storage.PartitionOwners;
+import dev.seedlog.replica.storage.StartupLogLoader;
+import dev.seedlog.replica.storage.TopicConfigs;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import java.util.ArrayDeque;
@@ -123,7 +127,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         repairs = listener;
     }
 
-    void tierWith(ReplicaListener listener) {
+    public void tierWith(ReplicaListener listener) {
         tiers = listener;
     }
 
@@ -143,7 +147,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
     }
 
     /** Creates a partition's log now, if it waits in the {@link LogBacklog} and the append cannot be postponed. */
-    void expedite(String topic, int partition, BufferSlice records, boolean canRetry) {
+    public void expedite(String topic, int partition, BufferSlice records, boolean canRetry) {
         ReplicaTopic found = byName.get(topic);
         Replica replica = found == null ? null : found.partition(partition);
         if (replica != null) {
@@ -181,7 +185,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
      *
      * @param eachPartition whether to report the lag of each follower
      */
-    void report(MetricReport report, boolean eachPartition) {
+    public void report(MetricReport report, boolean eachPartition) {
         appender.report(report);
         isrChanges.report(report);
         replication.following().report(report, eachPartition);
@@ -200,7 +204,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         return appender;
     }
 
-    Clock clock() {
+    public Clock clock() {
         return clock;
     }
 
@@ -334,7 +338,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
     }
 
     /** Runs a task once all changed partitions have notified their waiting requests, which may be immediately. */
-    void afterNotifications(Runnable task) {
+    public void afterNotifications(Runnable task) {
         if (waking.isEmpty()) {
             task.run();
         } else {
@@ -372,7 +376,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
     }
 
     /** Called when retention has deleted a log's oldest records, or its segments in tiered storage have changed. */
-    void onStartMoved(PartitionLog log) {
+    public void onStartMoved(PartitionLog log) {
         markChanged(log);
         replication.following().onStartMoved(log);
     }
@@ -494,7 +498,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         }
     }
 
-    ReplicaRoles roles() {
+    public ReplicaRoles roles() {
         return roles;
     }
 

@@ -8,6 +8,8 @@ import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.follower.FollowerReads;
 import dev.seedlog.replica.leader.LeaderContext;
 import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.storage.LogDirectories;
+import dev.seedlog.replica.storage.TopicConfigs;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Carries out the decisions of {@link LeaderEligibility}. This is the only class that changes a replica's state: it
  * makes replicas leaders or followers, ends their roles, and notifies the {@link LeadershipListener}s.
  */
-final class ReplicaRoles {
+public final class ReplicaRoles {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRoles.class);
 
@@ -48,7 +50,7 @@ final class ReplicaRoles {
     }
 
     /** Makes the replica a leader or follower according to its metadata. The log must have no queued appends. */
-    void update(Replica replica) {
+    public void update(Replica replica) {
         PartitionImage partition = replica.metadata();
         replica.requireLog().setFullyReplicated(partition.isr().size() == partition.replicas().size());
         incomplete.sendReports(replica);
@@ -186,7 +188,7 @@ final class ReplicaRoles {
     }
 
     /** Retries a pending transition to leader, for example after a truncation has become durable. */
-    void onAppendable(Replica replica) {
+    public void onAppendable(Replica replica) {
         if (replica.isWaitingToLead()) {
             decide(replica);
         }

@@ -12,6 +12,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,15 +1,28 @@
 /**
- * Manages the partition replicas that a broker hosts. Start with {@link dev.seedlog.replica.ReplicaManager}, which
- * applies metadata changes, and {@link dev.seedlog.replica.Replica}, which holds one replica's state. {@code
- * ReplicaLogOpener} opens a replica's log, and {@code ReplicaRoles} makes the replica a leader or a follower. Requests
- * that wait on a replica end when its role ends.
+ * Manages the partition replicas that a broker hosts. Read the classes in this order:
  *
- * <p>Two classes handle storage faults. {@code IncompleteReplicas} stops a replica that has lost records from leading
- * or following until the controller knows about the loss. {@link dev.seedlog.replica.ReplicaRepairs} takes a corrupt
- * replica out of the ISR until it is repaired.
+ * <ol>
+ *   <li>{@link dev.seedlog.replica.ReplicaManager} applies metadata changes to each {@code Replica}.
+ *   <li>{@code ReplicaLogOpener} finds or creates the replica's log.
+ *   <li>{@code LeaderEligibility} decides whether the replica leads, and {@code ReplicaRoles} starts its role. Requests
+ *       that wait on a replica end when its role ends.
+ *   <li>{@code IncompleteReplicas} blocks a replica that has lost records until the controller knows about the loss.
+ *   <li>{@code DirectoryMoves} moves replicas between log directories.
+ * </ol>
  *
- * <p>Dependencies point one way: {@code fetch} uses this package, which uses {@code leader} and {@code follower}, which
- * use {@code served}.
+ * <p>This package is built from these subpackages:
+ *
+ * <ul>
+ *   <li>{@code leader}, {@code follower}: the two roles, which share {@code served} and {@code throttle}
+ *   <li>{@code storage}, {@code report}, {@code metrics}: log directories, requests to the controller, and meters
+ * </ul>
+ *
+ * <p>The other subpackages build on this package, which does not depend on them:
+ *
+ * <ul>
+ *   <li>{@code lookup}, {@code fetch}: serving client and follower requests
+ *   <li>{@code background}, {@code repair}: periodic work, tiered storage, and the repair of corrupt replicas
+ * </ul>
  */
 @NullMarked
 package dev.seedlog.replica;

@@ -16,6 +16,8 @@ import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.replica.report.DirectoryReports;
+import dev.seedlog.replica.storage.LogDirectories;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.replica.background.LogMaintenance;
 import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.ReadableFollower;

@@ -15,6 +15,7 @@ import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.ConfigRecord;

@@ -12,6 +12,7 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
+import dev.seedlog.replica.background.ReplicaMetrics;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.TransactionMarker;

@@ -14,13 +14,13 @@ import dev.seedlog.log.scrub.LogScrubber;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.reclaim.LogReclaimer;
 import dev.seedlog.record.Codecs;
-import dev.seedlog.replica.DiskSpaceMonitor;
-import dev.seedlog.replica.IsrChecks;
-import dev.seedlog.replica.IsrUpdates;
-import dev.seedlog.replica.LogMaintenance;
 import dev.seedlog.replica.ReplicaManager;
-import dev.seedlog.replica.ReplicaRepairs;
 import dev.seedlog.replica.Replication;
+import dev.seedlog.replica.background.DiskSpaceMonitor;
+import dev.seedlog.replica.background.IsrChecks;
+import dev.seedlog.replica.background.LogMaintenance;
+import dev.seedlog.replica.repair.ReplicaRepairs;
+import dev.seedlog.replica.report.IsrUpdates;
 import java.util.List;
 
 /** Runs background maintenance for a shard's replicas, including retention, compaction, ISR checks and log repair. */

@@ -5,7 +5,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.directory.LogDirectoryProxy;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.replica.LogDirectories;
+import dev.seedlog.replica.storage.LogDirectories;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.extension.DiskUsageField;
 import java.util.List;

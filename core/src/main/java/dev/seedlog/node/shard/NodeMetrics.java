@@ -9,7 +9,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricTimer;
 import dev.seedlog.node.startup.BootState;
 import dev.seedlog.node.startup.NodeDirectories;
-import dev.seedlog.replica.LogDirectories;
+import dev.seedlog.replica.storage.LogDirectories;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package dev.seedlog.node.shard;
 
 import dev.seedlog.machine.Reply;
-import dev.seedlog.replica.ReplicaRequests;
+import dev.seedlog.replica.report.ReplicaRequests;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
 import dev.seedlog.wire.message.AllocateProducerIdsResponse;
 

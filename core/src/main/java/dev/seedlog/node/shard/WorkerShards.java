@@ -12,7 +12,7 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.node.startup.NodeDirectories;
 import dev.seedlog.quorum.MetadataQuorum;
-import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.pipeline.ApiDefinition;

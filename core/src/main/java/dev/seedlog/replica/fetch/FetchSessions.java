@@ -13,7 +13,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.memory.MemoryBudget;

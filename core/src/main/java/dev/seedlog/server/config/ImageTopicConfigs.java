@@ -22,8 +22,8 @@ import dev.seedlog.record.CompressionPolicy;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.record.TimestampType;
 import dev.seedlog.record.ValidationRules;
-import dev.seedlog.replica.TopicConfigs;
 import dev.seedlog.replica.leader.TopicSettings;
+import dev.seedlog.replica.storage.TopicConfigs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

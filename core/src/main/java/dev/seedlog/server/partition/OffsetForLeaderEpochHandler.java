@@ -5,7 +5,7 @@ import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
-import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;

@@ -3,7 +3,7 @@ package dev.seedlog.server.shard;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.storage.PartitionOwners;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the shard that owns a partition, given the topic's id or name. */

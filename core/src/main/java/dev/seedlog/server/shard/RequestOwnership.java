@@ -3,7 +3,7 @@ package dev.seedlog.server.shard;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import org.jspecify.annotations.Nullable;
 

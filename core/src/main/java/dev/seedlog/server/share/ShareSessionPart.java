@@ -4,7 +4,7 @@ import dev.seedlog.env.FetchProbes.Status;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.security.AclOperation;
-import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.share.LockHolder;

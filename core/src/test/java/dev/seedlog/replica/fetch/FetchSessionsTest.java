@@ -14,7 +14,7 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.log.LogRead;
-import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.memory.MemoryBudget;

@@ -12,7 +12,7 @@ import dev.seedlog.log.LogRead;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.LedTopic;
-import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.grant.Authorizer;

@@ -5,7 +5,7 @@ import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.replica.BrokerSideRecovery;
+import dev.seedlog.replica.repair.BrokerSideRecovery;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;

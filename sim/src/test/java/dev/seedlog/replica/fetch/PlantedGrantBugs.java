@@ -2,7 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
-import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.request.grant.Grants;

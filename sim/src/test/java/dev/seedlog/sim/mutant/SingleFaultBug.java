@@ -57,7 +57,7 @@ enum SingleFaultBug {
     /** Discarding a corrupt batch drops the entire segment, and quarantines nothing. */
     DISCARD_DROPS_SEGMENT(Bug.in("log.recovery.SegmentRewriter", "append/3", PlantedBugs.Nothing.class)),
     /** A broker does not report the new log directory of a replica. */
-    NEW_DIRECTORY_UNTOLD(Bug.in("replica.DirectoryAssignments", "assign/2", PlantedBugs.Nothing.class)),
+    NEW_DIRECTORY_UNTOLD(Bug.in("replica.report.DirectoryAssignments", "assign/2", PlantedBugs.Nothing.class)),
     /** Recovery does not notice a segment that has vanished from the middle of a log. */
     MISSING_SEGMENT_OVERLOOKED(Bug.in("log.recovery.MissingSegments", "check/0", PlantedBugs.Nothing.class)),
     /** Only eight producer ids exist, and are used again. */

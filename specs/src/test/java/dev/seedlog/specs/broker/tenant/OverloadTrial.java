@@ -8,7 +8,7 @@ import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Connection;
 import dev.seedlog.log.Batches;
-import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.storage.PartitionOwners;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.sim.driver.WireClient;

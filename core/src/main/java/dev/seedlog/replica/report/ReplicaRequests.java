@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.report;
 
 import dev.seedlog.machine.Reply;
 import dev.seedlog.wire.message.AlterPartitionRequest;

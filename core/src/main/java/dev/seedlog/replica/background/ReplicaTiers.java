@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.background;
 
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.ShardEnv;
@@ -7,7 +7,12 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.storage.StoreIdentity;
+import dev.seedlog.replica.LeadershipListener;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaListener;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.report.ReplicaRequests;
 import dev.seedlog.tier.TieredStorage;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.background;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.ShardEnv;
@@ -9,6 +9,8 @@ import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import java.util.List;
 import org.slf4j.Logger;

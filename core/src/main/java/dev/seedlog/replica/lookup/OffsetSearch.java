@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.lookup;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.background;
 
 import static java.util.Objects.requireNonNull;
 
@@ -9,6 +9,9 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricTable;
 import dev.seedlog.metric.MetricValue;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
+import dev.seedlog.replica.ReplicaState;
 import dev.seedlog.replica.leader.IsrStatus;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;

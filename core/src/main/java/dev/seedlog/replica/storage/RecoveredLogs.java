@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.storage;
 
 import static java.util.Objects.requireNonNull;
 
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Two log directories can contain logs with the same name. For example, if a topic is deleted and recreated while
  * one directory is offline, the new topic's log is created in another directory.
  */
-final class RecoveredLogs {
+public final class RecoveredLogs {
 
     private final Map<TopicPartition, List<Found>> loaded = new LinkedHashMap<>();
     private final Set<TopicPartition> failed = new TreeSet<>();
@@ -41,7 +41,7 @@ final class RecoveredLogs {
     }
 
     /** Records a partition whose log could not be loaded, or may be in an offline directory. */
-    void failed(TopicPartition name) {
+    public void failed(TopicPartition name) {
         failed.add(name);
     }
 
@@ -55,7 +55,7 @@ final class RecoveredLogs {
      *     log directory move
      * @return null if there is no usable log
      */
-    @Nullable PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
+    public @Nullable PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
         List<Found> candidates = loaded.getOrDefault(name, List.of());
         Found best = candidates.stream()
                 .filter(found -> found.isOf(topicId) && found.log.kind() != LogKind.COPY)
@@ -86,7 +86,7 @@ final class RecoveredLogs {
      * Removes and returns the logs left over from log directory moves, after the partition's current log was taken.
      * Returns nothing if a log with the same name failed to load.
      */
-    List<PartitionLog> takeFormer(TopicPartition name) {
+    public List<PartitionLog> takeFormer(TopicPartition name) {
         List<PartitionLog> former = new ArrayList<>();
         for (Found found : List.copyOf(hasFailed(name) ? List.of() : loaded.getOrDefault(name, List.of()))) {
             if (found.log.kind() != LogKind.COPY) {
@@ -98,7 +98,7 @@ final class RecoveredLogs {
     }
 
     /** Removes and returns the copy from an unfinished log directory move; null if there is none. */
-    @Nullable PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
+    public @Nullable PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
         for (Found found : loaded.getOrDefault(name, List.of())) {
             if (found.isOf(topicId) && found.log.kind() == LogKind.COPY) {
                 remove(name, found);
@@ -109,17 +109,17 @@ final class RecoveredLogs {
     }
 
     /** Whether a partition without a loaded log may have one that could not be loaded. */
-    boolean hasFailed(TopicPartition name) {
+    public boolean hasFailed(TopicPartition name) {
         return failed.contains(name);
     }
 
     /** Forgets a deleted replica's load failure, so that it does not affect a later topic with the same name. */
-    void deleted(TopicPartition name) {
+    public void deleted(TopicPartition name) {
         failed.remove(name);
     }
 
     /** Removes and returns the logs of other topics with this name, and those with records but without a topic id. */
-    List<PartitionLog> takeOthers(TopicPartition name, Uuid topicId) {
+    public List<PartitionLog> takeOthers(TopicPartition name, Uuid topicId) {
         List<PartitionLog> others = new ArrayList<>();
         for (Found found : List.copyOf(loaded.getOrDefault(name, List.of()))) {
             if (!found.isOf(topicId)) {
@@ -135,7 +135,7 @@ final class RecoveredLogs {
      * topic can use it. A log also stays if another log with the same name could not be loaded, because the operator
      * may have to choose between them.
      */
-    List<PartitionLog> takeStrays() {
+    public List<PartitionLog> takeStrays() {
         List<PartitionLog> strays = new ArrayList<>();
         for (TopicPartition name : List.copyOf(loaded.keySet())) {
             if (!hasFailed(name)) {
@@ -152,7 +152,7 @@ final class RecoveredLogs {
     }
 
     /** Removes and returns the logs of deleted topics, copies included. */
-    List<PartitionLog> takeDeleted(TopicTombstones deletedTopics) {
+    public List<PartitionLog> takeDeleted(TopicTombstones deletedTopics) {
         List<Found> deleted = loaded.values().stream().flatMap(List::stream)
                 .filter(found -> deletedTopics.contains(found.log.topicId())).toList();
         deleted.forEach(found -> remove(found.log.partition(), found));

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.storage;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
@@ -38,7 +38,7 @@ public final class LogDirectories {
     private int maxDiskPercent = 100;
 
     /** Why a replica needs a log, which determines the disks that are suitable. */
-    enum Origin {
+    public enum Origin {
         /** The log is not part of a reassignment. Any disk below the usage limit is suitable. */
         NEW_PARTITION,
         /** A manual reassignment can start any number of copies, so they are spread in proportion to free space. */
@@ -100,7 +100,7 @@ public final class LogDirectories {
     }
 
     /** The directory at an absolute or relative path; null if {@code log.dirs} has none. */
-    @Nullable LogStore at(String path) {
+    public @Nullable LogStore at(String path) {
         for (LogStore directory : all) {
             if (directory.absolutePath().equals(absolutePath(path))) {
                 return directory;
@@ -110,13 +110,13 @@ public final class LogDirectories {
     }
 
     /** Whether a directory may be offline. While any directory is offline, an unknown id could belong to it. */
-    boolean isOffline(Uuid id) {
+    public boolean isOffline(Uuid id) {
         List<Uuid> online = onlineIds();
         return online.size() < all.size() && !DirectoryIds.isReserved(id) && !online.contains(id);
     }
 
     /** Whether the broker does not have this directory any more: it was replaced, or removed from {@code log.dirs}. */
-    boolean isGone(Uuid id) {
+    public boolean isGone(Uuid id) {
         return !DirectoryIds.isReserved(id) && !onlineIds().contains(id) && !isOffline(id);
     }
 
@@ -139,7 +139,7 @@ public final class LogDirectories {
      * @param mayBeginEmpty whether an empty log is correct even if the replica had records
      * @return null if no directory can be used now
      */
-    @Nullable LogStore place(Uuid assigned, boolean mayBeginEmpty, Origin origin) {
+    public @Nullable LogStore place(Uuid assigned, boolean mayBeginEmpty, Origin origin) {
         List<LogStore> candidates = new ArrayList<>(all.size());
         for (int i = 0; i < all.size(); i++) {
             LogStore directory = all.get((shard + i) % all.size());
@@ -182,7 +182,7 @@ public final class LogDirectories {
     }
 
     /** Records whether a reassignment is still copying a log to this broker. */
-    void setCopying(PartitionLog log, boolean isCopying) {
+    public void setCopying(PartitionLog log, boolean isCopying) {
         copies.values().forEach(logs -> logs.remove(log));
         if (isCopying) {
             copiesIn(of(log)).add(log);
@@ -198,7 +198,7 @@ public final class LogDirectories {
      *
      * @return false if the log directory is offline, in which case the log stays until the next startup
      */
-    boolean quarantine(PartitionLog log, QuarantineReason reason) {
+    public boolean quarantine(PartitionLog log, QuarantineReason reason) {
         try {
             of(log).quarantine(log, reason);
             return true;
@@ -211,7 +211,7 @@ public final class LogDirectories {
     /**
      * Deletes a log, including its quarantined files if the topic was deleted. Has no effect in an offline directory.
      */
-    void delete(PartitionLog log, boolean withTopic) {
+    public void delete(PartitionLog log, boolean withTopic) {
         try {
             if (withTopic) {
                 of(log).deleteWithTopic(log);
@@ -224,18 +224,18 @@ public final class LogDirectories {
     }
 
     /** Records that a log was opened or created in a directory. */
-    void added(PartitionLog log) {
+    public void added(PartitionLog log) {
         counts.merge(of(log).path(), 1, Integer::sum);
     }
 
     /** Records that a log was removed. */
-    void removed(PartitionLog log) {
+    public void removed(PartitionLog log) {
         setCopying(log, false);
         counts.merge(of(log).path(), -1, Integer::sum);
     }
 
     /** Records that a log has moved to another directory. */
-    void moved(LogStore from, LogStore to) {
+    public void moved(LogStore from, LogStore to) {
         counts.merge(from.path(), -1, Integer::sum);
         counts.merge(to.path(), 1, Integer::sum);
     }
@@ -245,7 +245,7 @@ public final class LogDirectories {
     }
 
     /** Writes all appends that were queued in this event loop iteration. */
-    void writeAll() {
+    public void writeAll() {
         for (int i = 0; i < all.size(); i++) {
             all.get(i).turnWrites().writeAll();
             all.get(i).space().endTurn();
@@ -253,12 +253,12 @@ public final class LogDirectories {
     }
 
     /** Whether this shard reports the events that concern the whole node. */
-    boolean isFirstShard() {
+    public boolean isFirstShard() {
         return shard == 0;
     }
 
     /** The probes of this shard. */
-    Probes probes() {
+    public Probes probes() {
         return all().get(0).probes();
     }
 }

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.report;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;

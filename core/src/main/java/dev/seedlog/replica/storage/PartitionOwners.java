@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.storage;
 
 /**
  * Maps partitions to a node's shards. The owning shard holds a partition's log, leader state and coordinators.

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.lookup;
 
 /**
  * The result of an offset lookup.

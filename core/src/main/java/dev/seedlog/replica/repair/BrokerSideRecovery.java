@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.repair;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
@@ -9,7 +9,11 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.storage.LogRanking;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
-import dev.seedlog.replica.PeerLogs.Leaderless;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
+import dev.seedlog.replica.repair.PeerLogs.Leaderless;
+import dev.seedlog.replica.report.DirectoryReports;
+import dev.seedlog.replica.report.LogEndReports;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gets an Apache Kafka controller to elect a leader for a partition whose last eligible replica has lost records (see
- * {@link IncompleteReplicas}).
+ * {@code IncompleteReplicas}).
  *
  * <p>A Kafka controller does not compare logs, and treats a replica that has lost records as offline, because the
  * broker reports the loss by assigning the replica to a reserved directory id. The replica's broker therefore compares

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.repair;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;

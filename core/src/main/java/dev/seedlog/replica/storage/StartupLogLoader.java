@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.storage;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
@@ -83,7 +83,7 @@ public final class StartupLogLoader {
     }
 
     /** The logs loaded so far. */
-    RecoveredLogs found() {
+    public RecoveredLogs found() {
         return found;
     }
 

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.report;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * controller compares the replicas' logs to choose a leader. The reports are repeated every second, because the
  * controller keeps them only in memory.
  */
-final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignReplicasToDirsResponse> {
+public final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignReplicasToDirsResponse> {
 
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
 
@@ -52,7 +52,7 @@ final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignRep
      * <p>A replica that has lost records claims no high watermark. Its log may have been restored from a backup, while
      * the checkpointed high watermark belongs to the replaced log, which had other records at those offsets.
      */
-    static ReplicaLogEnd endOf(PartitionLog log, PartitionImage partition, int brokerId) {
+    public static ReplicaLogEnd endOf(PartitionLog log, PartitionImage partition, int brokerId) {
         long highWatermark = partition.isIncomplete(brokerId) ? 0 : log.highWatermark();
         int firstUncommittedEpoch = log.leaderEpochs().epochOf(highWatermark);
         SortedMap<Integer, Long> uncommitted = new TreeMap<>();

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.report;
 
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;

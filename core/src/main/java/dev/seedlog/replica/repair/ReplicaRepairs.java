@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.repair;
 
 import static java.util.Objects.requireNonNull;
 
@@ -16,6 +16,10 @@ import dev.seedlog.log.tier.LocalTier;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.replica.CorruptionListener;
+import dev.seedlog.replica.RepairProgress;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
@@ -44,7 +48,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Apache Kafka controllers do not support resignation. Under such a controller, a corrupt leader keeps leading, and
  * a corrupt follower leaves the ISR by falling behind. Since that controller cannot confirm a resignation, a replica
- * that truncates its log for a repair is reported as {@linkplain IncompleteReplicas having lost records}, which keeps
+ * that truncates its log for a repair is reported as having lost records, which keeps
  * it from being elected before it has caught up or the replicas' logs have been compared.
  */
 public final class ReplicaRepairs implements CorruptionListener {

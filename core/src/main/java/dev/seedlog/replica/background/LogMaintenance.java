@@ -1,10 +1,12 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.background;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

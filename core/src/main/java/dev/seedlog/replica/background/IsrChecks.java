@@ -1,7 +1,9 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.background;
 
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
 import java.util.ArrayDeque;
 
 /** Removes lagging followers from the ISR. The check runs twice per {@code replica.lag.time.max.ms}. */

@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.lookup;
 
 import static java.util.Objects.requireNonNull;
 
@@ -15,6 +15,8 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.request.ClientInfo;

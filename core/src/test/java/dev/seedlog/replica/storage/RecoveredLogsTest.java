@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

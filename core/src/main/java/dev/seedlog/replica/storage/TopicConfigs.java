@@ -1,4 +1,4 @@
-package dev.seedlog.replica;
+package dev.seedlog.replica.storage;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.config.LogConfig;

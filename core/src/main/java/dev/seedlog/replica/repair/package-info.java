@@ -1,0 +1,8 @@
+/**
+ * Repairs corrupt replicas, and recovers partitions whose last eligible replica has lost records. Start with {@link
+ * dev.seedlog.replica.repair.ReplicaRepairs}.
+ */
+@NullMarked
+package dev.seedlog.replica.repair;
+
+import org.jspecify.annotations.NullMarked;
