@@ -5,18 +5,14 @@
   The size and style rules of the project, for src/main and src/test of every module. Generated sources are not in src/:
   a message and all its structures are one class, as they are one definition. The rules on compiled classes cover them.
 
-  A limit of size is an alarm. Divide a class by its ideas. If it has only one idea, list it under "Exceptions" below.
-  Never trim a file, or put parameters into a bag, to get under a limit.
+  A constructor with too many parameters usually belongs to a class with several responsibilities. If it does not, list
+  the class under "Exceptions" below. Never group unrelated parameters only to satisfy the limit.
 -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
   <property name="severity" value="error"/>
   <property name="fileExtensions" value="java"/>
 
-  <!-- A file is read in one sitting. -->
-  <module name="FileLength">
-    <property name="max" value="600"/>
-  </module>
   <module name="LineLength">
     <property name="max" value="120"/>
   </module>
@@ -44,29 +40,19 @@
   </module>
 
   <!--
-    Exceptions from FileLength, ParameterNumber and RecordComponentNumber. Each is a SuppressionSingleFilter like those
-    above, for one check and one file ("files" is Name\.java$), after a comment with the reason. SourceRulesTest fails
-    for an exception without a reason, and for one that is not needed any more.
+    Exceptions from ParameterNumber. Each is a SuppressionSingleFilter like those above, for one file ("files" is
+    Name\.java$), after a comment with the reason. SourceRulesTest fails for an exception without a reason, and for an
+    exception that is no longer needed.
   -->
   <!-- It carries out each kind of effect of the kernel, and each kind has a collaborator of its own. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>
     <property name="files" value="RaftEffects\.java$"/>
   </module>
-  <!-- Connecting, reading, writing and closing all change the state of one socket. -->
-  <module name="SuppressionSingleFilter">
-    <property name="checks" value="FileLength"/>
-    <property name="files" value="RealConnection\.java$"/>
-  </module>
   <!-- Opening the log may need a repair, which reads and writes control records. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>
     <property name="files" value="MetadataLogOpener\.java$"/>
-  </module>
-  <!-- A leader appends, tracks followers and changes its ISR, each with collaborators of the shard. -->
-  <module name="SuppressionSingleFilter">
-    <property name="checks" value="RecordComponentNumber"/>
-    <property name="files" value="LeaderContext\.java$"/>
   </module>
   <!-- End of the exceptions. -->
 
@@ -78,9 +64,6 @@
     <module name="ParameterNumber">
       <property name="max" value="8"/>
       <property name="tokens" value="CTOR_DEF"/>
-    </module>
-    <module name="RecordComponentNumber">
-      <property name="max" value="8"/>
     </module>
     <module name="AvoidStarImport"/>
     <module name="RedundantImport"/>

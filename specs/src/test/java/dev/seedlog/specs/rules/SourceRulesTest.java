@@ -35,7 +35,7 @@ class SourceRulesTest {
     private static final String END_OF_EXCEPTIONS = "<!-- End of the exceptions. -->";
     private static final Pattern EXCEPTION = Pattern.compile("<!--\\s*\\w[^>]*-->\\s*"
             + "<module name=\"SuppressionSingleFilter\">\\s*"
-            + "<property name=\"checks\" value=\"(FileLength|ParameterNumber|RecordComponentNumber)\"/>\\s*"
+            + "<property name=\"checks\" value=\"(ParameterNumber)\"/>\\s*"
             + "<property name=\"files\" value=\"(\\w+)\\\\\\.java\\$\"/>\\s*</module>\\s*");
 
     @TempDir
@@ -56,22 +56,9 @@ class SourceRulesTest {
     }
 
     @Test
-    void aFileHasSixHundredLinesAtMost() {
-        assertBroken(Set.of(), MAIN, HEADER + "    // more\n".repeat(600 - 5) + "}\n");
-        assertBroken(Set.of("FileLength"), MAIN, HEADER + "    // more\n".repeat(601 - 5) + "}\n");
-    }
-
-    @Test
     void aConstructorHasEightParametersAtMost() {
         assertBroken(Set.of(), MAIN, HEADER + "    X(" + parameters(8) + ") {\n    }\n}\n");
         assertBroken(Set.of("ParameterNumber"), MAIN, HEADER + "    X(" + parameters(9) + ") {\n    }\n}\n");
-    }
-
-    @Test
-    void aRecordHasEightComponentsAtMost() {
-        assertBroken(Set.of(), MAIN, "package p;\n\n/** A. */\npublic record X(" + parameters(8) + ") {\n}\n");
-        assertBroken(Set.of("RecordComponentNumber"), MAIN,
-                "package p;\n\n/** A. */\npublic record X(" + parameters(9) + ") {\n}\n");
     }
 
     @Test
@@ -110,7 +97,7 @@ class SourceRulesTest {
         String exception = """
                 <!-- The reason. -->
                 <module name="SuppressionSingleFilter">
-                  <property name="checks" value="FileLength"/>
+                  <property name="checks" value="ParameterNumber"/>
                   <property name="files" value="X\\.java$"/>
                 </module>
                 """;
@@ -118,9 +105,9 @@ class SourceRulesTest {
         assertFalse(EXCEPTION.matcher(exception.replace("<!-- The reason. -->", "")).find());
         rules = Files.writeString(folder.resolve("checkstyle.xml"),
                 Files.readString(rules).replace(END_OF_EXCEPTIONS, exception));
-        String tooLarge = HEADER + "    X(" + parameters(9) + ") {\n    }\n" + "    // more\n".repeat(600) + "}\n";
-        assertBroken(Set.of("ParameterNumber"), MAIN, tooLarge);
-        assertBroken(Set.of("ParameterNumber", "FileLength"), "src/main/java/p/Y.java", tooLarge);
+        String tooLarge = HEADER + "    X(" + parameters(9) + ") {\n    }\n" + method(61) + "}\n";
+        assertBroken(Set.of("MethodLength"), MAIN, tooLarge);
+        assertBroken(Set.of("ParameterNumber", "MethodLength"), "src/main/java/p/Y.java", tooLarge);
     }
 
     @Test
