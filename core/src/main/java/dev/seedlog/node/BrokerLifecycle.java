@@ -33,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -340,13 +341,8 @@ public final class BrokerLifecycle {
         urgent = false;
         if (state == State.REGISTERING || state == State.RUNNING && directoriesUnknown || isReplacedByDeadProcess()) {
             controller.submit(BrokerRegistrationHandler.CALL,
-                    registration.get().request(incarnationId, Dialect.of(env)),
-                    timing.sessionTimeoutMs() / 2, new Receiver<BrokerRegistrationResponse>() {
-                        @Override
-                        void take(BrokerRegistrationResponse response) {
-                            onRegistration(response);
-                        }
-                    });
+                    registration.get().request(incarnationId, Dialect.of(env)), timing.sessionTimeoutMs() / 2,
+                    new Receiver<>(this::onRegistration));
         } else {
             BrokerHeartbeatRequest request = BrokerHeartbeatRequest.builder().brokerId(brokerId)
                     .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong())
@@ -358,12 +354,7 @@ public final class BrokerLifecycle {
                                     stalledMs == 0 ? null : new ShardStallField(stalledMs), unreachableBrokers()))
                     .build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
-                    new Receiver<BrokerHeartbeatResponse>() {
-                        @Override
-                        void take(BrokerHeartbeatResponse response) {
-                            onHeartbeat(response);
-                        }
-                    });
+                    new Receiver<>(this::onHeartbeat));
         }
     }
 
@@ -481,20 +472,24 @@ public final class BrokerLifecycle {
     }
 
     /** Handles a response, unless the broker has stopped. */
-    private abstract class Receiver<A> implements Reply<A> {
+    private final class Receiver<A> implements Reply<A> {
 
-        abstract void take(A response);
+        private final Consumer<A> onResponse;
+
+        private Receiver(Consumer<A> onResponse) {
+            this.onResponse = onResponse;
+        }
 
         @Override
-        public final void respond(A response) {
+        public void respond(A response) {
             awaiting = false;
             if (state != State.STOPPED) {
-                take(response);
+                onResponse.accept(response);
             }
         }
 
         @Override
-        public final void reject(Rejection rejection) {
+        public void reject(Rejection rejection) {
             awaiting = false;
             if (state != State.STOPPED) {
                 retry(rejection.error() + (rejection.message() == null ? "" : ", " + rejection.message()));

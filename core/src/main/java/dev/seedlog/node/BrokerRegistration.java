@@ -1,7 +1,5 @@
 package dev.seedlog.node;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
@@ -22,7 +20,6 @@ import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +113,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /** Returns whether the broker has lost no data since its last registration. */
-    private boolean hasLostNothing() {
+    boolean hasLostNothing() {
         return previousBrokerEpoch != NO_EPOCH;
     }
 
@@ -143,43 +140,6 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         return metadata.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
                 .anyMatch(partition -> partition.isInSyncOrEligible(broker)
                         && ids.contains(partition.directoryOf(broker)));
-    }
-
-    /**
-     * Records in each online log directory that this process is about to register, so that the next startup can detect
-     * data loss. Directories that are not part of the current registration are written last, because the write erases
-     * the evidence of their previous owner and the process may crash partway through.
-     *
-     * @param registered the current registration in the metadata
-     * @param acksFlushed whether all acknowledged records are flushed from now on
-     * @param done called when the broker may register
-     */
-    public void beginRun(List<LogDirectory> directories, @Nullable BrokerImage registered, Uuid incarnationId,
-            boolean acksFlushed, Runnable done) {
-        Uuid since = hasLostNothing() ? requireNonNull(registered).incarnationId() : null;
-        List<LogDirectory> online = directories.stream().filter(each -> each.health().isOnline()).toList();
-        Predicate<LogDirectory> kept = each -> registered != null
-                && registered.hasOnlineDirectory(each.requireDirectoryId());
-        beginRun(online.stream().filter(kept).toList(), incarnationId, since, acksFlushed,
-                () -> beginRun(online.stream().filter(kept.negate()).toList(), incarnationId, since, acksFlushed,
-                        done));
-    }
-
-    private static void beginRun(List<LogDirectory> directories, Uuid incarnationId, @Nullable Uuid since,
-            boolean acksFlushed,
-            Runnable done) {
-        if (directories.isEmpty()) {
-            done.run();
-            return;
-        }
-        int[] left = {directories.size()};
-        for (LogDirectory directory : directories) {
-            directory.beginRun(incarnationId, since, acksFlushed, () -> {
-                if (--left[0] == 0) {
-                    done.run();
-                }
-            });
-        }
     }
 
     /** Builds the registration request for the process with the given incarnation id. */

@@ -118,14 +118,16 @@ final class BrokerRole {
         lifecycle = new BrokerLifecycle(env, config.nodeId(), channels.lifecycle(), quorum::appliedOffset,
                 () -> first.again(registration()), storage, BrokerTiming.of(config.config()), listener);
         observer.registers(config.nodeId(), lifecycle.incarnationId());
-        first.beginRun(node.directories().data(), registered(), lifecycle.incarnationId(),
-                config.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS), () -> {
-                    if (!stopping) {
-                        channels.whenLifecycleLost(requireLifecycle()::sendHeartbeatNow);
-                        quorum.whenLeaderChanges(requireLifecycle()::sendHeartbeatNow);
-                        requireLifecycle().start();
-                    }
-                });
+        new RegistrationMarkers(first, node.directories().data(), registered(), lifecycle.incarnationId(),
+                config.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS), this::startLifecycle).write();
+    }
+
+    private void startLifecycle() {
+        if (!stopping) {
+            channels.whenLifecycleLost(requireLifecycle()::sendHeartbeatNow);
+            quorum.whenLeaderChanges(requireLifecycle()::sendHeartbeatNow);
+            requireLifecycle().start();
+        }
     }
 
     /**

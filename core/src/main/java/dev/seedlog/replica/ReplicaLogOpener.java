@@ -1,7 +1,5 @@
 package dev.seedlog.replica;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.NodeEvent;
@@ -25,10 +23,25 @@ import org.slf4j.LoggerFactory;
  * Opens each replica's log, by using the log recovered from disk or by creating a new log. Logs that belong to no
  * replica are quarantined. An empty log is not created while the replica's records may be in an offline directory or in
  * a log that failed to load.
+ *
+ * <p>{@link #open} has three steps: quarantine the logs of earlier topics with the same name, adopt or create the
+ * replica's log, and resume an interrupted log directory move. A crash between two steps is safe, because quarantining
+ * only renames a directory, and the next startup repeats all decisions from the directories that it finds.
  */
 final class ReplicaLogOpener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLogOpener.class);
+
+    /** The result of opening a replica's log. */
+    private sealed interface Result {
+    }
+
+    private record Opened(PartitionLog log) implements Result {
+    }
+
+    /** The replica must stay offline. {@code path} is the file that an operator must check, or empty. */
+    private record Blocked(Fact reason, String path) implements Result {
+    }
 
     private final int brokerId;
     private final ReplicaManager replicas;
@@ -40,6 +53,7 @@ final class ReplicaLogOpener {
     private final DirectoryReports reports;
     private final MissingDirectories missing;
     private final QuarantinedLogGuard quarantinedLogs;
+    /** The logs found at startup that no replica has claimed yet. */
     private RecoveredLogs recovered = new RecoveredLogs();
 
     ReplicaLogOpener(int brokerId, ReplicaManager replicas, ReplicaRoles roles, LogDirectories directories,
@@ -66,119 +80,131 @@ final class ReplicaLogOpener {
         recovered = found;
     }
 
-    /** Uses the log that was found on disk if it belongs to this topic, or creates one. */
+    /** Gives a replica its log, or takes the replica offline. */
     void open(Replica replica, PartitionImage partition) {
-        TopicPartition name = nameOf(replica);
+        TopicPartition name = replica.name();
         Uuid assigned = replica.assignedDirectory();
-        PartitionLog log = recovered.take(name, replica.topicId(), assigned, directories.isOffline(assigned));
+        PartitionLog found = recovered.take(name, replica.topicId(), assigned, directories.isOffline(assigned));
         PartitionLog copy = recovered.takeCopy(name, replica.topicId());
-        if (log == null && copy != null && directories.onlineIds().size() < directories.all().size()) {
-            // Only the copy from a log directory move was found, so the original must be in an offline directory.
-            recovered.failed(name);
-        }
-        if (log == null && recovered.hasFailed(name)) {
-            unusable(replica, directories.isOffline(assigned) ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
-            return;
-        }
         try {
-            for (PartitionLog earlier : recovered.takeOthers(name, replica.topicId())) {
-                QuarantineReason reason = QuarantineReason.of(earlier.topicId(), QuarantineReason.OTHER_TOPIC);
-                if (!directories.quarantine(earlier, reason) && log == null && earlier.topicId().isZero()) {
-                    // The log has no topic id, so its records may belong to this partition.
-                    recovered.failed(name);
-                }
+            Result result = found == null ? openMissing(replica, partition, copy) : adopt(replica, found);
+            if (result instanceof Opened opened) {
+                activate(replica, opened.log, copy);
+            } else if (result instanceof Blocked blocked) {
+                takeOffline(replica, blocked.reason, blocked.path);
             }
-            if (log != null) {
-                adopt(log, name, assigned);
-            }
-            if (log == null) {
-                log = create(replica, name, partition, copy);
-            } else if (log.topicId().isZero()) {
-                log.checkpointing().rememberTopicId(replica.topicId());
-            }
-            if (log == null) {
-                return;
-            }
-            boolean isMoving = copy != null && !copy.isClosed();
-            if (isMoving && log.corruption().isEndMissing()
-                    && requireNonNull(copy).logEndOffset() > log.logEndOffset()) {
-                directories.quarantine(copy, QuarantineReason.UNFINISHED_COPY);
-                isMoving = false;
-            }
-            replicas.onOpened(replica, log);
-            if (isMoving) {
-                moves.resume(replica, requireNonNull(copy));
-            }
-            quarantinedLogs.supersede(replica);
         } catch (LogDirectoryOffline e) {
             // If the replica has a log, only the log directory move failed, and the replica is still usable.
             if (replica.log() == null) {
-                unusable(replica, Fact.DIRECTORY_OFFLINE, "");
+                takeOffline(replica, Fact.DIRECTORY_OFFLINE, "");
             }
         }
     }
 
     /** Adopts a log found on disk, and quarantines any logs left over from its earlier directory moves. */
-    private void adopt(PartitionLog log, TopicPartition name, Uuid assigned) {
-        if (directories.isGone(assigned)) {
+    private Result adopt(Replica replica, PartitionLog log) {
+        quarantineEarlierTopics(replica);
+        if (directories.isGone(replica.assignedDirectory())) {
             // This log may be a stale leftover from a move to the missing directory.
             log.corruption().addMissingEnd();
         }
-        for (PartitionLog former : recovered.takeFormer(name)) {
+        for (PartitionLog former : recovered.takeFormer(replica.name())) {
             directories.quarantine(former, QuarantineReason.MOVED);
         }
+        if (log.topicId().isZero()) {
+            log.checkpointing().rememberTopicId(replica.topicId());
+        }
+        return new Opened(log);
+    }
+
+    /** Handles a replica for which no log was loaded. */
+    private Result openMissing(Replica replica, PartitionImage partition, @Nullable PartitionLog copy) {
+        TopicPartition name = replica.name();
+        if (copy != null && directories.onlineIds().size() < directories.all().size()) {
+            // Only the copy from a log directory move was found, so the original must be in an offline directory.
+            recovered.failed(name);
+        }
+        if (recovered.hasFailed(name)) {
+            boolean isOffline = directories.isOffline(replica.assignedDirectory());
+            return new Blocked(isOffline ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
+        }
+        if (!quarantineEarlierTopics(replica)) {
+            recovered.failed(name);
+        }
+        return create(replica, name, partition, copy);
+    }
+
+    /** Returns false if a log without a topic id remains, because its records may belong to this replica. */
+    private boolean quarantineEarlierTopics(Replica replica) {
+        boolean isClear = true;
+        for (PartitionLog earlier : recovered.takeOthers(replica.name(), replica.topicId())) {
+            QuarantineReason reason = QuarantineReason.of(earlier.topicId(), QuarantineReason.OTHER_TOPIC);
+            if (!directories.quarantine(earlier, reason) && earlier.topicId().isZero()) {
+                isClear = false;
+            }
+        }
+        return isClear;
     }
 
     /**
-     * Creates an empty log. If that is not currently safe or possible, takes the replica offline and returns null. If a
-     * disk fails, another directory is tried. An unfinished copy whose original log is missing is quarantined.
+     * Creates an empty log, if that is currently safe and possible. If a disk fails, another directory is tried. An
+     * unfinished copy whose original log is missing is quarantined.
      */
-    private @Nullable PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition,
+    private Result create(Replica replica, TopicPartition name, PartitionImage partition,
             @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
                 replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId), replicas.originOf(replica));
         if (assigned == null || recovered.hasFailed(name)) {
-            unusable(replica, assigned == null ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
-            return null;
+            return new Blocked(assigned == null ? Fact.DIRECTORY_OFFLINE : Fact.LOAD_FAILED, "");
         }
         if (!missing.mayCreateLog(replica, assigned)) {
-            unusable(replica, Fact.DIRECTORY_MISSING, MissingDirectories.markerOf(assigned));
-            return null;
+            return new Blocked(Fact.DIRECTORY_MISSING, MissingDirectories.markerOf(assigned));
         }
         String quarantined = quarantinedLogs.findBlockingLog(replica);
         if (quarantined != null) {
-            unusable(replica, Fact.LOG_QUARANTINED, quarantined);
-            return null;
+            return new Blocked(Fact.LOG_QUARANTINED, quarantined);
         }
         if (copy != null && !directories.quarantine(copy, QuarantineReason.UNFINISHED_COPY)) {
             recovered.failed(name);
-            unusable(replica, Fact.LOAD_FAILED, copy.directory());
-            return null;
+            return new Blocked(Fact.LOAD_FAILED, copy.directory());
         }
         if (!incomplete.mayCreateLog(replica, partition, directories.isGone(replica.assignedDirectory()))) {
-            unusable(replica, Fact.LOG_MISSING, "");
-            return null;
+            return new Blocked(Fact.LOG_MISSING, "");
         }
         LogStore directory = moves.takePreferred(name, assigned);
         if (directory.hasDirectoryOf(name)) {
             LOG.error("Partition {}: {} has a log of this name that was not loaded; restart the broker", replica,
                     directory.path());
-            unusable(replica, Fact.LOAD_FAILED, directory.path() + "/" + name);
-            return null;
+            return new Blocked(Fact.LOAD_FAILED, directory.path() + "/" + name);
         }
         try {
-            return directory.create(name, replica.topicId(), configs.log(replica.topic()), replicas);
+            return new Opened(directory.create(name, replica.topicId(), configs.log(replica.topic()), replicas));
         } catch (LogDirectoryOffline e) {
             LOG.warn("Partition {}: failed to create the log in {}: {}", replica, directory.path(), e.getMessage());
             return create(replica, name, partition, null);
         }
     }
 
+    /** Hands the log to the replica, and resumes the log directory move that has created {@code copy}, if any. */
+    private void activate(Replica replica, PartitionLog log, @Nullable PartitionLog copy) {
+        PartitionLog resumable = copy == null || copy.isClosed() ? null : copy;
+        if (resumable != null && log.corruption().isEndMissing() && resumable.logEndOffset() > log.logEndOffset()) {
+            // The copy may have the records that the log has lost.
+            directories.quarantine(resumable, QuarantineReason.UNFINISHED_COPY);
+            resumable = null;
+        }
+        replicas.onOpened(replica, log);
+        if (resumable != null) {
+            moves.resume(replica, resumable);
+        }
+        quarantinedLogs.supersede(replica);
+    }
+
     /**
      * Marks a replica whose log cannot be loaded or may be in an offline directory. If the controller could still elect
      * it, an offline directory is reported.
      */
-    private void unusable(Replica replica, Fact reason, String path) {
+    private void takeOffline(Replica replica, Fact reason, String path) {
         roles.takeOffline(replica, reason, path);
         Uuid assigned = replica.assignedDirectory();
         if (replica.lossReport() != LossReport.SENT && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
@@ -215,11 +241,7 @@ final class ReplicaLogOpener {
 
     /** Forgets a deleted replica, so that its startup state does not affect a later replica with the same name. */
     void onDeleted(Replica replica) {
-        recovered.deleted(nameOf(replica));
+        recovered.deleted(replica.name());
         missing.onDeleted(replica);
-    }
-
-    private static TopicPartition nameOf(Replica replica) {
-        return new TopicPartition(replica.topic(), replica.partition());
     }
 }

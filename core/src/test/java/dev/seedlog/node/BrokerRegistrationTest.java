@@ -52,8 +52,9 @@ class BrokerRegistrationTest {
         BrokerImage registered = new BrokerImage(RegisterBrokerRecord.builder().brokerId(1)
                 .incarnationId(new Uuid(7, 7)).logDirs(List.of(DIRECTORY)).build());
         boolean[] done = new boolean[1];
-        saying(-1).beginRun(List.of(leftOut.directory, had.directory), registered, new Uuid(8, 8), false,
-                () -> done[0] = true);
+        new RegistrationMarkers(saying(-1), List.of(leftOut.directory, had.directory), registered, new Uuid(8, 8),
+                false,
+                () -> done[0] = true).write();
         leftOut.turns(3);
         assertFalse(leftOutDisk.exists(LogWorld.PATH + "/.seedlog_durability"));
         had.turns(3);

@@ -32,10 +32,12 @@ final class SimConnection implements Connection, Endpoint {
     private static final int TINY_PERMILLE = 250;
     private static final int LOSE_IN_FLIGHT_PERMILLE = 500;
 
-    /** The states of a connection. */
+    /** The states of a connection. The state only moves forward, and may skip states. */
     private enum State {
         /** The other end has not responded yet. */
         CONNECTING,
+        /** Closed by this end while connecting. The queued bytes are sent once the other end responds. */
+        CONNECTING_TO_DRAIN,
         /** Bytes are sent in both directions. */
         OPEN,
         /** Closed by this end, but queued bytes are still sent. */
@@ -44,12 +46,22 @@ final class SimConnection implements Connection, Endpoint {
         CLOSED
     }
 
+    /** What happens to arriving bytes. A later constant overrides an earlier constant. */
+    private enum Inbound {
+        /** They are delivered while the connection is open. */
+        DELIVERED,
+        /** This end's host has lost power. Once the host has booted, it responds with a reset. */
+        UNKNOWN_TO_HOST,
+        /** They are dropped, because the connection was reset or their sender has crashed. */
+        DROPPED,
+        /** The connection is half-open: neither bytes nor a rebooted host's reset arrive. */
+        SILENCED
+    }
+
     private final long id;
     private final TcpNetwork network;
     private final SimContext context;
-    private NetworkIo io;
     private final SimProcess process;
-    private ShardTrace trace;
     private final @Nullable SimHost remoteMachine;
     private final HostPort local;
     private final HostPort remote;
@@ -57,26 +69,43 @@ final class SimConnection implements Connection, Endpoint {
     private final SimSendQueue queue = new SimSendQueue();
     private final Deque<byte[]> unread = new ArrayDeque<>();
     private final boolean chunked;
-    private @Nullable Link way;
+
+    /** The owning shard's network and trace. They change when a listener hands the connection to a shard. */
+    private NetworkIo io;
+    private ShardTrace trace;
+    /** The link to the other host; null until it is first used. */
+    private @Nullable Link link;
+    /** Null until the program has accepted the connection. */
     private @Nullable ConnectionHandler handler;
+    /** Null until the connection request has arrived. */
     private @Nullable SimConnection peer;
     private State state;
+    private Inbound inbound = Inbound.DELIVERED;
+    /** The client's TLS settings; null for plaintext and at the accepting end. */
     private @Nullable TlsConfig tls;
+    /** The name in the peer's certificate, or null. */
     private @Nullable String peerName;
+    /** Set if a plaintext client has connected to a TLS listener. Its first bytes cause a reset. */
     private boolean plainToTls;
-    private boolean touched;
+    /** Whether {@link #turnEnded} is scheduled. */
+    private boolean isOutputScheduled;
+    /** Whether the first connection request was sent. */
     private boolean handshakeBegun;
-    private boolean draining;
+    /** Whether the FIN or reset was sent, or is unnecessary. */
     private boolean endSent;
-    private boolean refused;
+    /** Set when a send is rejected because the queue is full, until the handler is told to continue. */
+    private boolean awaitsWritable;
+    /** While set, arriving bytes accumulate in {@link #unread}. */
     private boolean readsPaused;
-    private boolean incomingLost;
-    private boolean silenced;
-    private boolean lostPower;
-    private boolean sentIntoTheVoid;
+    /** Set when bytes have reached a host that lost this connection in a power failure, until the reset is sent. */
+    private boolean awaitsReset;
+    /** The limit of one read, apart from the bytes for {@link #target}. */
     private int maxReadBytes = Integer.MAX_VALUE;
+    /** The bytes that were sent but not read by the peer. They fill the TCP window. */
     private int unacknowledged;
+    /** The arrival time of the last packet sent, which keeps later packets in order. */
     private long lastArrival;
+    /** The buffer passed to {@link #receiveInto}, with the next position and the number of missing bytes. */
     private @Nullable MutableDirectBuffer target;
     private int targetOffset;
     private int targetLeft;
@@ -106,7 +135,7 @@ final class SimConnection implements Connection, Endpoint {
         SimConnection connection = new SimConnection(network, io, remoteMachine, local, remote, State.CONNECTING);
         connection.handler = handler;
         connection.tls = tls;
-        connection.touch();
+        connection.scheduleOutput();
         return connection;
     }
 
@@ -137,12 +166,12 @@ final class SimConnection implements Connection, Endpoint {
             return true;
         }
         if (queue.sizeBytes() >= context.options().network().queueLimitBytes()) {
-            refused = true;
+            awaitsWritable = true;
             return false;
         }
         queue.add(message);
         context.countMessage();
-        touch();
+        scheduleOutput();
         return true;
     }
 
@@ -188,15 +217,12 @@ final class SimConnection implements Connection, Endpoint {
 
     @Override
     public void closeAfterSends(CloseReason why) {
-        if (state == State.CONNECTING && queue.isEmpty()) {
+        if (isConnecting() && queue.isEmpty()) {
             close(why);
-        } else if (state == State.OPEN || state == State.CONNECTING) {
+        } else if (state == State.OPEN || isConnecting()) {
             // The handshake continues without the handler.
-            draining = true;
-            if (state == State.OPEN) {
-                state = State.DRAINING;
-            }
-            touch();
+            state = state == State.OPEN ? State.DRAINING : State.CONNECTING_TO_DRAIN;
+            scheduleOutput();
         }
     }
 
@@ -205,14 +231,14 @@ final class SimConnection implements Connection, Endpoint {
         if (state != State.CLOSED) {
             becomeClosed();
             queue.clear();
-            touch();
+            scheduleOutput();
         }
     }
 
     /** Executes the requests of the turn. */
     private void turnEnded() {
-        touched = false;
-        if (state == State.CONNECTING && !handshakeBegun) {
+        isOutputScheduled = false;
+        if (isConnecting() && !handshakeBegun) {
             handshakeBegun = true;
             attempt(0);
         } else if (state == State.CLOSED) {
@@ -236,8 +262,12 @@ final class SimConnection implements Connection, Endpoint {
 
     // ---- establishing ----
 
+    private boolean isConnecting() {
+        return state == State.CONNECTING || state == State.CONNECTING_TO_DRAIN;
+    }
+
     private void attempt(int attempts) {
-        if (state != State.CONNECTING) {
+        if (!isConnecting()) {
             return;
         }
         SimHost here = process.machine();
@@ -257,7 +287,7 @@ final class SimConnection implements Connection, Endpoint {
 
     /** Runs on the destination host. */
     private void requestArrived(int attempts) {
-        if (state != State.CONNECTING) {
+        if (!isConnecting()) {
             return;
         }
         if (!requireNonNull(remoteMachine).powered()) {
@@ -309,8 +339,8 @@ final class SimConnection implements Connection, Endpoint {
             sendEnd(true);
             return;
         }
-        if (state == State.CONNECTING) {
-            state = draining ? State.DRAINING : State.OPEN;
+        if (isConnecting()) {
+            state = state == State.CONNECTING_TO_DRAIN ? State.DRAINING : State.OPEN;
             io.addInput(() -> {
                 if (state == State.OPEN) {
                     trace.note(Trace.Kind.CONNECTED, id, remote.port());
@@ -325,7 +355,7 @@ final class SimConnection implements Connection, Endpoint {
 
     private void transmit() {
         // An acknowledgement can arrive during a turn, whose messages must wait for its end.
-        if (touched || state != State.OPEN && state != State.DRAINING || peer == null) {
+        if (isOutputScheduled || state != State.OPEN && state != State.DRAINING || peer == null) {
             return;
         }
         if (plainToTls && !queue.isEmpty()) {
@@ -351,8 +381,8 @@ final class SimConnection implements Connection, Endpoint {
         } else if (state == State.DRAINING && queue.isEmpty()) {
             becomeClosed();
             sendEnd(false);
-        } else if (refused && queue.sizeBytes() <= options.queueLimitBytes() / 2) {
-            refused = false;
+        } else if (awaitsWritable && queue.sizeBytes() <= options.queueLimitBytes() / 2) {
+            awaitsWritable = false;
             io.addInput(this::notifyWritable);
         }
     }
@@ -389,15 +419,11 @@ final class SimConnection implements Connection, Endpoint {
     // ---- receiving ----
 
     private void arrived(byte[] bytes) {
-        if (incomingLost) {
-            if (silenced) {
-                context.hits().hit(Hits.Kind.HALF_OPEN);
-            }
-            return;
-        }
-        if (lostPower) {
-            requirePeer().sentIntoTheVoid(process.machine().powered());
-        } else if (state == State.OPEN && process.alive()) {
+        if (inbound == Inbound.SILENCED) {
+            context.hits().hit(Hits.Kind.HALF_OPEN);
+        } else if (inbound == Inbound.UNKNOWN_TO_HOST) {
+            requirePeer().awaitReset(process.machine().powered());
+        } else if (inbound == Inbound.DELIVERED && state == State.OPEN && process.alive()) {
             unread.add(bytes);
             if (!readsPaused) {
                 io.addInput(this::deliverNext);
@@ -480,13 +506,13 @@ final class SimConnection implements Connection, Endpoint {
         if (state == State.CLOSED) {
             return;
         }
-        boolean heard = state != State.DRAINING && !draining && handler != null;
+        boolean notifiesHandler = state != State.DRAINING && state != State.CONNECTING_TO_DRAIN && handler != null;
         becomeClosed();
         endSent = true;
         queue.clear();
         unread.clear();
         forget();
-        if (heard) {
+        if (notifiesHandler) {
             trace.note(Trace.Kind.CLOSED, id, why.ordinal());
             requireHandler().onClosed(why);
         }
@@ -508,7 +534,7 @@ final class SimConnection implements Connection, Endpoint {
     @Override
     public void powerLost(RandomSource chance) {
         die(chance);
-        lostPower = true;
+        loseInbound(Inbound.UNKNOWN_TO_HOST);
         forget();
     }
 
@@ -516,7 +542,7 @@ final class SimConnection implements Connection, Endpoint {
         becomeClosed();
         queue.clear();
         if (peer != null && RandomValues.chance(chance, LOSE_IN_FLIGHT_PERMILLE)) {
-            peer.incomingLost = true;
+            peer.loseInbound(Inbound.DROPPED);
         }
     }
 
@@ -532,14 +558,14 @@ final class SimConnection implements Connection, Endpoint {
         if (state == State.OPEN) {
             context.hits().hit(Hits.Kind.RESET);
         }
-        incomingLost = true;
+        loseInbound(Inbound.DROPPED);
         closedByOthers(CloseReason.RESET);
     }
 
     @Override
     public void disconnectIfAt(int port) {
         if (local.port() == port) {
-            incomingLost = true;
+            loseInbound(Inbound.DROPPED);
             closedByOthers(CloseReason.RESET);
             sendEnd(true);
         }
@@ -547,12 +573,15 @@ final class SimConnection implements Connection, Endpoint {
 
     @Override
     public void silence() {
-        silenced = true;
-        incomingLost = true;
+        loseInbound(Inbound.SILENCED);
     }
 
-    private void sentIntoTheVoid(boolean machineIsUp) {
-        sentIntoTheVoid = true;
+    private void loseInbound(Inbound next) {
+        inbound = next.compareTo(inbound) > 0 ? next : inbound;
+    }
+
+    private void awaitReset(boolean machineIsUp) {
+        awaitsReset = true;
         if (machineIsUp) {
             machineBooted(requireNonNull(remoteMachine));
         }
@@ -560,8 +589,8 @@ final class SimConnection implements Connection, Endpoint {
 
     @Override
     public void machineBooted(SimHost machine) {
-        if (machine == remoteMachine && sentIntoTheVoid && !silenced) {
-            sentIntoTheVoid = false;
+        if (machine == remoteMachine && awaitsReset && inbound != Inbound.SILENCED) {
+            awaitsReset = false;
             network.link(remoteMachine, process.machine())
                     .carry(this, 0, () -> closedByOthers(CloseReason.RESET));
         }
@@ -572,18 +601,18 @@ final class SimConnection implements Connection, Endpoint {
         process.closed(this);
     }
 
-    private void touch() {
-        if (!touched) {
-            touched = true;
+    private void scheduleOutput() {
+        if (!isOutputScheduled) {
+            isOutputScheduled = true;
             io.addOutput(this::turnEnded);
         }
     }
 
     private void carry(long bytes, Runnable arrival) {
-        if (way == null) {
-            way = network.link(process.machine(), requireNonNull(remoteMachine));
+        if (link == null) {
+            link = network.link(process.machine(), requireNonNull(remoteMachine));
         }
-        way.carry(this, bytes, arrival);
+        link.carry(this, bytes, arrival);
     }
 
     /** The handler, once this connection has an owner. */

@@ -18,24 +18,53 @@ final class FollowerProgress {
     private static final long MIN_BACKOFF_NANOS = Nanos.ofSeconds(1);
     private static final long MAX_BACKOFF_NANOS = Nanos.ofSeconds(8);
 
+    /** What the last fetch says about the follower. Every fetch leads to CURRENT. */
+    private enum LastFetch {
+        /** The follower has not fetched in this leader epoch. */
+        NONE,
+        /** The next fetch may prove that the follower was caught up at the time of this fetch. */
+        CURRENT,
+        /** The follower has left the ISR since the fetch, so only later fetches can show that it has caught up. */
+        OUTDATED
+    }
+
+    /** Whether the follower's lag has an upper bound. */
+    private enum Lag {
+        /** The follower has not caught up since the epoch began, since it left the ISR, or since it lost records. */
+        UNBOUNDED,
+        /** The follower had all of the leader's records at {@code caughtUpNanos}. */
+        BOUNDED
+    }
+
     private final int brokerId;
-    private boolean hasFetched;
+    /** Qualifies the next six fields, which describe the last fetch. */
+    private LastFetch lastFetch = LastFetch.NONE;
+    /** Identifies the follower's process (KIP-903). */
     private long brokerEpoch = UNKNOWN;
+    /** The fetch offset. It decreases if the follower truncates or repairs its log. */
     private long endOffset = UNKNOWN;
+    /** The follower's log start offset, which DeleteRecords waits for. */
     private long startOffset = UNKNOWN;
+    /** The leader's log end offset when the fetch arrived. */
     private long leaderEndAtLastFetch = UNKNOWN;
+    /** The size of the batches in the response; 0 until they are read. */
     private int sentBytes;
+    /** When the fetch arrived. Not updated while {@link #idleSession} is set. */
     private long lastFetchNanos;
-    private boolean everCaughtUp;
+
+    /** Whether {@link #caughtUpNanos} is valid. */
+    private Lag lag = Lag.UNBOUNDED;
+    /** The latest time at which the follower was caught up. Not updated while {@link #idleSession} is set. */
     private long caughtUpNanos;
     /** When the controller last rejected this follower as an ISR member; empty after the backoff. */
     private OptionalLong ineligibleNanos = OptionalLong.empty();
     /** Doubles with each rejection, because every rejection costs a metadata record. */
     private long backoffNanos;
+    /** The partition epoch in which the follower last left the ISR, or -1. */
     private int leftIsrInEpoch = -1;
-    private boolean hasLeftIsrSinceLastFetch;
-    private boolean hitCorruption;
-    private long hitCorruptionNanos;
+    /** When the follower's current process last fetched from a corrupt range in the leader's log. */
+    private OptionalLong hitCorruptionNanos = OptionalLong.empty();
+    /** The follower's log directory if it was low on disk space at the last fetch; otherwise null. */
     private @Nullable String lowSpaceDirectory;
     /** The follower's session while the partition is idle in it; otherwise null. */
     private @Nullable FollowerLiveness idleSession;
@@ -50,7 +79,7 @@ final class FollowerProgress {
 
     /** Whether the follower has fetched in this epoch. */
     boolean hasFetched() {
-        return hasFetched;
+        return lastFetch != LastFetch.NONE;
     }
 
     /** The broker epoch in the last fetch, or {@link #UNKNOWN}. */
@@ -73,7 +102,7 @@ final class FollowerProgress {
      * replica.lag.time.max.ms} to fetch.
      */
     void assumeCaughtUp(long nowNanos) {
-        everCaughtUp = true;
+        lag = Lag.BOUNDED;
         caughtUpNanos = nowNanos;
     }
 
@@ -90,7 +119,6 @@ final class FollowerProgress {
         return ineligibleNanos.isPresent();
     }
 
-    /** The partition epoch in which this follower last left the ISR, or -1. */
     int leftIsrInEpoch() {
         return leftIsrInEpoch;
     }
@@ -99,8 +127,8 @@ final class FollowerProgress {
     void onLeftIsr(int partitionEpoch) {
         leftIsrInEpoch = partitionEpoch;
         wake();
-        everCaughtUp = false;
-        hasLeftIsrSinceLastFetch = true;
+        lag = Lag.UNBOUNDED;
+        lastFetch = hasFetched() ? LastFetch.OUTDATED : LastFetch.NONE;
         backoffNanos = 0;
     }
 
@@ -112,24 +140,25 @@ final class FollowerProgress {
     void fetched(long epoch, long offset, long logStartOffset, long leaderEndOffset, long nowNanos) {
         wake();
         if (offset >= leaderEndOffset) {
-            everCaughtUp = true;
+            lag = Lag.BOUNDED;
             caughtUpNanos = nowNanos;
-        } else if (hasFetched && !hasLeftIsrSinceLastFetch && offset >= leaderEndAtLastFetch) {
+        } else if (lastFetch == LastFetch.CURRENT && offset >= leaderEndAtLastFetch) {
             // The follower has everything that the leader had at the last fetch, so it was caught up at that time.
-            caughtUpNanos = everCaughtUp ? Math.max(caughtUpNanos, lastFetchNanos) : lastFetchNanos;
-            everCaughtUp = true;
+            caughtUpNanos = lag == Lag.BOUNDED ? Math.max(caughtUpNanos, lastFetchNanos) : lastFetchNanos;
+            lag = Lag.BOUNDED;
         } else if (offset < endOffset) {
             // The follower repairs its log, or has lost records. The high watermark must not wait for it.
-            everCaughtUp = false;
+            lag = Lag.UNBOUNDED;
         }
-        backoffNanos = epoch == brokerEpoch ? backoffNanos : 0;
+        if (epoch != brokerEpoch) {
+            backoffNanos = 0;
+            hitCorruptionNanos = OptionalLong.empty();
+        }
         if (isBackingOff() && nowNanos - ineligibleNanos.getAsLong() >= backoffNanos) {
             ineligibleNanos = OptionalLong.empty();
         }
-        hitCorruption &= epoch == brokerEpoch;
         sentBytes = 0;
-        hasFetched = true;
-        hasLeftIsrSinceLastFetch = false;
+        lastFetch = LastFetch.CURRENT;
         brokerEpoch = epoch;
         endOffset = offset;
         startOffset = logStartOffset;
@@ -139,13 +168,12 @@ final class FollowerProgress {
 
     /** Records that the follower's last fetch hit a corrupt range in the leader's log. */
     void onHitCorruption(long nowNanos) {
-        hitCorruption = true;
-        hitCorruptionNanos = nowNanos;
+        hitCorruptionNanos = OptionalLong.of(nowNanos);
     }
 
     /** Whether the follower has hit a corrupt range in the leader's log within the given time and broker epoch. */
     boolean hasHitCorruption(long nowNanos, long withinNanos) {
-        return hitCorruption && nowNanos - hitCorruptionNanos <= withinNanos;
+        return hitCorruptionNanos.isPresent() && nowNanos - hitCorruptionNanos.getAsLong() <= withinNanos;
     }
 
     /** Records the size of the batches that were read for the last fetch. */
@@ -186,15 +214,14 @@ final class FollowerProgress {
 
     /** The time since the follower was last caught up; {@link Long#MAX_VALUE} if it never was. */
     long lagNanos(long nowNanos) {
-        return everCaughtUp ? nowNanos - caughtUpNanos() : Long.MAX_VALUE;
+        return lag == Lag.BOUNDED ? nowNanos - caughtUpNanos() : Long.MAX_VALUE;
     }
 
     /** Whether the follower is caught up, or was within the last {@code lagNanos}. */
     boolean isCaughtUp(long leaderEndOffset, long nowNanos, long lagNanos) {
-        return endOffset == leaderEndOffset || everCaughtUp && nowNanos - caughtUpNanos() <= lagNanos;
+        return endOffset == leaderEndOffset || lag == Lag.BOUNDED && nowNanos - caughtUpNanos() <= lagNanos;
     }
 
-    /** The follower's log directory if it was low on disk space at the last fetch; otherwise null. */
     @Nullable String lowSpaceDirectory() {
         return lowSpaceDirectory;
     }

@@ -56,6 +56,11 @@ public final class ReplicaRepairs implements CorruptionListener {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
 
+    /** WAITING and CHECK_DUE alternate until the shard stops. Each replica's state is in {@link RepairProgress}. */
+    private enum State {
+        WAITING, CHECK_DUE, STOPPED
+    }
+
     private final ShardEnv env;
     private final int brokerId;
     private final ReplicaManager replicas;
@@ -67,8 +72,8 @@ public final class ReplicaRepairs implements CorruptionListener {
     /** The replicas that have a {@link RepairProgress}. */
     private final Set<Replica> repairing = new LinkedHashSet<>();
     private final RepeatedEvents waits = new RepeatedEvents(LOG::warn);
-    private boolean checkDue;
-    private boolean stopped;
+    /** Whether the next {@link #endTurn} checks the replicas. */
+    private State state = State.WAITING;
 
     /**
      * @param resignations sends resignations to the controller, separately from the leaders' ISR proposals
@@ -84,7 +89,7 @@ public final class ReplicaRepairs implements CorruptionListener {
         this.scrubber = scrubber;
         this.onRepaired = onRepaired;
         // The check itself runs in endTurn(), after all appends are written.
-        this.timer = env.timers().create("replica repairs", () -> checkDue = true);
+        this.timer = env.timers().create("replica repairs", () -> state = State.CHECK_DUE);
     }
 
     @Override
@@ -96,16 +101,16 @@ public final class ReplicaRepairs implements CorruptionListener {
     public void onCorruptionChanged(Replica replica) {
         repairing.add(replica);
         replica.beginRepair().onRangesChanged();
-        checkDue = true;
-        if (!stopped) {
+        if (state != State.STOPPED) {
+            state = State.CHECK_DUE;
             timer.startIn(0);
         }
     }
 
     @Override
     public void endTurn() {
-        if (checkDue && !stopped) {
-            checkDue = false;
+        if (state == State.CHECK_DUE) {
+            state = State.WAITING;
             List.copyOf(repairing).forEach(this::check);
             if (!repairing.isEmpty() && !timer.armed()) {
                 timer.startIn(CHECK_INTERVAL_NANOS);
@@ -114,6 +119,7 @@ public final class ReplicaRepairs implements CorruptionListener {
         resignations.endTurn();
     }
 
+    /** Advances the repair of one replica. */
     private void check(Replica replica) {
         PartitionLog log = replica.requireLog();
         if (!isUsable(log)) {
@@ -128,13 +134,7 @@ public final class ReplicaRepairs implements CorruptionListener {
             acceptHoles(log);
         }
         RepairProgress repair = requireNonNull(replica.repair());
-        RangeRepair first = RangeRepair.ofFirstRange(log);
-        if (first != null && repair.pollReread()) {
-            first.endIfRestored();
-            if (isRefetchable(log) && !repair.isResigning() && !hasSpaceToRefetch(log)) {
-                following.retryRepair(log);
-            }
-        }
+        rereadIfDue(log, repair);
         if (log.corruption().isEmpty()) {
             env.probes().report(LOG, new RepairEvent.Repaired(replica.name()));
             end(replica);
@@ -142,6 +142,24 @@ public final class ReplicaRepairs implements CorruptionListener {
         } else {
             retryIfDeferred(replica, repair);
         }
+        updateRole(replica, repair);
+        resignIfNeeded(replica, repair);
+    }
+
+    /** Occasionally checks whether an operator has restored the file, or a repair that needs less space can work. */
+    private void rereadIfDue(PartitionLog log, RepairProgress repair) {
+        RangeRepair first = RangeRepair.ofFirstRange(log);
+        if (first != null && repair.pollReread()) {
+            first.endIfRestored();
+            if (isRefetchable(log) && !repair.isResigning() && !hasSpaceToRefetch(log)) {
+                following.retryRepair(log);
+            }
+        }
+    }
+
+    /** Restarts the fetcher if the corrupt ranges have changed, and rechecks whether an elected replica may lead. */
+    private void updateRole(Replica replica, RepairProgress repair) {
+        PartitionLog log = replica.requireLog();
         if (isUsable(log) && repair.pollRangesChanged()) {
             // Recovery distinguishes corruption from a torn write only below the recovery point.
             log.requestFlush();
@@ -150,6 +168,11 @@ public final class ReplicaRepairs implements CorruptionListener {
         } else if (replica.isWaitingToLead()) {
             replicas.roles().update(replica);
         }
+    }
+
+    /** Resigns to leave the ISR, or to have the controller confirm that the log may be truncated. */
+    private void resignIfNeeded(Replica replica, RepairProgress repair) {
+        PartitionLog log = replica.requireLog();
         boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId)
                 && hasSpaceToRefetch(log);
         if (replica.leader() != null && replica.leadsBeforeResigning()) {
@@ -158,7 +181,7 @@ public final class ReplicaRepairs implements CorruptionListener {
         boolean hasBackoffEnded = repair.pollBackoffEnded();
         if (!repair.isResigning() && (truncates || hasBackoffEnded && !following.isRepairDeferred(log)
                 && replica.shouldResign(brokerId, replicas))) {
-            resign(replica, repair, truncates);
+            new ResignationRequest(replica, repair, truncates).send();
         }
     }
 
@@ -207,54 +230,6 @@ public final class ReplicaRepairs implements CorruptionListener {
 
     private static boolean isUsable(PartitionLog log) {
         return !log.isClosed() && log.isOnline();
-    }
-
-    private void resign(Replica replica, RepairProgress repair, boolean truncates) {
-        PartitionImage partition = replica.metadata();
-        int rangesVersion = repair.rangesVersion();
-        PartitionLog log = replica.requireLog();
-        long refetchOffset = following.refetchOffset(log);
-        repair.onResignationSent();
-        resignations.propose(new IsrProposal(replica.topicId(), replica.partition(), partition.leaderEpoch(),
-                partition.partitionEpoch(), List.of(), new IsrResponse() {
-                    @Override
-                    public void committed(AlterPartitionResponse.PartitionData state) {
-                        repair.onResignationResponse(ErrorCode.NONE);
-                        env.probes().report(LOG,
-                                new RepairEvent.Resigned(replica.name(), brokerId, state.leaderId(), state.isr()));
-                        if (mayTruncate()) {
-                            truncate(replica, following.refetchOffset(log), () -> {});
-                        } else if (isWanted() && followsSameLeaderInNextEpoch(state)) {
-                            truncate(replica, Math.max(refetchOffset, log.logStartOffset()), () -> {});
-                        }
-                    }
-
-                    @Override
-                    public void rejected(ErrorCode error) {
-                        repair.onResignationResponse(error);
-                        if (error != ErrorCode.INVALID_REQUEST) {
-                            return;
-                        }
-                        warnIfLeader(replica, repair);
-                        if (mayTruncate() && !replica.metadata().isr().containsInt(brokerId)) {
-                            truncateUnconfirmed(replica);
-                        }
-                    }
-
-                    private boolean mayTruncate() {
-                        return isWanted() && isRefetchable(log) && following.epochOf(log) == partition.leaderEpoch();
-                    }
-
-                    private boolean isWanted() {
-                        return truncates && rangesVersion == repair.rangesVersion();
-                    }
-
-                    /** The resignation's new leader epoch can arrive before the response, and restarts the fetcher. */
-                    private boolean followsSameLeaderInNextEpoch(AlterPartitionResponse.PartitionData state) {
-                        return state.leaderId() == partition.leader() && following.epochOf(log) == state.leaderEpoch()
-                                && !following.isRepairDeferred(log) && !replica.metadata().isInSyncOrEligible(brokerId);
-                    }
-                }));
     }
 
     private void warnIfLeader(Replica replica, RepairProgress repair) {
@@ -313,9 +288,76 @@ public final class ReplicaRepairs implements CorruptionListener {
 
     /** Stops permanently. */
     public void stop() {
-        stopped = true;
+        state = State.STOPPED;
         timer.stop();
         scrubber.stop();
         resignations.stop();
+    }
+
+    /** One resignation request. Remembers the replica's state, because the response may be outdated when it arrives. */
+    private final class ResignationRequest implements IsrResponse {
+
+        private final Replica replica;
+        private final RepairProgress repair;
+        private final PartitionLog log;
+        private final PartitionImage partition;
+        private final int rangesVersion;
+        private final long refetchOffset;
+        /** Whether the log is truncated once the controller has responded. */
+        private final boolean truncates;
+
+        private ResignationRequest(Replica replica, RepairProgress repair, boolean truncates) {
+            this.replica = replica;
+            this.repair = repair;
+            this.log = replica.requireLog();
+            this.partition = replica.metadata();
+            this.rangesVersion = repair.rangesVersion();
+            this.refetchOffset = following.refetchOffset(log);
+            this.truncates = truncates;
+        }
+
+        private void send() {
+            repair.onResignationSent();
+            resignations.propose(new IsrProposal(replica.topicId(), replica.partition(), partition.leaderEpoch(),
+                    partition.partitionEpoch(), List.of(), this));
+        }
+
+        @Override
+        public void committed(AlterPartitionResponse.PartitionData result) {
+            repair.onResignationResponse(ErrorCode.NONE);
+            env.probes().report(LOG,
+                    new RepairEvent.Resigned(replica.name(), brokerId, result.leaderId(), result.isr()));
+            if (mayTruncate()) {
+                truncate(replica, following.refetchOffset(log), () -> {});
+            } else if (isWanted() && followsSameLeaderInNextEpoch(result)) {
+                truncate(replica, Math.max(refetchOffset, log.logStartOffset()), () -> {});
+            }
+        }
+
+        @Override
+        public void rejected(ErrorCode error) {
+            repair.onResignationResponse(error);
+            if (error != ErrorCode.INVALID_REQUEST) {
+                return;
+            }
+            warnIfLeader(replica, repair);
+            if (mayTruncate() && !replica.metadata().isr().containsInt(brokerId)) {
+                truncateUnconfirmed(replica);
+            }
+        }
+
+        private boolean mayTruncate() {
+            return isWanted() && isRefetchable(log) && following.epochOf(log) == partition.leaderEpoch();
+        }
+
+        private boolean isWanted() {
+            return truncates && rangesVersion == repair.rangesVersion();
+        }
+
+        /** The resignation's new leader epoch can arrive before the response, and restarts the fetcher. */
+        private boolean followsSameLeaderInNextEpoch(AlterPartitionResponse.PartitionData result) {
+            return result.leaderId() == partition.leader() && following.epochOf(log) == result.leaderEpoch()
+                    && !following.isRepairDeferred(log) && !replica.metadata().isInSyncOrEligible(brokerId);
+        }
     }
 }
