@@ -50,7 +50,8 @@
     <test.agent></test.agent>
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
     <!-- Test JVMs end before the second compiler pays off: without it they take half of the CPU time. -->
-    <test.jvm.flags>${test.agent} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
+    <test.jvm.flags>${test.agent} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xms1g -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:C1InlineStackLimit=40 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
+    <test.log.level>info</test.log.level>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
@@ -101,6 +102,13 @@
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <!-- Tests load hundreds of key stores, whose passwords need no protection against guessing. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+              <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
+              <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
+              <seedlog.log.level>${test.log.level}</seedlog.log.level>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -171,7 +179,7 @@
           <executions>
             <execution>
               <id>source-rules</id>
-              <phase>verify</phase>
+              <phase>validate</phase>
               <goals>
                 <goal>check</goal>
               </goals>
@@ -197,10 +205,6 @@
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -379,10 +383,14 @@
       </build>
     </profile>
     <profile>
-      <!-- Checks src/main with Error Prone, NullAway and doclint. ci/build/static-analysis.sh runs this profile. -->
+      <!-- Runs Checkstyle, Error Prone, NullAway and doclint. ci/build/static-analysis.sh runs this profile. -->
       <id>static-analysis</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

@@ -13,6 +13,11 @@
   <name>Seedlog simulator</name>
   <description>Runs nodes in the simulated world: workloads, fault plans, invariants.</description>
 
+  <properties>
+    <!-- Thousands of simulated nodes start in these tests. Pass -Dtest.log.level=info to see their logs. -->
+    <test.log.level>warn</test.log.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.seedlog</groupId>

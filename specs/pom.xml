@@ -16,6 +16,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Thousands of simulated nodes start in these tests. Pass -Dtest.log.level=info to see their logs. -->
+    <test.log.level>warn</test.log.level>
   </properties>
 
   <dependencies>

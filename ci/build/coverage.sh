@@ -35,7 +35,7 @@ report() {
 
 bin/seedlog --version # builds first, so that the seeds and the tests run the same classes
 SEEDLOG_OPTS=$(agent seeds) ci/sim/seeds.sh --seeds "$seeds"
-./mvnw -B -ntp verify -Dcheckstyle.skip -Dspotless.check.skip "-Dtest.agent=$(agent tests)" >"$out/tests.log" 2>&1 \
+./mvnw -B -ntp verify -Dspotless.check.skip "-Dtest.agent=$(agent tests)" >"$out/tests.log" 2>&1 \
     || fail "the tests; see target/coverage/tests.log"
 report tests "$out/tests.exec"
 report seeds "$out/seeds.exec"

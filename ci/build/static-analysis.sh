@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks src/main of all modules with Error Prone, NullAway and the compiler's Javadoc reference check. It compiles a
-# copy, because the checkers see only what javac compiles.
+# Checks all sources with Checkstyle, and src/main with Error Prone, NullAway and the compiler's Javadoc reference check.
+# It compiles a copy, because the checkers see only what javac compiles.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh

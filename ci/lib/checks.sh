@@ -88,7 +88,7 @@ verify() {
 # verify_only ARGUMENTS OF MAVEN: runs the tests that these select, in all modules, and sums up only their reports
 verify_only() {
     find . -path '*/target/surefire-reports' -prune -exec rm -rf {} +
-    verify . "$@" --fail-at-end -Dcheckstyle.skip -Dspotless.check.skip
+    verify . "$@" --fail-at-end -Dspotless.check.skip
 }
 
 # Prints the end of the logs of the first test classes that have failed below a folder.

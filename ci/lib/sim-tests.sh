@@ -8,7 +8,7 @@ export test_module=sim
 # build_sim_tests LOG: builds the tests and their class path
 build_sim_tests() {
     build_once "tests-${test_module//\//-}" \
-        ./mvnw -q -B -ntp -pl "$test_module" -am -DskipTests -Dcheckstyle.skip package dependency:build-classpath \
+        ./mvnw -q -B -ntp -pl "$test_module" -am -DskipTests package dependency:build-classpath \
         -Dmdep.outputFile=target/test.classpath >"$1" 2>&1 || fail "the build: $(cat "$1")"
 }
 

@@ -21,6 +21,6 @@ else
     choice=-Dseedlog.plan=$(realpath "$2")
 fi
 cd "$root"
-./mvnw -q -B -ntp package -pl sim/apps -am -Dcheckstyle.skip '-Dtest=RealClientSeedsTest#chosen*' \
+./mvnw -q -B -ntp package -pl sim/apps -am '-Dtest=RealClientSeedsTest#chosen*' \
     -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.redirectTestOutputToFile=false -Dseedlog.log.level=off \
     "-Dclients.version=$1" "$choice" "${@:3}"

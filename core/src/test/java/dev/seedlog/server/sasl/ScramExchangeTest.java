@@ -41,22 +41,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScramExchangeTest {
 
     private static final int MUTATIONS = Integer.getInteger("seedlog.test.mutations", 50_000);
+    private static final MetadataImage IMAGE = image("SCRAM-SHA-256=[name=alice,password=secret]",
+            "SCRAM-SHA-512=[name=alice,password=\"other\",iterations=5000]", "SCRAM-SHA-256=[name=x=y,password=p]");
 
     private final RandomSource random = new SeededRandom(5);
     private final FakeClock clock = new FakeClock();
     private final DelegationTokenKey key = DelegationTokenKey.of(Config.of(List.of(
             new ConfigEntry("delegation.token.secret.key", "key", "test"))));
-    private final MetadataImage image = image("SCRAM-SHA-256=[name=alice,password=secret]",
-            "SCRAM-SHA-512=[name=alice,password=\"other\",iterations=5000]", "SCRAM-SHA-256=[name=x=y,password=p]");
 
-    private MetadataImage image(String... credentials) {
+    private static MetadataImage image(String... credentials) {
+        RandomSource random = new SeededRandom(6);
         List<MetadataRecord> records = Arrays.stream(credentials)
                 .map(text -> ScramCredentialText.parse(text, random)).toList();
         return ImageSnapshot.image(records, SupportedFeatures.CURRENT);
     }
 
     private ScramExchange exchange(ScramHash hash) {
-        return new ScramExchange(hash, new ScramCredentials(clock, () -> image, null), "server");
+        return new ScramExchange(hash, new ScramCredentials(clock, () -> IMAGE, null), "server");
     }
 
     private static byte[] bytes(String text) {

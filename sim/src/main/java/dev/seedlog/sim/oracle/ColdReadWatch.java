@@ -9,6 +9,7 @@ import dev.seedlog.replica.lookup.OffsetSearch;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.SimWorld;
 import java.util.List;
 
 /**
@@ -58,6 +59,8 @@ final class ColdReadWatch {
     }
 
     private static boolean isServingRequest() {
-        return STACK.walk(frames -> frames.anyMatch(frame -> IS_SERVING.get(frame.getDeclaringClass())));
+        // The frames below the event loop belong to the test framework, and can be most of the stack.
+        return STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                .takeWhile(type -> type != SimWorld.class).anyMatch(IS_SERVING::get));
     }
 }

@@ -20,6 +20,7 @@ public final class RarePaths {
     private static final String PATH = "path";
     private static final String EXPECTED = "expected";
     private static final String VIOLATION = "violation";
+    private static final RarePaths OF_THIS_BUILD = read();
 
     private final Map<String, Boolean> paths = new TreeMap<>();
     private final Map<String, Boolean> probes = new TreeMap<>();
@@ -29,6 +30,10 @@ public final class RarePaths {
 
     /** Reads the ids of this build. */
     public static RarePaths ofThisBuild() {
+        return OF_THIS_BUILD;
+    }
+
+    private static RarePaths read() {
         RarePaths all = new RarePaths();
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(
                 RarePaths.class.getResourceAsStream(RESOURCE), StandardCharsets.UTF_8))) {

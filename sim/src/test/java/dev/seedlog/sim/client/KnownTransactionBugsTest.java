@@ -154,7 +154,9 @@ class KnownTransactionBugsTest {
     /** KAFKA-18660 */
     @Test
     void theLastEpochOfAProducerIdIsFollowedByAnotherId() {
-        try (TransactionFixture t = new TransactionFixture()) {
+        // The oracle reads the coordinator's active segment after each of the 32,000 transactions.
+        var smallSegments = TestClients.singleBroker().config("transaction.state.log.segment.bytes", "1048576");
+        try (TransactionFixture t = new TransactionFixture(smallSegments, 1, 2)) {
             Writer writer = t.writer("writer", 60_000);
             Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             ProducerSession last =

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +30,18 @@ class RegressionPlansTest {
     @ParameterizedTest
     @MethodSource("fixedPlans")
     void aFixedPlanPasses(Path file) throws IOException {
-        Run run = Replay.of(PlanFile.read(file), SeedRun::run, NOISE_SEEDS).run();
+        assertPasses(file, 1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("fixedPlans")
+    void aFixedPlanPassesWithOtherTimings(Path file) throws IOException {
+        assertPasses(file, NOISE_SEEDS);
+    }
+
+    private static void assertPasses(Path file, int noiseSeeds) throws IOException {
+        Run run = Replay.of(PlanFile.read(file), SeedRun::run, noiseSeeds).run();
 
         StringWriter narrative = new StringWriter();
         RunSummary.print(new PrintWriter(narrative), run);

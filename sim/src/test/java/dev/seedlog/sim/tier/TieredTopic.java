@@ -158,7 +158,12 @@ final class TieredTopic implements AutoCloseable {
     }
 
     TieredTopic awaitLeading() {
-        cluster.awaitUntil("the elected broker leads", this::isLeading);
+        cluster.awaitUntil("the elected broker leads", () -> {
+            boolean isLeading = isLeading();
+            // Collecting metrics costs more than simulating this time.
+            runFor(isLeading ? 0 : 100);
+            return isLeading;
+        });
         return this;
     }
 

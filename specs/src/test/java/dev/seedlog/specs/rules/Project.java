@@ -5,7 +5,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,6 +24,8 @@ final class Project {
     private static final List<String> NESTED =
             List.of("core/wire", "net-real/cli", "net-real/s3", "net-real/plugins", "sim/cli", "sim/jvm", "sim/testkit",
                     "sim/apps");
+
+    private static final Map<String, Optional<String>> MODULES_BY_URI = new HashMap<>();
 
     private Project() {
     }
@@ -40,9 +44,9 @@ final class Project {
     /** The module whose folder a class was imported from; empty for classes of the JDK and of libraries. */
     static Optional<String> moduleOf(JavaClass type) {
         String uri = type.getBaseComponentType().getSource().map(source -> source.getUri().toString()).orElse("");
-        return ModuleRule.MODULES.stream()
+        return MODULES_BY_URI.computeIfAbsent(uri, any -> ModuleRule.MODULES.stream()
                 .filter(module -> partsOf(module).anyMatch(part -> uri.contains(ROOT + "/" + part + "/target/")))
-                .findFirst();
+                .findFirst());
     }
 
     private static Stream<String> partsOf(String module) {

@@ -69,6 +69,8 @@ class ReportedMetricsTest extends RealSingleNodeTest {
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("t", "value")).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            // A graceful close can wait two minutes for a request on the throttled connection.
+            producer.close(Duration.ZERO);
         }
         try (KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
