@@ -295,12 +295,12 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         mutations.saveFor(nanos);
     }
 
-    /** Sets the clients that may use the reserves of the budgets. Without this, all may. */
+    /** Sets which clients may use the metadata capacity reserved for administrators. By default, all clients may. */
     public void reserveFor(Predicate<ClientInfo> administrators) {
         isAdministrator = administrators;
     }
 
-    /** Sets the voters of the quorum. Without this, there are no others. */
+    /** Gives the controller access to the quorum's voters. By default, it assumes that there are no other voters. */
     public void shareQuorumWith(Voters quorum) {
         voters = quorum;
     }

@@ -64,8 +64,8 @@ public final class ControlHistory {
     }
 
     /**
-     * Removes records before {@code startOffset} that later ones before it have replaced. A record at the offset itself
-     * may be truncated.
+     * Removes the records before {@code startOffset}, except the latest record of each type, which takes effect again
+     * if the log is truncated to that offset.
      */
     public void forgetBefore(long startOffset) {
         forgetBefore(voters, startOffset);

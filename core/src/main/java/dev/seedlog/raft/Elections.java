@@ -14,7 +14,10 @@ import dev.seedlog.wire.ErrorCode;
  */
 final class Elections {
 
-    /** The error of an abstention. Kafka's Vote response has no field for it, and Kafka counts no vote for an error. */
+    /**
+     * The error code that signals an abstention. Kafka's Vote response has no field for abstentions, and Kafka never
+     * counts an error response as a vote.
+     */
     private static final ErrorCode ABSTENTION = ErrorCode.REPLICA_NOT_AVAILABLE;
 
     private final KernelState state;

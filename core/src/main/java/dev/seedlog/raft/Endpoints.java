@@ -27,7 +27,7 @@ public record Endpoints(List<Endpoint> all) {
         return new Endpoints(List.of(new Endpoint(listener, address)));
     }
 
-    /** The address of a listener; without one of that name, the first address; null if there is none. */
+    /** Returns the named listener's address, falling back to the first address; null if there are no addresses. */
     public @Nullable HostPort addressOf(String listener) {
         for (Endpoint endpoint : all) {
             if (endpoint.listener().equals(listener)) {

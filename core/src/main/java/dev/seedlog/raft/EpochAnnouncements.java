@@ -137,7 +137,7 @@ final class EpochAnnouncements {
 
     long pollResigned(ResignedState resigned) {
         if (!state.shuttingDown && state.isDue(resigned.electionDeadline)) {
-            // A resigned leader cannot vote in its epoch, but in a new one.
+            // A resigned leader cannot vote in the epoch that it led, so it advances to the next epoch.
             changes.toUnattached(state.epoch() + 1, -1, state.newElectionDeadline());
             return state.now;
         }

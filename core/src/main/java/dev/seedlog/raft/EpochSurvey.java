@@ -32,7 +32,7 @@ final class EpochSurvey {
         this.changes = changes;
     }
 
-    /** Partitions on this node were created by a leader, so the quorum has left epoch 0. */
+    /** Starts the survey. If this node stores partitions, a leader created them, so the quorum has left epoch 0. */
     void start(boolean nodeHasPartitions) {
         hasPartitions = nodeHasPartitions;
         maxEpoch = hasPartitions ? 1 : 0;
@@ -40,8 +40,8 @@ final class EpochSurvey {
     }
 
     /**
-     * The epoch in responses to fetches. A voter with partitions reports epoch 1 even before its survey ends, because
-     * the others would otherwise find the cluster new.
+     * Returns the leader and epoch to report in fetch responses. A voter that stores partitions reports epoch 1 during
+     * its survey, so that the other voters do not conclude that the cluster is new.
      */
     LeaderInfo reported(LeaderInfo known) {
         return hasPartitions && state.isSurveying() ? new LeaderInfo(1, known.leaderId(), known.endpoints()) : known;
@@ -55,8 +55,9 @@ final class EpochSurvey {
     }
 
     /**
-     * Whether a fetch is the survey of a node that is not among this replica's static voters. It gets no epoch, and so
-     * cannot vote, until this replica has the new voters too. Otherwise two disjoint majorities could exist.
+     * Whether a fetch is an epoch survey from a node outside this replica's static voter set. Such a fetch is rejected,
+     * so the sender cannot finish its survey and vote until this replica is also configured with the new voters.
+     * Otherwise two disjoint majorities could exist.
      */
     boolean isOfUnknownVoter(RaftRequest.Fetch request) {
         boolean isSurvey = request.currentLeaderEpoch() == 0 && request.maxWaitMs() == 0 && request.replica().id() >= 0;

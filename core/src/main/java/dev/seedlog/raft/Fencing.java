@@ -62,7 +62,7 @@ final class Fencing {
                 && (voter.directoryId().isZero() || voter.directoryId().equals(state.identity.local().directoryId())));
     }
 
-    /** Whether the sender's leader of an epoch does not contradict the known one. */
+    /** Whether the leader that a peer reports for an epoch is consistent with this replica's quorum state. */
     boolean isConsistent(int leaderId, int epoch) {
         QuorumState known = state.quorum.state();
         return epoch != known.epoch() || !known.hasLeader() || known.leaderId() == leaderId;
@@ -84,8 +84,8 @@ final class Fencing {
     }
 
     /**
-     * Whether the leader's address in responses of other replicas is used. It is while this replica asks for pre-votes
-     * because the leader does not respond.
+     * Whether to accept the leader's address from other replicas' responses. A follower accepts it until the leader has
+     * sent its own address. A prospective candidate accepts it if it was following a leader before.
      */
     private boolean takesAddressFromOthers() {
         return state.role instanceof FollowerState follower ? !follower.leaderSaidWhere
@@ -93,7 +93,8 @@ final class Fencing {
     }
 
     /**
-     * A request of the leader contains all its listeners, but a response only one, which must not replace the others.
+     * Updates the leader's endpoints, unless all the given endpoints are already known. The leader's requests list all
+     * its listeners, but a response lists only one, which must not replace the full list.
      */
     private void learnAddress(Endpoints endpoints) {
         if (!state.leaderEndpoints.all().containsAll(endpoints.all())) {

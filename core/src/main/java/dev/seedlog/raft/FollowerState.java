@@ -21,7 +21,7 @@ final class FollowerState implements RoleState {
     boolean leaderRefuses;
     /** The time of an early election because the leader refuses connections, or never. */
     long earlyElectionDeadline = RaftOutput.NO_DEADLINE;
-    /** The time of the next UpdateRaftVoter, if the voter set is outdated for this replica. */
+    /** When to send the next UpdateRaftVoter request, if this replica's entry in the voter set is outdated. */
     long updateVoterDeadline;
     /** The snapshot being fetched. */
     @Nullable SnapshotId snapshot;
@@ -40,9 +40,9 @@ final class FollowerState implements RoleState {
     }
 
     /**
-     * Whether the leader is alive as far as this replica knows. An observer keeps a silent leader, because it does not
-     * start elections. But it may have become a voter without knowing it yet, and its vote may be needed for a
-     * majority.
+     * Whether the leader is alive as far as this replica knows. The fetch deadline is checked because an observer keeps
+     * following an unresponsive leader. That observer may have become a voter without knowing it yet, and its vote may
+     * be needed for a majority.
      */
     boolean leaderResponds(long now) {
         return hasFetched && !leaderRefuses && now < fetchDeadline;

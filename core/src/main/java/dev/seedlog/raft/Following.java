@@ -178,10 +178,10 @@ final class Following {
     }
 
     /**
-     * Handles a peer whose connection was reset and whose address refuses new ones. If it is the leader, voters start
-     * an election soon instead of waiting for the fetch timeout, and grant pre-votes to each other. They start one
-     * after the other, to avoid split votes. A prospective candidate asks again the voters that rejected, because they
-     * may have noticed in the meantime.
+     * Handles a peer whose connection was reset and that refuses new connections. If the peer is the leader, voters
+     * start an election without waiting for the fetch timeout, and grant each other pre-votes. Their start times are
+     * staggered to avoid split votes. A prospective candidate retries the voters that rejected its pre-vote, because
+     * they may have noticed the leader's failure since then.
      */
     void onConnectionRefused(int peerId) {
         if (!state.isVoter() || state.quorum.state().leaderId() != peerId) {
@@ -197,7 +197,7 @@ final class Following {
         }
     }
 
-    /** The number of voters before this one, without the leader. */
+    /** This voter's position in the election order: the number of voters with a lower id, excluding the leader. */
     private int turnOf(int leaderId) {
         int turn = 0;
         for (Voter voter : state.voters().voters()) {
@@ -303,7 +303,7 @@ final class Following {
         return state.peers.readyAt(follower.leaderId, state.timerNow);
     }
 
-    /** Sends UpdateRaftVoter instead of a fetch now and then, while the voter set is outdated for this replica. */
+    /** Periodically sends UpdateRaftVoter instead of a fetch while this replica's voter set entry is outdated. */
     private long announceEndpoints(FollowerState follower) {
         if (!state.isDue(follower.updateVoterDeadline)) {
             return follower.updateVoterDeadline;
@@ -321,7 +321,10 @@ final class Following {
         return state.quorum.isFlushed() && state.log.isFlushed() && !state.log.isRewriting();
     }
 
-    /** A fetch. The leader does not delay it if even an empty response is news: that the log is complete. */
+    /**
+     * Builds the next fetch request. A replica that is catching up or under repair sends -1 as its high watermark, so
+     * that the leader does not wait for new records: an empty response tells the replica that its log is complete.
+     */
     private RaftRequest.Fetch fetchRequest() {
         long highWatermark = state.caughtUp && !state.underRepair ? state.highWatermark : -1;
         // controller.quorum.fetch.max.bytes limits the response.

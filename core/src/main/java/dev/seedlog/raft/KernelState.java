@@ -79,7 +79,7 @@ final class KernelState {
         return identity.local().isPresent() && !underRepair;
     }
 
-    /** Whether this replica is a voter that knows nothing of its past, and has to run the {@link EpochSurvey}. */
+    /** Whether this replica is a voter without durable election state, which must run the {@link EpochSurvey}. */
     boolean isSurveying() {
         return underRepair && epoch() == 0 && voters().isVoter(identity.local());
     }
@@ -88,12 +88,12 @@ final class KernelState {
     void completeRepair() {
         underRepair = false;
         out.add(new RaftEffect.RepairCompleted());
-        // This write also flushes the end of the repair, and messages wait for it. Otherwise a power failure could
-        // bring the repair back after others have relied on this voter, and no leader could be elected.
+        // Outgoing messages wait for this write, which also makes the end of the repair durable. Otherwise a power
+        // failure could put a voter that others already rely on back under repair, and block leader elections.
         quorum.persistAgain();
     }
 
-    /** The correct entry of the voter set for this replica. */
+    /** The entry that the voter set should contain for this replica, with its current endpoints. */
     Voter localVoter() {
         return Voter.of(identity.local(), identity.endpoints());
     }
@@ -143,8 +143,9 @@ final class KernelState {
     }
 
     /**
-     * Advances the high watermark to the leader's, limited by the log end offset. When the log has reached the
-     * leader's, this replica is caught up, and reports that even if the offset has not changed.
+     * Advances the high watermark to the leader's high watermark, capped at the log end offset. The first time that the
+     * log reaches the leader's high watermark, marks this replica as caught up and reports the high watermark even if
+     * it is unchanged.
      */
     void commitOfLeader(long offset) {
         boolean first = !caughtUp && offset <= log.endOffset();

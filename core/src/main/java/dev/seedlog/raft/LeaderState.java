@@ -36,7 +36,7 @@ final class LeaderState implements RoleState {
     long highWatermark = -1;
     long beginQuorumEpochDeadline;
     long checkQuorumDeadline;
-    /** The waiting change of the voters. */
+    /** The voter change request that is waiting for its voter set to be committed, or null. */
     @Nullable VoterChange voterChange;
 
     private final ReplicaKey local;
@@ -99,7 +99,10 @@ final class LeaderState implements RoleState {
         return observers.values();
     }
 
-    /** The progress of a replica; null for the leader itself and for unknown replicas. */
+    /**
+     * Returns a replica's progress, and starts tracking an unknown replica as an observer. Returns null if the sender
+     * has no replica id, or if the observer limit has been reached.
+     */
     @Nullable ReplicaProgress progress(ReplicaKey replica, long now) {
         ReplicaProgress voter = voters.get(replica.id());
         if (voter != null && voter.key.matches(replica)) {
@@ -122,9 +125,9 @@ final class LeaderState implements RoleState {
     }
 
     /**
-     * Records a sign of life.
+     * Records a fetch for the leader's quorum check.
      *
-     * @return true if a majority has sent one since the last time this method returned true
+     * @return true if a majority of voters, counting the leader, has been heard from since the last true result
      */
     boolean heardFrom(ReplicaKey replica) {
         if (!voterSet.isVoter(replica)) {

@@ -112,7 +112,7 @@ final class Leading {
         return before ? latest : SnapshotId.NONE;
     }
 
-    /** The end of what the logs share if they diverge before the fetch offset. */
+    /** If the logs diverge before the fetch offset, returns the diverging epoch and its end offset; otherwise NONE. */
     private OffsetAndEpoch sharedEnd(RaftRequest.Fetch request) {
         if (request.fetchOffset() == 0 && state.view.startOffset() == 0) {
             return OffsetAndEpoch.NONE;

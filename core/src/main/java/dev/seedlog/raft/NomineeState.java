@@ -42,7 +42,7 @@ final class NomineeState implements RoleState {
         }
     }
 
-    /** Records that a voter is under repair, and knows neither a longer log nor a leader. */
+    /** Records that a voter would have granted its vote, but abstained because it is under repair. */
     void recordAbstention(int voterId) {
         abstained.add(voterId);
     }

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerRequests {
 
-    /** 320 ms by default: short compared with an election, and few requests while no voter knows a leader. */
+    /**
+     * Caps the retry backoff, at 320 ms with the default settings. That is short compared with an election, but keeps
+     * the request rate low while no voter knows a leader.
+     */
     private static final int MAX_DOUBLINGS = 4;
 
     private static final class Peer {
@@ -81,7 +84,7 @@ final class PeerRequests {
         out.add(new RaftEffect.SendRequest(peerId, endpoints, peer.correlationId, request));
     }
 
-    /** The request of a response; null if it was removed. */
+    /** Completes the in-flight request with this correlation id and returns it; null if it is no longer tracked. */
     @Nullable Responded responded(long correlationId) {
         for (Map.Entry<Integer, Peer> entry : peers.entrySet()) {
             Peer peer = entry.getValue();

@@ -39,7 +39,7 @@ final class QuorumStateTracker {
         wasSoleVoter = true;
     }
 
-    /** Ends {@link #wasSoleVoter()} durably, because other voters can now commit records without this one. */
+    /** Clears {@link #wasSoleVoter()} durably, because the other voters can now commit records without this replica. */
     void forgetSoleVoter() {
         if (wasSoleVoter) {
             wasSoleVoter = false;
@@ -63,7 +63,7 @@ final class QuorumStateTracker {
         }
     }
 
-    /** Writes the unchanged state. Messages wait for this write as for a new epoch. */
+    /** Persists the state again although it is unchanged. Outgoing messages wait until this write is durable. */
     void persistAgain() {
         neededGeneration = ++askedGeneration;
     }

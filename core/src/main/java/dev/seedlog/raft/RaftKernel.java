@@ -133,8 +133,8 @@ public final class RaftKernel {
     }
 
     /**
-     * Whether the high watermark has reached everything that was committed when this replica started. The initial high
-     * watermark is only what it knew before.
+     * Whether the high watermark covers all records that were committed when this replica started. Until then, the high
+     * watermark may reflect only what the replica knew before its restart.
      */
     public boolean caughtUp() {
         return state.caughtUp;
@@ -163,7 +163,8 @@ public final class RaftKernel {
     /**
      * The state of the quorum for DescribeQuorum; null if this replica is not the leader.
      *
-     * @param nowNanos the leader's own last fetch, which shows a client how long the others have been silent
+     * @param nowNanos reported as the leader's own last fetch time, so that a client can compute how long ago the other
+     *     replicas fetched
      */
     public @Nullable QuorumDescription describe(long nowNanos) {
         if (!(state.role instanceof LeaderState leader)) {

@@ -8,7 +8,7 @@ final class ReplicaProgress {
     long endOffset = -1;
     /** The time of the last fetch, or -1. */
     long lastFetchNanos = -1;
-    /** The last time the replica had everything that the leader had at the fetch before, or -1. */
+    /** The latest time at which the replica is known to have been caught up with the leader's log end offset, or -1. */
     long lastCaughtUpNanos = -1;
     /** Whether it has responded to BeginQuorumEpoch. */
     boolean acknowledged;

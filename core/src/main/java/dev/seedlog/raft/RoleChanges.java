@@ -32,8 +32,8 @@ final class RoleChanges {
         } else if (persisted.hasLeader() && !leaderEndpoints.isEmpty()) {
             initialRole(followerState(persisted.leaderId()), leaderEndpoints);
         } else {
-            // A candidate may have won and led its epoch without writing that. So it only starts elections in new
-            // epochs.
+            // A former candidate may have led its epoch without persisting that fact, so it only starts elections in
+            // later epochs.
             initialRole(new UnattachedState(voterDeadline()), Endpoints.NONE);
         }
         if (state.isOnlyVoter()) {

@@ -169,7 +169,7 @@ final class VoterChanges {
         state.controls.add(new ControlRecord.Voters(offset, voters));
         state.log.appended(offset + 1, state.epoch());
         leader.changeVoters(voters, state.log.flushedEndOffset());
-        // A leader without other voters has not counted any signs of life.
+        // Restart the quorum check, because a leader that was the only voter has not been extending this deadline.
         leader.checkQuorumDeadline = state.now + state.timeouts.checkQuorumNanos();
         leader.beginQuorumEpochDeadline = state.timerNow;
         return offset;

@@ -21,7 +21,7 @@ import java.util.function.Function;
 final class VoterSearch {
 
     private final KernelState state;
-    /** The number of requests that each bootstrap server has rejected, which selects the next voter to ask it for. */
+    /** The number of rejected requests per bootstrap server, used to address each retry to a different voter. */
     private final int[] misses;
     private final List<Found> found = new ArrayList<>();
     private long startNanos;
@@ -80,7 +80,10 @@ final class VoterSearch {
         return next;
     }
 
-    /** The silent voters that may be at a server, and are not asked there already. */
+    /**
+     * Returns the unresponsive voters to look for at a bootstrap server, excluding voters whose requests already go to
+     * that address. Returns no voters if another voter has responded at that address.
+     */
     private List<Voter> possibleAt(Endpoints server, List<Voter> silent) {
         boolean isTaken = state.voters().voters().stream()
                 .anyMatch(
@@ -92,7 +95,7 @@ final class VoterSearch {
         return endpointsOf(voter).all().containsAll(server.all());
     }
 
-    /** Takes the response of a bootstrap server to a pre-vote. */
+    /** Handles a bootstrap server's response to a pre-vote request. */
     void onResponse(int peerId, ReplicaKey asked, boolean isThatVoter) {
         int index = peerIdOf(0) - peerId;
         Voter voter = state.voters().voter(asked.id());

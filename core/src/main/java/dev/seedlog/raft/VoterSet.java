@@ -51,7 +51,7 @@ public record VoterSet(List<Voter> voters) {
         return voters.size() == 1 && isVoter(replica);
     }
 
-    /** This set with a new entry for the voter with the same key. */
+    /** Returns a copy of this set in which {@code changed} replaces the voter with the same key. */
     VoterSet with(Voter changed) {
         List<Voter> next = new ArrayList<>();
         for (Voter voter : voters) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ControllerCallTest {
 
-    /** A request may wait for a controller while the receive buffer gets other requests. */
+    /** The receive buffer may be reused while a request is waiting for the controller. */
     @Test
     void aWaitingRequestKeepsItsCredentials() {
         AlterUserScramCredentialsRequest sent = AlterUserScramCredentialsRequest.builder().upsertions(List.of(
@@ -32,9 +32,9 @@ class ControllerCallTest {
         assertEquals(sent, waiting);
     }
 
-    /** The response is sent to the client while the receive buffer gets other responses. */
+    /** The receive buffer may be reused before the controller's response is forwarded to the client. */
     @Test
-    void theResponseOfTheControllerKeepsThePassword() {
+    void aDelegationTokenResponseKeepsItsHmacWhenTheBufferIsReused() {
         CreateDelegationTokenResponse sent = CreateDelegationTokenResponse.builder().tokenId("id")
                 .hmac(BufferSlice.of(new byte[] {1, 2, 3})).build();
         byte[] received = sent.toBytes((short) 3);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class NewMetadataVersionsTest {
 
     @Test
-    void aControllerIsUnregisteredFromLevel33On() {
+    void unregisteringAControllerRequiresMetadataVersion33() {
         ControllerFixture old = withController(MetadataVersion.V4_4_IV1);
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, rejectedUnregistration(old, 7));
 
@@ -30,7 +30,7 @@ class NewMetadataVersionsTest {
     }
 
     @Test
-    void anAclHasARangeOfHostsFromLevel32On() {
+    void cidrAclsRequireMetadataVersion32() {
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, createAclForRange(MetadataVersion.V4_4_IV0));
         assertEquals(ErrorCode.NONE, createAclForRange(MetadataVersion.V4_4_IV1));
     }

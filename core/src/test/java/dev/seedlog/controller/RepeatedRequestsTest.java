@@ -144,7 +144,7 @@ class RepeatedRequestsTest {
     }
 
     @Test
-    void requestsOfNodes() {
+    void brokerAndControllerRequests() {
         twice(AlterPartitionHandler.CALL, AlterPartitionRequest.builder().brokerId(0)
                 .brokerEpoch(cluster.image().cluster().broker(0).epoch())
                 .topics(List.of(AlterPartitionRequest.TopicData.builder().topicId(topic).partitions(List.of(

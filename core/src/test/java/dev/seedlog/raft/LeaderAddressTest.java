@@ -56,7 +56,7 @@ class LeaderAddressTest {
     }
 
     @Test
-    void endpointsFromANodeReplaceThoseOfTheVoterSet() {
+    void leaderEndpointsFromAPeerOverrideTheVoterSet() {
         RaftKernel observer = follower(9);
         respond(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, NEW);
         assertEquals(NEW, observer.leaderEndpoints());
@@ -75,7 +75,7 @@ class LeaderAddressTest {
     }
 
     @Test
-    void aProspectiveReturnsToTheLeaderAtTheAddressFromItsPeers() {
+    void aProspectiveCandidateLearnsTheLeadersNewAddressFromAPeer() {
         RaftKernel voter = node(2, new QuorumState(EPOCH, 1, ReplicaKey.NONE), 1, 2, 3);
         voter.step(new RaftInput.Start(), now);
         RaftEffect.SendRequest asked = nextTo(3, voter);

@@ -25,7 +25,7 @@ class QuorumStateFileTest {
     }
 
     @Test
-    void versionOneHasTheDirectoryOfTheVote() {
+    void versionOneContainsTheVotedDirectoryId() {
         assertEquals("{\"leaderId\":-1,\"leaderEpoch\":2,\"votedId\":1,\"votedDirectoryId\":\"J8aAPcfLQt2bqs1JT_rMgQ\","
                 + "\"data_version\":1}",
                 new String(QuorumStateFile.write(

@@ -101,7 +101,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void aCommitEndsTheWaitOfAFetchWithoutAHighWatermark() {
+    void aCommitCompletesAWaitingFetchThatSentNoHighWatermark() {
         TestCluster cluster = cluster(1);
         cluster.start(1);
         TestNode leader = cluster.node(1);
@@ -126,7 +126,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void aPeerWithoutPreVoteLeadsToAnElection() {
+    void startsAnElectionIfAPeerDoesNotSupportPreVote() {
         TestCluster cluster = cluster(3);
         cluster.start(1);
         TestNode node = cluster.node(1);
@@ -189,7 +189,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void aVoterThatFetchedLastIsSilentSinceThen() {
+    void describeReportsTheCurrentTimeAsLastFetchOnlyForTheLeader() {
         TestCluster cluster = cluster(3);
         QuorumDescription quorum = leaderOfThree(cluster).kernel.describe(cluster.now + 1);
         assertEquals(List.of(cluster.now + 1, cluster.now, cluster.now), quorum.voters().stream()

@@ -34,7 +34,7 @@ class RaftRoleTest {
     }
 
     @Test
-    void aHigherEpochIsTakenUpFromEveryRole() {
+    void everyRoleCanBecomeUnattachedOrFollower() {
         for (RaftRole role : RaftRole.values()) {
             assertEquals(EnumSet.of(RaftRole.UNATTACHED, RaftRole.FOLLOWER).size(), successors(role).stream()
                     .filter(next -> next == RaftRole.UNATTACHED || next == RaftRole.FOLLOWER).count());

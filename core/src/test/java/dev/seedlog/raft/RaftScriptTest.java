@@ -23,7 +23,7 @@ class RaftScriptTest {
     private static final Path SOURCES = Path.of("src/test/resources/dev/seedlog/raft");
 
     @TestFactory
-    List<DynamicTest> everyScriptGivesItsTrace() throws IOException, URISyntaxException {
+    List<DynamicTest> everyScriptProducesItsExpectedTrace() throws IOException, URISyntaxException {
         boolean rewrite = Boolean.getBoolean("seedlog.scripts.rewrite");
         Path directory = rewrite ? SOURCES : Path.of(RaftScriptTest.class.getResource(".").toURI());
         List<DynamicTest> tests = new ArrayList<>();

@@ -40,10 +40,10 @@ class VoterSearchTest {
     }
 
     /**
-     * Runs node 1 until it asks for real votes, or for a minute.
+     * Runs node 1 until it passes the pre-vote and requests votes, or for at most a minute.
      *
-     * @param nodes the ids of the nodes at the bootstrap servers; each grants the pre-votes that are meant for it
-     * @return the addresses of the real votes, by voter
+     * @param nodes the node id at each bootstrap server; each node grants the pre-votes that are addressed to it
+     * @return the destination of each vote request, by voter id
      */
     private static Map<Integer, Endpoints> votesAmong(Map<Endpoints, Integer> nodes) {
         RaftKernel kernel = kernel(nodes.keySet().stream().sorted(Comparator.comparing(Endpoints::toString)).toList());
@@ -75,7 +75,7 @@ class VoterSearchTest {
     }
 
     @Test
-    void aVoterIsFoundBesideAnObserver() {
+    void findsAVoterWhenAnotherBootstrapServerIsAnObserver() {
         assertEquals(Map.of(2, TestCluster.endpoints(2), 3, SECOND), votesAmong(Map.of(FIRST, 4, SECOND, 3)));
     }
 
@@ -85,7 +85,7 @@ class VoterSearchTest {
     }
 
     @Test
-    void observersAreNoMajority() {
+    void observersDoNotCountTowardsAMajority() {
         assertEquals(Map.of(), votesAmong(Map.of(FIRST, 4, SECOND, 5)));
     }
 }

@@ -49,7 +49,7 @@ class VoterSetTest {
     }
 
     @Test
-    void twoVotersOfOneIdAreRejected() {
+    void duplicateVoterIdsAreRejected() {
         assertThrows(IllegalArgumentException.class, () -> set(1, 2, 1));
     }
 

@@ -32,7 +32,7 @@ class VoterUpdateTest {
         return Voter.of(key(id), TestCluster.endpoints(id));
     }
 
-    /** A node whose log has the voters and their version, in an epoch of node 1. */
+    /** Starts a node whose log contains the voter set and kraft.version, with node 1 as the leader of epoch 1. */
     private void start(int id, Endpoints endpoints, int version, Voter... voters) {
         ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
         controls.add(new ControlRecord.Version(0, version));

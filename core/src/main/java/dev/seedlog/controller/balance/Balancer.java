@@ -54,7 +54,7 @@ public final class Balancer implements BalancerRequests {
     private static final int STALL_SESSIONS = 6;
 
     private final ControllerState controller;
-    /** The time after which sizes are old, and a plan that has got stuck is made again. */
+    /** The interval at which log sizes are refreshed, and after which a blocked plan is recomputed. */
     private final long refreshNanos;
     private final PlanQueue plans;
     private final ReassignmentProgress progress;
@@ -101,7 +101,7 @@ public final class Balancer implements BalancerRequests {
         }
         Maintenance maintenance = request.maintenance(controller, next);
         if (request.isExecuted()) {
-            // A retry completes the elections if a failover has cut them off.
+            // If a controller failover interrupts the elections, the client's retry completes them.
             BalancerImage.of(controller.image()).recordsTo(next).forEach(decision::append);
             maintenance.elections().forEach(decision::append);
         }
@@ -109,7 +109,7 @@ public final class Balancer implements BalancerRequests {
                 .splittable(BalancerReports.withoutMoves(maintenance, request.notesOnCancellation(controller.image())));
     }
 
-    /** A client that watches gets newer sizes than the balancer needs. */
+    /** Reports the balancer's status. While a client polls the status, log sizes are refreshed more often. */
     @Override
     public Decision<MetadataRecord, ListPartitionReassignmentsResponse> describe(DecisionPoint at) {
         ClusterSurvey survey = survey(at.nowNanos());
@@ -124,7 +124,7 @@ public final class Balancer implements BalancerRequests {
         BalancerReports.report(BalancerReports.status(survey(nowNanos), schedule, progress), report);
     }
 
-    /** The time of the next {@link #onDeadline}. A balancer without work has none. */
+    /** When to call {@link #onDeadline} next; never, if the balancer has no work. */
     public long nextDeadlineNanos() {
         return Math.min(nextStepNanos(), plans.nextDeadlineNanos());
     }

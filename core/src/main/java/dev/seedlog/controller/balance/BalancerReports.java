@@ -111,7 +111,7 @@ final class BalancerReports {
         return moves;
     }
 
-    /** The id stands for a topic that was deleted since the last step. */
+    /** Returns the topic's name, or its id if the topic was deleted since the balancer's last step. */
     private static String topicName(ClusterSurvey survey, Uuid id) {
         TopicImage topic = survey.image().topics().topic(id);
         return topic == null ? id.toString() : topic.name();

@@ -47,7 +47,7 @@ final class ClusterSurvey {
             BalancerSettings settings) {
     }
 
-    /** @param state the controller's, or the one that a request would lead to */
+    /** @param state the current balancer state, or the state that would result from a request */
     ClusterSurvey(ControllerState controller, BalancerImage state, long nowNanos) {
         this.controller = controller;
         this.image = controller.image();
@@ -130,7 +130,7 @@ final class ClusterSurvey {
         return conditions.keySet().stream().filter(id -> condition(id) == condition).toList();
     }
 
-    /** The brokers without which a balance is not complete, because they have replicas and may return. */
+    /** The brokers that balancing must wait for: they are down, but still host replicas and may return. */
     List<Integer> awaited() {
         return with(BrokerCondition.DOWN).stream().filter(this::hasReplicas).toList();
     }
@@ -151,7 +151,7 @@ final class ClusterSurvey {
         };
     }
 
-    /** The disks of a broker that is down count as unknown: its last figures would never change. */
+    /** Returns a broker's capacity. An inactive broker's disk capacity is unknown, because its last report is stale. */
     BrokerCapacity capacity(int id) {
         BrokerImage broker = image.cluster().broker(id);
         if (broker == null) {
@@ -180,7 +180,7 @@ final class ClusterSurvey {
                 disk -> disk.futureHeadroomBytes() < 0 && disk.directories().contains(partition.directoryOf(id)));
     }
 
-    /** The sizes of this moment. Later reports do not change them. */
+    /** Returns a snapshot of the reported log sizes, which later reports do not change. */
     LogSizes sizes() {
         Map<Integer, ReportedSizes> reports = new TreeMap<>();
         conditions.keySet().forEach(id -> reports.put(id, storage.sizesOf(id)));
@@ -224,7 +224,10 @@ final class ClusterSurvey {
         };
     }
 
-    /** Whether a planned reassignment keeps its racks, or may still lose a rack. A lost broker may have returned. */
+    /**
+     * Whether a planned reassignment preserves the partition's rack count, or is still allowed to reduce it. This is
+     * checked again after planning, because a broker that was considered lost may have returned.
+     */
     boolean keepsEnoughRacks(ReplicaChange move) {
         return move.reason() == ReassignmentReason.REQUESTED || move.to().size() < move.from().size()
                 || move.removed().stream().anyMatch(broker -> availability(broker) == Availability.LOST)

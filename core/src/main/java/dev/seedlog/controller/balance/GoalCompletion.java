@@ -65,7 +65,10 @@ final class GoalCompletion {
         }
     }
 
-    /** A node that is a voter too leaves the quorum last, so that it helps to commit its own unregistration. */
+    /**
+     * Unregisters a broker once it is drained. If the node is also a voter, it is removed from the quorum only
+     * afterwards, so that it helps to commit its own unregistration.
+     */
     private void completeDecommission(int id) {
         if (survey.hasReplicas(id)) {
             return;

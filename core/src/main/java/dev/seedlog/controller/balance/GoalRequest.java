@@ -40,7 +40,7 @@ final class GoalRequest {
     private final BalancerRequestField field;
     private final BalancerAction action;
 
-    /** @throws RejectedException if the action is one of a later release */
+    /** @throws RejectedException if this release does not know the action */
     GoalRequest(BalancerRequestField field) {
         this.field = field;
         this.action = Arrays.stream(BalancerAction.values()).filter(each -> each.name().equals(field.action()))
@@ -61,9 +61,9 @@ final class GoalRequest {
     }
 
     /**
-     * The state after this request. A repetition changes nothing, so a client may retry.
+     * Returns the balancer state after this request. The request is idempotent, so a client may retry it.
      *
-     * @throws RejectedException with a sentence for the operator
+     * @throws RejectedException if the request is invalid, with a message for the operator
      */
     BalancerImage applyTo(ControllerState controller) {
         MetadataImage image = controller.image();
@@ -100,7 +100,7 @@ final class GoalRequest {
         return next;
     }
 
-    /** A broker that was unregistered too early still counts, until its replicas have moved. */
+    /** Rejects an unregistered broker, unless it still hosts replicas or is being decommissioned. */
     private void requireBroker(ControllerState controller, BalancerImage state) {
         int id = field.brokerId();
         if (controller.replicaCapacity().replicasOf(id) == 0 && !state.isDecommissioning(id)) {
@@ -195,7 +195,7 @@ final class GoalRequest {
     }
 
     /**
-     * Rejects a request whose goal the plan does not reach. A reassignment in progress is only a delay.
+     * Rejects the request if the plan cannot meet its goal, unless the only obstacles are running reassignments.
      *
      * @param next the state after the request
      */
@@ -229,7 +229,7 @@ final class GoalRequest {
         };
     }
 
-    /** The sentences that an operator should read beside the plan. */
+    /** Returns the notes that are shown to the operator with the plan. */
     List<String> notes(ClusterSurvey survey, ReassignmentPlan plan) {
         List<String> notes = new ArrayList<>();
         List<Obstacle> obstacles = Stalls.lasting(plan.obstacles(), survey);
@@ -255,7 +255,10 @@ final class GoalRequest {
         return notes;
     }
 
-    /** Says if there is nothing to end, or if it is too late because the node only waits to leave the quorum. */
+    /**
+     * Returns a note for the operator if there is no maintenance or decommission to cancel, or if the decommission has
+     * already unregistered the broker.
+     */
     List<String> notesOnCancellation(MetadataImage image) {
         int id = field.brokerId();
         BalancerImage state = BalancerImage.of(image);
@@ -269,7 +272,7 @@ final class GoalRequest {
         return List.of();
     }
 
-    /** The effect of the request on leaders. */
+    /** Returns the leader elections that the request causes by starting or ending a broker's maintenance. */
     Maintenance maintenance(ControllerState controller, BalancerImage next) {
         return action == BalancerAction.BEGIN_MAINTENANCE || action == BalancerAction.END_MAINTENANCE
                 ? Maintenance.of(controller, next, field.brokerId()) : Maintenance.UNCHANGED;

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlanQueue {
     private static final int MAX_REQUESTS = 16;
-    /** This many visits take about five milliseconds. */
+    /** The planning work per step, measured in brokers and partitions visited. It takes about five milliseconds. */
     private static final long SLICE_WORK = 100_000;
     private static final long SLICE_PAUSE_NANOS = Nanos.ofMillis(1);
     private static final long SIZES_POLL_NANOS = Nanos.ofMillis(50);
-    /** A client must not time out because a broker has just died. */
+    /** Limits the wait for log size reports, so that a broker that has just died does not cause a client timeout. */
     private static final long MAX_SIZES_WAIT_NANOS = Nanos.ofSeconds(5);
 
     private final ControllerState controller;
@@ -39,8 +39,8 @@ final class PlanQueue {
     private long nextNanos;
 
     /**
-     * @param request null for the balancer's own plan
-     * @param sizesRound the request for sizes that the plan waits for, until {@code sizesDeadlineNanos}
+     * @param request the operator's request, or null if the balancer itself needs the plan
+     * @param sizesRound the round of log size reports that the job waits for, until {@code sizesDeadlineNanos}
      */
     private record Job(@Nullable GoalRequest request, long requestId, long sizesRound, long sizesDeadlineNanos) {
     }
@@ -72,9 +72,9 @@ final class PlanQueue {
     }
 
     /**
-     * Queues a plan.
+     * Queues a planning job.
      *
-     * @param request null for the balancer's own; otherwise the decision must be deferred
+     * @param request the operator's request, whose response the caller must defer; null for the balancer's own plan
      */
     void add(@Nullable GoalRequest request, DecisionBuilder<MetadataRecord> decision) {
         if (request != null && jobs.size() >= MAX_REQUESTS) {
@@ -124,7 +124,7 @@ final class PlanQueue {
         });
     }
 
-    /** A broker that a new controller has not heard yet may report sizes too. */
+    /** Whether any active broker has yet to report its log sizes, or to send this controller its first heartbeat. */
     private boolean awaitsSizes(Job job) {
         BrokerSessions sessions = controller.sessions();
         return controller.image().cluster().brokers().values().stream().filter(BrokerImage::isActive)

@@ -139,7 +139,10 @@ final class Reassignments {
                 && (move.added().stream().noneMatch(partition::mayBeElected) || activeInSync == move.from().size());
     }
 
-    /** The balancer keeps ownership of a cancellation that waits, so that it can replace a broker that has died. */
+    /**
+     * Cancels a reassignment. If the cancellation cannot complete immediately, the balancer keeps ownership of it, so
+     * that it can still replace a target broker that dies.
+     */
     private void cancel(TopicImage topic, TopicPartitionId id, PartitionImage partition, ReplicaChange move) {
         MetadataRecord record = changes.canceller(topic, partition, move.from()).change(id.topicId(), id.partitionId());
         add(record);

@@ -53,7 +53,10 @@ final class Stalls {
         }
     }
 
-    /** The obstacles of a plan, except for partitions that only wait for a reassignment that is over or our own. */
+    /**
+     * Returns the plan's obstacles that are worth reporting. Omits deleted partitions, and partitions blocked only by a
+     * reassignment that has finished or that the balancer owns.
+     */
     static List<Obstacle> lasting(List<Obstacle> obstacles, ClusterSurvey survey) {
         Set<TopicPartitionId> own = survey.state().moves().keySet();
         return obstacles.stream().filter(obstacle -> {

@@ -16,7 +16,10 @@ public record MetadataAccount(Kind kind, String name) implements Comparable<Meta
     enum Kind {
         /** The bytes of topics, partitions, and the configurations of topics and groups. */
         TOPICS,
-        /** The bytes of all that needs a permission on the cluster: ACLs, quotas, credentials, other configurations. */
+        /**
+         * The size in bytes of metadata that requires a cluster permission: ACLs, quotas, credentials, and all other
+         * configurations.
+         */
         ADMIN,
         /** The bytes of all delegation tokens. Their creation needs no ACL. */
         TOKENS,

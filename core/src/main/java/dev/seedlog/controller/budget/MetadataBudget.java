@@ -26,7 +26,7 @@ public final class MetadataBudget {
     private static final int TOPIC_SHARES = 32;
     private static final int ADMIN_SHARES = 24;
     private static final int TOKEN_SHARES = 8;
-    /** This part of the topics' bytes and of each broker's replicas is kept for administrators. */
+    /** Reserves 1/16 of the topic metadata limit, and of each broker's replica limit, for administrators. */
     private static final int RESERVED_PART = 16;
 
     private final Map<MetadataAccount.Kind, StateBudget> budgets = new EnumMap<>(MetadataAccount.Kind.class);
@@ -98,7 +98,10 @@ public final class MetadataBudget {
         return broker == null ? ofKind : broker.maxReplicas().orElse(ofKind);
     }
 
-    /** Brokers create these when they are first used. Groups and transactions must work in a full cluster. */
+    /**
+     * Whether the records create only internal topics. Brokers create these topics on first use, and they are exempt
+     * from the limits so that groups and transactions work in a full cluster.
+     */
     private static boolean createsOnlyInternalTopics(List<MetadataRecord> records) {
         List<String> created = records.stream().filter(record -> record.value() instanceof TopicRecord)
                 .map(record -> ((TopicRecord) record.value()).name()).toList();
@@ -113,7 +116,7 @@ public final class MetadataBudget {
                         () -> budget.report(report, 0, budget.max())));
     }
 
-    /** The warnings for the accounts that an image exceeds. Only the replicas of this broker count. */
+    /** Returns a warning for each limit that the image exceeds. Other brokers' replica limits are ignored. */
     public List<String> excesses(MetadataImage image, int brokerId) {
         MetadataUsage usage = MetadataUsage.ofImage(image);
         return usage.byAccount().keySet().stream()

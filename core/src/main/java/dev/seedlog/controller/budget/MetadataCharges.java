@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MetadataCharges {
     private static final int ENTRY_BYTES = 256;
-    /** An ACL is also in the index of its principal and host. */
+    /** The additional heap usage of an ACL's entry in the index by principal and host. */
     private static final int ACL_INDEX_BYTES = 96;
     private static final int REPLICA_BYTES = 48;
     private static final int ADDED = 1;

@@ -28,7 +28,9 @@ public record MetadataUsage(TreePMap<MetadataAccount, Long> byAccount) {
                 .map(account -> Integer.valueOf(account.name())).toList();
     }
 
-    /** The usage after a record is applied to the image of this usage. */
+    /**
+     * Returns the usage after applying a record to {@code image}, which must be the image that this usage describes.
+     */
     public MetadataUsage after(MetadataImage image, MetadataRecord record) {
         TreePMap<MetadataAccount, Long> next = byAccount;
         for (Map.Entry<MetadataAccount, Long> charge : MetadataCharges.of(image, record).entrySet()) {

@@ -38,7 +38,8 @@ public final class MutationQuota {
     }
 
     /**
-     * Rejects a change before costly work for it. Changes are accepted as long as nothing is owed, whatever their size.
+     * Checks the quota before expensive work starts. A change of any size is accepted unless the client has already
+     * exceeded its quota.
      *
      * @throws RejectedException if the client is above its rate
      */
@@ -62,7 +63,7 @@ public final class MutationQuota {
         }
     }
 
-    /** The decision with the throttle time in its response. The partitions are charged when it takes effect. */
+    /** Adds the throttle time to the decision's response. The quota is charged when the decision takes effect. */
     @SuppressWarnings("unchecked")
     public <A extends WireMessage> Decision<MetadataRecord, A> charge(Decision<MetadataRecord, A> decision) {
         if (bucket == null || partitions == 0 && !exceeded) {

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 public final class MutationQuotas {
 
     private static final long DEFAULT_SAVING_NANOS = Nanos.ofSeconds(11);
-    /** Above this, new client ids of a user share one quota. Each request looks at all usages. */
+    /**
+     * Limits the number of tracked quotas, because each request scans all of them. Beyond this limit, a user's new
+     * client ids share one quota.
+     */
     private static final int MAX_USAGES = 1_000;
 
     /** The usage of a quota by the clients that share it. */

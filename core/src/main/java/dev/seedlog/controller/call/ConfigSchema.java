@@ -23,8 +23,8 @@ public interface ConfigSchema {
     void validate(ConfigsImage configs, ConfigResource resource, TreePMap<String, String> after);
 
     /**
-     * The values as they take effect, for a policy: " TRUE" becomes "true", and "-01" becomes "-1". Null values and the
-     * values of unknown keys are unchanged.
+     * Normalizes values before a policy plugin sees them: " TRUE" becomes "true", and "-01" becomes "-1". Null values
+     * and the values of unknown keys are unchanged.
      */
     Map<String, String> normalize(byte resourceType, Map<String, String> values);
 
@@ -35,8 +35,8 @@ public interface ConfigSchema {
     @Nullable String defaultValue(byte resourceType, String key);
 
     /**
-     * The effective value of a topic's key: the topic's own, the dynamic value of this node or of all brokers, the
-     * value in this node's properties, or the default.
+     * Returns the effective value of a topic configuration. The order of precedence is: the topic override, this node's
+     * dynamic value, the cluster-wide dynamic value, this node's properties, and the default.
      */
     @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key);
 

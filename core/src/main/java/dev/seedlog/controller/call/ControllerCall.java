@@ -63,7 +63,9 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
      */
     protected abstract Decision<MetadataRecord, A> decide(CallContext call, Q request);
 
-    /** A node's own request, without the fields that a controller with only this version has no use for. */
+    /**
+     * Adapts a request that this node originates to an API version, by dropping fields that the version cannot carry.
+     */
     public Q inVersion(Q request, short version) {
         return request;
     }
@@ -76,7 +78,7 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
         return rejected(request, version, new Rejection(error, error.message()));
     }
 
-    /** The error code in a response; if each part has its own, the first one. */
+    /** The response's top-level error code or, if it only has an error code per entry, the first entry's code. */
     public abstract short error(A response);
 
     /** The client's timeout in a request. */

@@ -22,11 +22,11 @@ import org.pcollections.TreePMap;
 public final class DelegationTokens {
 
     private static final int MAX_REMOVED_AT_ONCE = 1_000;
-    /** A limit without which the sum with the clock could overflow. */
+    /** Caps the expiry check interval, so that adding it to the current time cannot overflow. */
     private static final long LONGEST_INTERVAL_NANOS = Long.MAX_VALUE / 4;
 
     private final DelegationTokenSettings settings;
-    /** By token id, because the metadata does not contain them. */
+    /** Caches the HMACs by token id, because the metadata does not store HMACs. */
     private final Map<String, byte[]> hmacs = new TreeMap<>();
     private long nextCheckNanos = ReplicatedStateMachine.NEVER;
 
@@ -38,7 +38,7 @@ public final class DelegationTokens {
         return settings;
     }
 
-    /** Rejects a request if there can be no delegation tokens. */
+    /** Rejects the request if delegation tokens are disabled, or if the metadata version does not support them. */
     public void requireEnabled(MetadataImage image) {
         require(settings.key() != null, ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED);
         require(image.metadataVersion().hasDelegationTokens(), ErrorCode.UNSUPPORTED_VERSION);
@@ -79,7 +79,9 @@ public final class DelegationTokens {
         return Math.min(token.maxTimestamp(), token.expirationTimestamp()) < nowMillis;
     }
 
-    /** The end of a period, which can be as long as the configuration allows. */
+    /**
+     * Adds a period to a timestamp. The result is capped, because a configured period can be large enough to overflow.
+     */
     public static long after(long nowMillis, long periodMillis) {
         return periodMillis > Long.MAX_VALUE - nowMillis ? Long.MAX_VALUE : nowMillis + periodMillis;
     }

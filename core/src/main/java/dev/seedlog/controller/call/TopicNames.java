@@ -53,7 +53,7 @@ public final class TopicNames {
         return colliding(topics, "", name.replace('.', '_'));
     }
 
-    /** Tries both characters at each place, but only as long as an existing name begins that way. */
+    /** Tries both '.' and '_' at each separator, and abandons any prefix that no existing topic name starts with. */
     private static @Nullable String colliding(TopicsImage topics, String prefix, String rest) {
         int separator = rest.indexOf('_');
         if (separator < 0) {

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Lets the active controller inspect and remove the voters of the metadata quorum. */
 public interface Voters {
-    /** The quorum of a controller that has no others. */
+    /** The default for a controller without other voters. */
     Voters NONE = List::of;
 
     /** The node ids, including that of the active controller. */

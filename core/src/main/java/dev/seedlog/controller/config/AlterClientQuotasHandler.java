@@ -61,7 +61,7 @@ public final class AlterClientQuotasHandler {
         return request.validateOnly() ? Decision.read(response) : Decision.atomic(records, response);
     }
 
-    /** If a type is there twice, the last name counts, as in Kafka. */
+    /** Builds the quota entity. If an entity type is listed twice, the last name wins, as in Kafka. */
     private static QuotaEntity entityOf(AlterClientQuotasRequest.EntryData entry) {
         Map<String, EntityData> byType = new TreeMap<>();
         for (AlterClientQuotasRequest.EntityData part : entry.entity()) {

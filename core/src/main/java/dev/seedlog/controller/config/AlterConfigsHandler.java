@@ -60,7 +60,7 @@ public final class AlterConfigsHandler {
     private final RecordList records = new RecordList();
     private final Map<ConfigResource, Integer> timesAsked = new TreeMap<>();
     private final Map<ConfigResource, Rejection> results = new TreeMap<>();
-    /** The configurations with the accepted changes of this request, because two resources can exclude each other. */
+    /** The configurations including the changes accepted so far, because changes to two resources can conflict. */
     private ConfigsImage validated;
 
     private AlterConfigsHandler(CallContext call) {
@@ -165,7 +165,10 @@ public final class AlterConfigsHandler {
         }
     }
 
-    /** A rate that an operator sets is no longer the balancer's to remove, even if its value stays the same. */
+    /**
+     * Transfers ownership of throttle rates to the operator who sets them, even if the values are unchanged, so that
+     * the balancer does not remove them later.
+     */
     private void takeOverThrottles(ConfigResource resource, Set<String> keys, RecordList ofResource) {
         BalancerImage balancer = BalancerImage.of(image);
         for (String key : resource.type() == ConfigResource.BROKER ? keys : List.<String>of()) {
@@ -300,7 +303,10 @@ public final class AlterConfigsHandler {
         requireSameRestoredOffsets(resource, after);
     }
 
-    /** A new replica starts at its restored offset. In an existing topic, it would join the ISR without records. */
+    /**
+     * Rejects new restored offsets for an existing topic. A new replica's log starts at the restored offset, so the
+     * replica could join the ISR without having the records.
+     */
     private void requireSameRestoredOffsets(ConfigResource resource, Map<String, String> after) {
         String key = TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name();
         String offsets = after.getOrDefault(key, "");
@@ -339,8 +345,8 @@ public final class AlterConfigsHandler {
     }
 
     /**
-     * A topic whose tiering is turned off first gets new leader epochs. They divide the uploads that this deletes from
-     * all later ones ({@link StorageImage#turnOffEpoch}).
+     * Returns all records for the request. Disabling tiered storage for a topic first bumps its leader epochs, to
+     * separate the remote segments that must be deleted from any later uploads ({@link StorageImage#turnOffEpoch}).
      */
     private List<MetadataRecord> allRecords() {
         List<MetadataRecord> all = new ArrayList<>();

@@ -25,7 +25,7 @@ final class ElrReset {
         this.image = image;
     }
 
-    /** Clears the replicas of a topic; null for all topics, after a change of the cluster's value. */
+    /** Clears a topic's ELRs. A null topic means all topics, for a change of the cluster-wide value. */
     void minimumChanged(@Nullable String topic) {
         boolean enabled = image.features().eligibleLeaderReplicasEnabled();
         if (mustKeepSome(topic)) {
@@ -47,7 +47,7 @@ final class ElrReset {
         return any(topic, true);
     }
 
-    /** Such replicas may exist from a time when the feature was enabled. */
+    /** Whether any partition has an ELR or last known ELR. These can remain after the feature is disabled. */
     private boolean anyEligible(@Nullable String topic) {
         return any(topic, false);
     }

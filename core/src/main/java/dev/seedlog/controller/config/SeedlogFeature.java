@@ -36,8 +36,8 @@ public final class SeedlogFeature {
     }
 
     /**
-     * The reason why the level cannot be set, apart from the brokers; null if it can. Only voters count, because the
-     * registration of a removed controller stays forever.
+     * Returns why the level cannot be set, or null if it can. The caller checks broker support. Among the controllers,
+     * only current voters are checked, because a removed controller may still be registered.
      *
      * @param otherVoters the voters besides the active controller
      */

@@ -137,8 +137,7 @@ public final class BrokerHeartbeatHandler {
     }
 
     /**
-     * Fences a dead broker, whose session has expired. One that is fenced already leaves the ISRs where it has
-     * remained.
+     * Fences a broker that is considered dead. If it is already fenced, removes it from the ISRs that it is still in.
      */
     public List<MetadataRecord> fenceBroker(BrokerImage broker, DecisionPoint at) {
         if (broker.fenced()) {

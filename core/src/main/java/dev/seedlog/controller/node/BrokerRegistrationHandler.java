@@ -132,9 +132,10 @@ public final class BrokerRegistrationHandler {
     }
 
     /**
-     * Whether the broker still has all data of its previous registration (KIP-966). The previous process may have died
-     * before it learned of its registration. A Seedlog broker must then read the metadata and retry, because only it
-     * knows whether data was lost since. Kafka would repeat the same epoch forever, so its shutdown counts as unclean.
+     * Whether the broker still has all the data from its previous registration (KIP-966). The previous process may have
+     * died before it learned its broker epoch, so the request may contain a stale epoch. A Seedlog broker must then
+     * read the metadata and retry, because only the broker knows whether it has lost data since. A Kafka broker would
+     * retry with the same epoch forever, so its shutdown is treated as unclean.
      */
     private static boolean hasLostNothing(BrokerRegistrationRequest request, @Nullable BrokerImage existing) {
         IntactSinceField intact = IntactSinceField.in(request);
@@ -169,7 +170,10 @@ public final class BrokerRegistrationHandler {
         return !existing.logDirs().isEmpty() && request.logDirs().containsAll(existing.logDirs());
     }
 
-    /** A copy of the directories has the same ids, so their locks prove nothing about a process on another host. */
+    /**
+     * Whether the new process advertises the same hosts as the registered process. Cloned log directories have the same
+     * ids, so holding their locks does not prove that a process on another host is dead.
+     */
     private static boolean hasItsHost(BrokerRegistrationRequest request, BrokerImage existing) {
         return request.listeners().stream().allMatch(listener -> {
             BrokerEndpoint registered = existing.endpoint(listener.name());

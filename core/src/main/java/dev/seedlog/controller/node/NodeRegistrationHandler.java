@@ -103,7 +103,7 @@ public final class NodeRegistrationHandler {
         return Decision.splittable(records.list(), UnregisterBrokerResponse.builder().build());
     }
 
-    /** The voters do not change. A controller that still runs registers again. */
+    /** Removes a controller's registration without changing the voter set. A running controller registers again. */
     private static Decision<MetadataRecord, UnregisterControllerResponse> unregisterController(ControllerState active,
             int id) {
         MetadataImage image = active.image();

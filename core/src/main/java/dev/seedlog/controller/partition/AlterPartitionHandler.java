@@ -144,7 +144,7 @@ public final class AlterPartitionHandler {
                 .build();
     }
 
-    /** Version 2 has broker ids without epochs, which distinguish a broker from its next incarnation (KIP-903). */
+    /** Returns the proposed ISR. Version 2 has no broker epochs (KIP-903), so its members match any broker epoch. */
     private static List<BrokerState> members(AlterPartitionRequest.PartitionData asked) {
         if (asked.newIsr().isEmpty()) {
             return asked.newIsrWithEpochs();

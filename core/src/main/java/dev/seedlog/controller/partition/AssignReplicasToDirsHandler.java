@@ -120,7 +120,10 @@ public final class AssignReplicasToDirsHandler {
         }
     }
 
-    /** A recovered cluster compares its logs in every metadata version. */
+    /**
+     * Whether the request only reports log ends. Such a request is allowed in every metadata version, because the logs
+     * must be compared after the metadata is recovered from a copy.
+     */
     private static boolean hasOnlyLogEnds(AssignReplicasToDirsRequest request) {
         List<AssignReplicasToDirsRequest.PartitionData> partitions = request.directories().stream()
                 .flatMap(directory -> directory.topics().stream()).flatMap(topic -> topic.partitions().stream())
@@ -164,7 +167,7 @@ public final class AssignReplicasToDirsHandler {
         }
         if (partition.awaitsComparison() && logEnd.lastEpoch() > partition.leaderEpoch()
                 && logEnd.lastEpoch() < MAX_PLAUSIBLE_EPOCH) {
-            // The cluster was recovered from the same copy before, and has used the epochs after the jump.
+            // An earlier recovery from the same metadata copy already used these leader epochs, so skip past them.
             return partition.withLeaderEpoch(logEnd.lastEpoch() + EpochJumps.LEADER_EPOCH)
                     .toRecord(topic.id(), partitionId, image.metadataVersion());
         }

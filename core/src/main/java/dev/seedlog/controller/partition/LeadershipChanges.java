@@ -51,7 +51,7 @@ public final class LeadershipChanges {
         this(image, schema, BalancerImage.of(image));
     }
 
-    /** @param balancer has the brokers in maintenance, for a decision that changes them */
+    /** @param balancer supplies the brokers in maintenance, including changes that are not in the image yet */
     public LeadershipChanges(MetadataImage image, ConfigSchema schema, BalancerImage balancer) {
         this.inMaintenance = balancer.inMaintenance();
         this.image = image;
@@ -125,7 +125,10 @@ public final class LeadershipChanges {
         return changes(partition -> partition.isInSyncOrEligible(broker), broker, -1, List.of(broker));
     }
 
-    /** Like {@link #uncleanShutdown}; the replicas in directories that were restored from a copy are incomplete. */
+    /**
+     * Like {@link #uncleanShutdown}, but also marks the replicas in log directories that were restored from a backup as
+     * incomplete, unless the partition has no other replica.
+     */
     public List<MetadataRecord> directoriesRestored(int broker, List<Uuid> restored) {
         Predicate<PartitionImage> isRestored =
                 partition -> partition.replicas().size() > 1 && restored.contains(partition.directoryOf(broker));
@@ -173,7 +176,10 @@ public final class LeadershipChanges {
         return records;
     }
 
-    /** The kind of an election that no operator has asked for. It never takes the place of a comparison of logs. */
+    /**
+     * Returns the election type for an automatic election. It is never unclean while the partition is waiting for its
+     * replicas' logs to be compared.
+     */
     Election election(TopicImage topic, PartitionImage partition) {
         return uncleanElectionEnabled(topic.name()) && !partition.awaitsComparison() ? Election.UNCLEAN
                 : Election.ONLINE;
@@ -280,8 +286,8 @@ public final class LeadershipChanges {
     }
 
     /**
-     * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. An incomplete
-     * replica leaves the ELR too.
+     * Assigns a broker's replica to a log directory. If the directory is offline, the replica leaves the ISR. An
+     * incomplete replica, which has lost records, leaves the ELR too.
      */
     @Nullable MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory,
             boolean isIncomplete) {
@@ -338,7 +344,7 @@ public final class LeadershipChanges {
     /** Starts a reassignment to these replicas, or changes the target of the one in progress (KIP-455). */
     public PartitionChangeBuilder reassigner(TopicImage topic, PartitionImage partition, IntList wanted) {
         List<Integer> removing = partition.replicas().stream().filter(id -> !wanted.containsInt(id)).sorted().toList();
-        // An earlier request's new replicas stay new, even if this one removes them, so a cancellation drops them.
+        // Replicas added by an earlier request stay in the adding list, so that a cancellation still drops them.
         List<Integer> adding = Stream.concat(wanted.stream().filter(id -> !partition.replicas().containsInt(id)),
                 partition.assignment().adding().stream()).sorted().toList();
         return changer(topic, partition, image.cluster()::isActive)
@@ -382,7 +388,7 @@ public final class LeadershipChanges {
         return rulesOf(topic).minIsr;
     }
 
-    /** Consecutive partitions of a topic share the same rules. */
+    /** Returns a topic's election settings. The last result is cached, because callers iterate topic by topic. */
     private TopicRules rulesOf(String topic) {
         if (lastAsked == null || !lastAsked.topic.equals(topic)) {
             String minIsr = schema.effectiveTopicValue(image.configs(), topic, MIN_IN_SYNC_REPLICAS);

@@ -22,7 +22,10 @@ import java.util.TreeMap;
  */
 public final class LogAdoption {
 
-    /** The most partitions that a single log may add to its topic. A higher number is taken for a wrong name. */
+    /**
+     * The maximum number of partitions that one log may add to its topic. A log that needs more is assumed to be
+     * misnamed, and is ignored.
+     */
     private static final int MAX_ADDED_PARTITIONS = 10_000;
 
     private final MetadataImage image;
@@ -38,7 +41,7 @@ public final class LogAdoption {
         this.broker = broker;
     }
 
-    /** The records that adopt the logs. A log is left out if it comes too late for the comparison. */
+    /** Returns the records that adopt the logs. Skips logs whose partitions no longer await a log comparison. */
     public List<MetadataRecord> adopt(UnassignedLogs logs) {
         for (TopicPartitionId id : logs.partitions()) {
             TopicImage topic = image.topics().topic(id.topicId());
@@ -64,7 +67,10 @@ public final class LogAdoption {
         }
     }
 
-    /** Partition numbers have no gaps, so the broker also gets an empty replica of each missing one below. */
+    /**
+     * Extends the topic up to partition {@code last}. Partition numbers must be consecutive, so the broker also gets an
+     * empty replica of each missing partition with a lower number.
+     */
     private void addPartitions(TopicImage topic, int last) {
         int count = counts.getOrDefault(topic.name(), topic.partitionCount());
         if (last < count || last - count >= MAX_ADDED_PARTITIONS) {

@@ -150,7 +150,7 @@ public final class PartitionChangeBuilder {
         return this;
     }
 
-    /** Sets the brokers in maintenance. They lead only while no other replica with every record can. */
+    /** Sets the brokers in maintenance. They lead only if no other replica can be elected cleanly. */
     PartitionChangeBuilder leadsLast(IntPredicate isInMaintenance) {
         leadsLast = isInMaintenance;
         return this;
@@ -233,7 +233,7 @@ public final class PartitionChangeBuilder {
      */
     private void chooseEligible() {
         if (!rules.elrEnabled()) {
-            // If the feature was disabled, the existing eligible replicas are used once more.
+            // After the feature is disabled, the existing ELR remains valid for one more election.
             elr = without(elr, uncleanShutdown);
             return;
         }
@@ -266,7 +266,7 @@ public final class PartitionChangeBuilder {
         }
         leader = chosen;
         if (partition.isIncomplete(chosen)) {
-            // Its log is the partition's from now on. The broker reports the directory again.
+            // The incomplete replica's log is now authoritative. Its broker will report the log directory again.
             directory(chosen, DirectoryIds.UNASSIGNED);
         }
         if (elr.contains(chosen)) {
@@ -312,7 +312,10 @@ public final class PartitionChangeBuilder {
         return best == PartitionImage.NO_LEADER ? firstOf(this::isClean) : best;
     }
 
-    /** The preferred leader in its election, else the present leader, else the first replica that is suitable. */
+    /**
+     * Returns the first suitable candidate, in this order: the preferred leader (only in a preferred election), the
+     * current leader, and the replicas in assignment order.
+     */
     private int firstOf(IntPredicate isSuitable) {
         if (election == Election.PREFERRED && !replicas.isEmpty() && isSuitable.test(replicas.get(0))) {
             return replicas.get(0);
@@ -328,9 +331,9 @@ public final class PartitionChangeBuilder {
     }
 
     /**
-     * Whether the last leader may be elected. If all replicas with every record were shut down uncleanly, it has lost
-     * the least (KIP-966, balanced recovery). This also applies after the feature was disabled; otherwise the partition
-     * would stay without a leader.
+     * Whether the last known leader may be elected. If all ISR and ELR members were shut down uncleanly, the last known
+     * leader is likely to have lost the fewest records (KIP-966, balanced recovery). This also applies after the ELR
+     * feature is disabled; otherwise the partition would stay leaderless.
      */
     private boolean lastLeaderMayLead() {
         if (!elr.isEmpty() || !isr.isEmpty() || lastKnownElr.size() != 1) {

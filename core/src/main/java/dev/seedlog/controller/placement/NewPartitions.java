@@ -41,7 +41,7 @@ public final class NewPartitions {
     }
 
     /**
-     * Rejects new replicas on a broker that is being emptied.
+     * Rejects new replicas on a broker that is being decommissioned.
      *
      * @throws RejectedException with INVALID_REPLICA_ASSIGNMENT
      */

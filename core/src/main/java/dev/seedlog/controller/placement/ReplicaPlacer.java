@@ -73,7 +73,7 @@ public final class ReplicaPlacer {
         }
     }
 
-    /** @param shuffled the first of equal brokers is chosen */
+    /** @param shuffled the candidate brokers in random order, which is used to break ties */
     private IntList next(List<UsableBroker> shuffled, int replicationFactor, Comparator<UsableBroker> byLoad) {
         Comparator<UsableBroker> asLeader = Comparator.comparing(UsableBroker::fenced)
                 .thenComparingInt(broker -> leaders.getOrDefault(broker.id(), 0));
@@ -89,7 +89,7 @@ public final class ReplicaPlacer {
             inRack.merge(last.rack(), 1, Integer::sum);
             chosen.add(Collections.min(rest, asFollower));
         }
-        // Otherwise an empty broker would lead each new topic that has one partition.
+        // Pick the leader again, ignoring load, so that an empty broker does not lead every new single-partition topic.
         Collections.swap(chosen, 0, chosen.indexOf(
                 Collections.min(chosen, asLeader.thenComparingInt(shuffled::indexOf))));
         return IntList.of(chosen.stream().mapToInt(UsableBroker::id).toArray());

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record BrokerCapacity(int id, String rack, Availability availability, long maxReplicas, long usedBytes,
         long maxBytes, List<DiskCapacity> disks) {
-    /** A limit that no plan reaches. */
+    /** The disk limit used when a broker's capacity is unknown. It is effectively unlimited. */
     public static final long UNKNOWN_BYTES = Long.MAX_VALUE / 2;
 
     /** A broker that has replicas, but no registration. */
@@ -28,7 +28,7 @@ public record BrokerCapacity(int id, String rack, Availability availability, lon
     }
 
     /**
-     * Whether the bytes fit on every disk that the broker may choose, next to that disk's log directory moves.
+     * Whether the bytes fit on every disk that the broker may choose, allowing for incoming log directory moves.
      *
      * @param headroomBytes the current or planned headroom of each disk
      */

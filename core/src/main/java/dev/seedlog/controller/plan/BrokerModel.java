@@ -67,12 +67,12 @@ final class BrokerModel {
         return leadersByTopic.get(topic);
     }
 
-    /** The bytes of its replicas. */
+    /** The total size of the broker's replicas. */
     long sizeBytes() {
         return sizeBytes;
     }
 
-    /** The bytes that it can take; negative if it is above its limit. */
+    /** The disk space left below the broker's usage limit; negative if the broker exceeds the limit. */
     long headroomBytes() {
         return capacity.maxBytes() - usedBytes;
     }
@@ -97,7 +97,7 @@ final class BrokerModel {
         leaders += sign;
     }
 
-    /** Takes space on the disks; a negative number frees it. */
+    /** Accounts for the disk space that a replica uses. A negative size frees space. */
     void use(PartitionModel partition, long bytes) {
         disks.use(partition, bytes);
         usedBytes += bytes;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * performed, so that planning can pause and let the controller handle other requests.
  */
 final class ClusterModel {
-    /** Loading a partition takes as long as so many visits. */
+    /** The cost of loading one partition, in units of work (visits to a broker or partition). */
     private static final int LOAD_WORK = 30;
 
     private final Map<Integer, BrokerModel> brokers = new TreeMap<>();
@@ -83,7 +83,7 @@ final class ClusterModel {
         return brokers.values();
     }
 
-    /** The brokers that take replicas, by id. */
+    /** The brokers that accept new replicas, sorted by id. */
     List<BrokerModel> open() {
         return open;
     }
@@ -106,10 +106,11 @@ final class ClusterModel {
     }
 
     /**
-     * The open broker that suits a new replica best; null if none passes the filter. It is in the rack with the fewest
-     * replicas of the partition, and has the fewest of the topic, the fewest of all, and the fewest bytes.
+     * Returns the best broker for a new replica; null if no open broker passes the filter. Prefers the rack with the
+     * fewest replicas of the partition, and then the broker with the fewest replicas of the topic, the fewest replicas
+     * overall, and the least data, in that order.
      *
-     * @param from the broker that the replica leaves; null if it is an additional one
+     * @param from the broker that the replica leaves; null if the replication factor is being increased
      */
     @Nullable BrokerModel bestFor(PartitionModel partition, @Nullable BrokerModel from,
             Predicate<BrokerModel> filter) {
@@ -120,7 +121,7 @@ final class ClusterModel {
                 .min(byRack.thenComparing(byLoad(partition))).orElse(null);
     }
 
-    /** Orders brokers by their replicas of a partition's topic, by all their replicas, and by their bytes. */
+    /** Orders brokers by replica count for the partition's topic, then by total replica count, then by data size. */
     static Comparator<BrokerModel> byLoad(PartitionModel partition) {
         return Comparator.<BrokerModel>comparingInt(broker -> broker.replicasOf(partition.topic()))
                 .thenComparingInt(BrokerModel::replicas).thenComparingLong(BrokerModel::sizeBytes);
@@ -140,7 +141,7 @@ final class ClusterModel {
         changes++;
     }
 
-    /** Repeats passes until all of them together have changed nothing. */
+    /** Repeats the sequence of passes until a full round changes nothing. */
     Pass untilStable(List<Supplier<Pass>> passes) {
         return new Pass() {
             private Pass round = Pass.NONE;

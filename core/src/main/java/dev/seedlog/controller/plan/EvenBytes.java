@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * constantly.
  */
 final class EvenBytes {
-    /** The gap that stays, as a part of the mean: a tenth above it and a tenth below. */
+    /** Two brokers' data sizes may differ by 1/5 of the mean, such as 10% above and 10% below the mean. */
     private static final int GAP_PART = 5;
     private static final long MIN_GAP_BYTES = 16L << 20;
 
@@ -24,8 +24,8 @@ final class EvenBytes {
     }
 
     /**
-     * Skips the pass if any sizes are unknown. Such a broker would always look emptiest, so reassignments would never
-     * end.
+     * Creates the pass, which does nothing if an open broker has not reported its log sizes. That broker would always
+     * look emptiest, so reassignments would never end.
      */
     static Pass of(ClusterModel cluster) {
         if (!cluster.hasAllSizes()) {
@@ -43,7 +43,7 @@ final class EvenBytes {
      * @param returned the replica that is reassigned in the opposite direction; null if there is none
      */
     private record Exchange(PartitionModel given, @Nullable PartitionModel returned) {
-        /** The bytes by which the gap narrows, less half of those that are copied for it. */
+        /** Scores the exchange: the reduction in the brokers' size difference, minus half of the bytes copied. */
         long worth(long gapBytes) {
             long returnedBytes = returned == null ? 0 : returned.sizeBytes();
             long narrowing = gapBytes - Math.abs(gapBytes - 2 * (given.sizeBytes() - returnedBytes));
@@ -65,7 +65,10 @@ final class EvenBytes {
         return true;
     }
 
-    /** Pairs each replica of the heavy broker with the smallest ones that can come back for it. */
+    /**
+     * Lists the candidate exchanges. Each replica on the heavy broker is swapped for the light broker's smallest
+     * suitable replica, or is reassigned without a swap if that keeps the replica counts balanced.
+     */
     private List<Exchange> exchanges(BrokerModel heavy, BrokerModel light) {
         Int2ObjectHashMap<PartitionModel> smallestByTopic = new Int2ObjectHashMap<>();
         PartitionModel smallestSurplus = null;

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
  * their counts for the topic.
  */
 abstract class EvenCounts {
-    /** A shift across a smaller gap would only reverse it. */
+    /** The smallest count difference worth balancing. With a difference of 1, two brokers would only swap counts. */
     private static final int MIN_GAP = 2;
 
     private final ClusterModel cluster;
@@ -34,7 +34,7 @@ abstract class EvenCounts {
 
     abstract int count(BrokerModel broker, int topic);
 
-    /** The brokers for which a partition counts. */
+    /** The brokers whose counts include this partition: all its replicas, or only its preferred leader. */
     abstract List<BrokerModel> holders(PartitionModel partition);
 
     abstract boolean canShift(PartitionModel partition, BrokerModel from, BrokerModel to);
@@ -103,7 +103,10 @@ abstract class EvenCounts {
             return partition.canMove(from, to);
         }
 
-        /** Prefers a replica that moves anyway, and then the size with which bytes and counts become even together. */
+        /**
+         * Prefers a replica that the plan already reassigns, and then the replica whose size best balances disk usage
+         * along with the replica counts.
+         */
         @Override
         Comparator<PartitionModel> preference(BrokerModel from, BrokerModel to) {
             long idealBytes = (from.sizeBytes() - to.sizeBytes()) / Math.max(MIN_GAP, from.replicas() - to.replicas());

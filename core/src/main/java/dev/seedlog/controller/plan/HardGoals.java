@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HardGoals {
     private static final int NO_BROKER = -1;
-    /** A full broker's replicas leave this part of another broker's limit free, so that it is not full next. */
+    /**
+     * When relieving a full broker, leave 1/20 of the destination's disk limit free, so that it does not fill up next.
+     */
     private static final int MARGIN_PART = 20;
 
     private final ClusterModel cluster;
@@ -100,8 +102,9 @@ final class HardGoals {
     }
 
     /**
-     * Prefers a replica that is out of sync, must leave, shares its rack, is not the preferred leader, or is on a
-     * closed or loaded broker, in that order.
+     * Chooses the replica to remove. In order of priority, prefers a replica that is out of sync, is on a broker being
+     * drained, shares its rack, is not the preferred leader, is on a broker that accepts no replicas, or is on the most
+     * loaded broker.
      */
     private static BrokerModel mostDispensable(PartitionModel partition) {
         return Collections.max(partition.replicas(),
@@ -177,7 +180,10 @@ final class HardGoals {
         }
     }
 
-    /** Moves the largest replicas that are smaller than the excess, and then the smallest one that ends it. */
+    /**
+     * Brings a broker below its disk usage limit. First reassigns replicas that are no larger than the remaining
+     * excess, largest first, and then the smallest replica that covers the rest.
+     */
     private Pass relieve(BrokerModel full) {
         List<PartitionModel> held = largestFirst(
                 partition -> partition.replicas().contains(full) && partition.isMovable() && partition.sizeBytes() > 0);

@@ -24,7 +24,7 @@ final class Leveling implements Pass {
     private final long minGap;
     private final Shift shift;
     private final Comparator<BrokerModel> order;
-    /** The open brokers in that order. A shift changes two of them, so sorting again is cheap. */
+    /** The open brokers, least loaded first. A shift changes only two loads, so sorting again is cheap. */
     private final List<BrokerModel> ascending;
     private final long[] quantities;
     private final BitSet exhausted = new BitSet();

@@ -14,7 +14,7 @@ public interface LogSizes {
         return true;
     }
 
-    /** The size of a partition's largest replica, so that a dead broker's figures are not missed. */
+    /** The size of a partition's largest replica, which gives an estimate even if a dead broker has not reported. */
     default long sizeBytes(IntList replicas, TopicPartitionId partition) {
         long largest = 0;
         for (int i = 0; i < replicas.size(); i++) {

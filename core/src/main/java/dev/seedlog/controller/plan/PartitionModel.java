@@ -87,12 +87,12 @@ final class PartitionModel {
                 && (from.rack() == to.rack() || replicasInRackOf(to) < replicasInRackOf(from));
     }
 
-    /** The change of the number of new replicas in the plan, if one moves: -1, 0 or 1. */
+    /** How reassigning this replica would change the number of replicas that the plan must copy: -1, 0 or 1. */
     int addedCopies(BrokerModel from, BrokerModel to) {
         return (image.replicas().containsInt(to.id()) ? 0 : 1) - (image.replicas().containsInt(from.id()) ? 0 : 1);
     }
 
-    /** Sets the replicas before the plan. Their bytes are on the disks already. */
+    /** Sets the initial replicas, without adding their sizes to the brokers' reported disk usage. */
     void begin(List<BrokerModel> first) {
         replicas = first;
         count(1);
@@ -134,7 +134,7 @@ final class PartitionModel {
         leader().countLeader(this, sign);
     }
 
-    /** The sum of the planned changes; null if there is none. */
+    /** Combines all planned changes to this partition into one reassignment; null if there is no net change. */
     @Nullable Move toMove() {
         if (reason == null) {
             return null;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * planner.
  */
 final class PartitionsByBroker {
-    /** A search ends after so many suitable partitions. More would cost time and improve little. */
+    /** A search stops after this many matching partitions. Searching longer would barely improve the result. */
     private static final int MAX_CANDIDATES = 16;
 
     private final ClusterModel cluster;
@@ -40,7 +40,10 @@ final class PartitionsByBroker {
         return held.get(broker.index());
     }
 
-    /** The first in an order, among some of a broker's partitions that pass a filter; null if none does. */
+    /**
+     * Samples a broker's partitions that pass the filter, and returns the first according to {@code order}; null if no
+     * partition passes.
+     */
     @Nullable PartitionModel find(BrokerModel broker, Predicate<PartitionModel> filter,
             Comparator<PartitionModel> order) {
         List<PartitionModel> partitions = held.get(broker.index());

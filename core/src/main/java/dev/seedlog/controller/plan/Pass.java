@@ -24,7 +24,7 @@ interface Pass {
         });
     }
 
-    /** The passes of the items, one after the other. Each is created when the one before is over. */
+    /** Runs one pass per item, in order. Each pass is created only after the previous pass has finished. */
     static <T> Pass nested(Iterable<T> items, Function<T, Pass> passOf) {
         Iterator<T> rest = items.iterator();
         return new Pass() {

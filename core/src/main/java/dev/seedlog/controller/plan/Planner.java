@@ -86,8 +86,8 @@ public final class Planner {
     /**
      * Continues the planning.
      *
-     * @param maxWork the visits of brokers and partitions after which no further step begins
-     * @return null if the plan needs more work
+     * @param maxWork the work limit for this call, in brokers and partitions visited; checked between steps
+     * @return the plan, or null if planning is not finished
      */
     public @Nullable ReassignmentPlan advance(long maxWork) {
         for (long start = cluster.work(); cluster.work() - start < maxWork; cluster.charge(1)) {
@@ -104,7 +104,7 @@ public final class Planner {
             changes.add(
                     new ReassignmentPlan.BrokerChange(broker.capacity(), before.get(changes.size()), broker.load()));
         }
-        // Evacuations run in the order of planning, so that small replicas do not take the only disk for a large one.
+        // Drain the largest replicas first, as planned, so that small replicas do not fill the only suitable disk.
         moves.sort(Comparator.comparing(Move::reason)
                 .thenComparingLong(move -> move.reason() == ReassignmentReason.EVACUATION ? -move.sizeBytes() : 0));
         return new ReassignmentPlan(List.copyOf(moves), List.copyOf(hardGoals.obstacles()), changes);

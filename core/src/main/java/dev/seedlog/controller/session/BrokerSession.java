@@ -82,7 +82,7 @@ public final class BrokerSession {
                 (first, repeated) -> first.logEnd().equals(logEnd) ? first : repeated);
     }
 
-    /** The report of a replica from this leader epoch. */
+    /** The log end that the broker reported for a partition in this leader epoch, or null. */
     public @Nullable ReportedLogEnd logEndOf(TopicPartitionId partition, int leaderEpoch) {
         ReportedLogEnd report = logEnds.get(partition);
         return report != null && report.logEnd().leaderEpoch() == leaderEpoch ? report : null;
@@ -98,7 +98,7 @@ public final class BrokerSession {
         return givenUp;
     }
 
-    /** Records the end offset of a change of the broker's state. */
+    /** Records the metadata log end offset after the latest change to the broker's state. */
     public void changedBefore(long endOffset) {
         changeEndOffset = endOffset;
     }

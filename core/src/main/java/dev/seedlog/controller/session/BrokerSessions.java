@@ -55,7 +55,7 @@ public final class BrokerSessions {
         return session == null ? 0 : nowNanos - session.lastContactNanos();
     }
 
-    /** Starts a full session for every broker, because heartbeats are lost without a controller. */
+    /** Gives every broker a full session timeout, because heartbeats were lost while no controller was active. */
     public void beginAll(ClusterImage cluster, long nowNanos) {
         sessions.clear();
         for (int broker : cluster.brokers().keySet()) {
@@ -64,15 +64,15 @@ public final class BrokerSessions {
     }
 
     /**
-     * Lets the new session of a broker begin earlier, because its node is known to have been silent. Three quarters of
-     * the session always remain, so that a live broker has time for a heartbeat.
+     * Backdates a broker's new session by the time that its node is known to have been unresponsive. At least three
+     * quarters of the session timeout remain, so that a live broker has time to send a heartbeat.
      */
     public void backdate(int brokerId, long silentNanos) {
         sessions.computeIfPresent(brokerId, (id,
                 session) -> new BrokerSession(session.lastContactNanos() - Math.min(silentNanos, timeoutNanos / 4)));
     }
 
-    /** Records that a process registers now. */
+    /** Records the time of a broker registration. The session starts at this time once the record is applied. */
     public void registering(long nowNanos) {
         registrationNanos = nowNanos;
     }
@@ -130,7 +130,7 @@ public final class BrokerSessions {
         return session != null && session.cannotReach(otherId);
     }
 
-    /** Like {@link #cannotReach}, but includes withdrawn reports after the given time. */
+    /** Like {@link #cannotReach}, but also true if any heartbeat after the given time reported the failure. */
     public boolean failedToReachSince(int brokerId, int otherId, long nanos) {
         BrokerSession session = heard(brokerId);
         return session != null && session.failedToReachSince(otherId, nanos);
@@ -158,7 +158,7 @@ public final class BrokerSessions {
         fencedEarlyNanos = nowNanos;
     }
 
-    /** The lowest metadata offset that an active broker has read; the highest number without active brokers. */
+    /** The lowest metadata offset that an active broker has read; {@code Long.MAX_VALUE} if no broker is active. */
     public long lowestActiveOffset(ClusterImage cluster) {
         long lowest = Long.MAX_VALUE;
         for (Map.Entry<Integer, BrokerSession> session : sessions.entrySet()) {
@@ -187,7 +187,7 @@ public final class BrokerSessions {
         return stale;
     }
 
-    /** Logs that partitions wait for brokers, once the wait has lasted for a session. */
+    /** Warns that partitions are waiting for absent brokers, once the wait exceeds the session timeout. */
     public void logAbsent(List<Integer> brokers, long sinceNanos, long nowNanos) {
         if (nowNanos - sinceNanos > timeoutNanos) {
             absences.add(nowNanos, "Partitions have had no leader since 'seedlog recover', because the logs of brokers "

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 public final class StorageReports {
     private final Map<Integer, DiskUsageField> disks = new TreeMap<>();
     private final Map<Integer, ReportedSizes> sizes = new TreeMap<>();
-    /** The number of requests for sizes since they were last dropped. */
+    /** The sequence number of the latest request for log sizes. It is reset to 0 when the sizes are discarded. */
     private long round;
 
-    /** Takes the figures of a heartbeat, and returns whether the broker should send its sizes. */
+    /** Records a heartbeat's disk usage and log sizes, and returns whether to ask the broker for its log sizes. */
     public boolean onHeartbeat(BrokerHeartbeatRequest heartbeat) {
         DiskUsageField usage = DiskUsageField.in(heartbeat);
         if (usage == null) {
@@ -41,7 +41,7 @@ public final class StorageReports {
         return ++round;
     }
 
-    /** Whether a broker reports figures, and has not responded to this request or a later one. */
+    /** Whether a broker that reports disk usage has yet to send log sizes for this request or a later request. */
     public boolean owesSizes(int brokerId, long request) {
         return disks.containsKey(brokerId) && sizesOf(brokerId).round() < request;
     }
@@ -50,7 +50,7 @@ public final class StorageReports {
         return round > 0;
     }
 
-    /** Frees the memory of the sizes. */
+    /** Discards the log sizes to free memory. */
     public void dropSizes() {
         round = 0;
         sizes.clear();
@@ -67,7 +67,7 @@ public final class StorageReports {
         return usage == null ? 0 : usage.usedBytes() - sizesOf(brokerId).deletedBytes(any -> true);
     }
 
-    /** A part of the space of a broker's disks; empty if that is unknown. */
+    /** The given percentage of a broker's total disk space, in bytes; empty if the total is unknown. */
     public OptionalLong percentOfDisks(int brokerId, int percent) {
         DiskUsageField usage = disks.get(brokerId);
         return usage == null || usage.totalBytes() <= 0 ? OptionalLong.empty()

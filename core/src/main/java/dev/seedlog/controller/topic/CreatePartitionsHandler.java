@@ -108,7 +108,7 @@ public final class CreatePartitionsHandler {
                 : ErrorCode.INVALID_REPLICA_ASSIGNMENT;
         quota.record(placed.size());
         RecordList ofTopic = new RecordList();
-        // A recovery may have forgotten partitions with these numbers. An absent broker can still have their logs.
+        // A metadata recovery may have lost partitions with these numbers. An offline broker may still have their logs.
         int leaderEpoch = topic.maxLeaderEpoch();
         for (int i = 0; i < placed.size(); i++) {
             int id = before + i;

@@ -187,7 +187,7 @@ public final class CreateTopicsHandler {
             throw new RejectedException(ErrorCode.INVALID_PARTITIONS, "The number of partitions, "
                     + topic.numPartitions() + ", must be larger than 0, or -1 for the default.");
         }
-        // num.partitions and default.replication.factor replace what the request leaves open.
+        // num.partitions and default.replication.factor apply where the request specifies -1.
         int count = topic.numPartitions() == BY_DEFAULT ? settings.defaultPartitions() : topic.numPartitions();
         short factor = topic.replicationFactor() == BY_DEFAULT ? settings.defaultReplicationFactor()
                 : topic.replicationFactor();

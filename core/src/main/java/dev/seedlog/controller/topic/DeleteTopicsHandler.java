@@ -130,7 +130,7 @@ public final class DeleteTopicsHandler {
         } else if (timesNamed.getOrDefault(topic.name(), 0) != 1) {
             remove(topic);
         }
-        // The result for the name reports that both were given.
+        // If the request also lists the topic once by name, deleteNamed() reports the error.
     }
 
     private void remove(TopicImage topic) {

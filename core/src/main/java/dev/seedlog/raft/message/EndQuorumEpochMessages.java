@@ -53,7 +53,7 @@ public final class EndQuorumEpochMessages {
         }
         Endpoints endpoints = new Endpoints(request.leaderEndpoints().stream().map(endpoint -> new Endpoints.Endpoint(
                 endpoint.name(), new HostPort(endpoint.host(), endpoint.port()))).toList());
-        // Version 0 only has ids, version 1 only candidates.
+        // Version 0 lists the successors in preferredSuccessors, and version 1 in preferredCandidates.
         List<ReplicaKey> successors = partition.preferredCandidates().isEmpty()
                 ? partition.preferredSuccessors().stream().map(ReplicaKey::of).toList()
                 : partition.preferredCandidates().stream().map(candidate -> new ReplicaKey(candidate.candidateId(),

@@ -28,7 +28,7 @@ public final class FetchMessages {
     private static final short REPLICA_STATE_VERSION = 15;
     private static final short ENDPOINTS_VERSION = 17;
 
-    /** Fetch responses have ports of 32 bits. */
+    /** The port field in a Fetch response has 32 bits, so its range must be checked. */
     private static final int HIGHEST_PORT = 65_535;
 
     private FetchMessages() {

@@ -81,8 +81,8 @@ public final class VoterChangeMessages {
     }
 
     /**
-     * The received request. Without an address for the quorum's listener it has none, so that the leader rejects it
-     * after checking its own leadership.
+     * Converts a received request. If it has no valid address for the quorum's listener, the result has no endpoints,
+     * so that the Raft kernel first checks its own leadership and then rejects the request as invalid.
      */
     public static RaftRequest.UpdateVoter received(UpdateRaftVoterRequest request, String listener) {
         List<Endpoints.Endpoint> endpoints = new ArrayList<>();

@@ -45,7 +45,7 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
-    void aListIsChangedFromItsDefaultOnAndBackToEmpty() {
+    void appendStartsFromTheDefaultAndSubtractCanEmptyTheList() {
         alter(of(ORDERS, op("cleanup.policy", APPEND, "compact,delete")));
         assertEquals("delete,compact", value("cleanup.policy"));
         alter(of(ORDERS, op("cleanup.policy", SUBTRACT, "delete,nothing")));
@@ -121,7 +121,7 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
-    void theOldRequestReplacesAllThatIsSet() {
+    void legacyAlterConfigsReplacesAllOverrides() {
         alter(of(ORDERS, op("retention.ms", SET, "5"), op("cleanup.policy", SET, "compact")));
         assertEquals(ErrorCode.NONE, replace("orders", "retention.ms", "6"));
         assertEquals("6", value("retention.ms"));
@@ -134,7 +134,7 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
-    void anotherMinimumIsrClearsTheElr() {
+    void changingMinIsrClearsTheElr() {
         cluster = withTopic(ControllerFixture.withElr());
         long before = cluster.log.endOffset();
         alter(of(ORDERS, op("min.insync.replicas", SET, "2")));
@@ -167,7 +167,7 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
-    void withEligibleReplicasAllBrokersHaveOneMinimum() {
+    void elrRequiresAClusterWideMinIsr() {
         cluster = withTopic(ControllerFixture.withElr());
 
         assertEquals(List.of(ErrorCode.INVALID_CONFIG),

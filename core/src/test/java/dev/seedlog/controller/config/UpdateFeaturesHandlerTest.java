@@ -58,7 +58,7 @@ class UpdateFeaturesHandlerTest {
 
     /** The request of {@code kafka-features upgrade --release-version 4.3}. */
     @Test
-    void anUpgradeToAReleaseLeavesTheQuorumAlone() {
+    void aReleaseUpgradeLeavesKraftVersionUnchanged() {
         int latest = MetadataVersion.LATEST.level();
         set(update(MetadataVersion.FEATURE, latest, UPGRADE), update(SupportedFeatures.KRAFT, 1, UPGRADE),
                 update(ELR, 1, UPGRADE));
@@ -90,7 +90,7 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
-    void eligibleLeadersTakeOneMinimumForAllBrokers() {
+    void enablingElrReplacesPerBrokerMinIsrWithAClusterWideValue() {
         AlterConfigsResource ofBroker = AlterConfigsResource.builder().resourceType(ConfigResource.BROKER)
                 .resourceName("1").configs(List.of(AlterableConfig.builder().name("min.insync.replicas")
                         .configOperation((byte) 0).value("2").build()))
@@ -105,7 +105,7 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
-    void theDirectionMustMatchTheRequest() {
+    void theLevelChangeMustMatchTheUpgradeType() {
         set(update(ELR, 1, UPGRADE));
         rejected(update(ELR, 0, UPGRADE));
         set(update(ELR, 0, UNSAFE));
@@ -115,7 +115,7 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
-    void allChangeOrNone() {
+    void featureUpdatesAreAtomic() {
         assertTrue(rejected(update(ELR, 1, UPGRADE), update("share.version", 1, UPGRADE)).contains("share.version"));
         assertEquals(0, level(ELR));
     }
@@ -140,7 +140,7 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
-    void theWayBackClosesOnlyWhenAllBrokersAndVotersAreSeedlog() {
+    void raisingSeedlogVersionRequiresAllBrokersAndVotersToRunSeedlog() {
         FeatureUpdateKey raise = update(SupportedFeatures.SEEDLOG, 1, UPGRADE);
         cluster.controller.shareQuorumWith(() -> List.of(7));
         assertTrue(rejected(raise).contains("broker 0"));
@@ -162,7 +162,7 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
-    void theQuorumsOwnVersionIsNotChangedHere() {
+    void rejectsKraftVersionUpdates() {
         rejected(update(SupportedFeatures.KRAFT, 1, UPGRADE));
     }
 

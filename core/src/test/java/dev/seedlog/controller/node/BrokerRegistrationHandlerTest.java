@@ -27,7 +27,7 @@ class BrokerRegistrationHandlerTest {
     private ControllerFixture cluster = new ControllerFixture();
 
     @Test
-    void aNewBrokerIsFencedAndItsEpochIsWhereItsRegistrationBegins() {
+    void aNewBrokerIsFencedAndItsEpochIsItsRegistrationOffset() {
         long offset = cluster.log.endOffset();
         long epoch = cluster.register(5);
         BrokerImage broker = cluster.image().cluster().broker(5);
@@ -114,9 +114,9 @@ class BrokerRegistrationHandlerTest {
         assertEquals(1, cluster.partition("orders", 0).leader());
     }
 
-    /** Kafka reads the epoch once, and would repeat it until its start fails. */
+    /** A Kafka broker reads its previous epoch only once, so if rejected it would retry until its startup fails. */
     @Test
-    void anOutdatedEpochOfKafkaIsAnUncleanShutdown() {
+    void aStalePreviousEpochFromAKafkaBrokerCountsAsAnUncleanShutdown() {
         cluster.brokers(2);
         cluster.createOne(assigned("orders", on(0, 1)));
         long before = cluster.image().cluster().broker(1).epoch();
@@ -129,7 +129,7 @@ class BrokerRegistrationHandlerTest {
     }
 
     @Test
-    void aHistoryWithoutKafkasProcessIsNoBackup() {
+    void aDirectoryLastUsedByKafkaIsNotMistakenForARestoredBackup() {
         cluster.brokers(2);
         cluster.createOne(assigned("orders", on(0, 1)));
         var history = new DirectoryHistory(ControllerFixture.directory(1), List.of(new Uuid(7, 7)));

@@ -67,7 +67,7 @@ class EarlyFencingTest {
     }
 
     @Test
-    void onlyOneIsFencedInASessionTimeout() {
+    void atMostOneBrokerIsFencedEarlyPerSessionTimeout() {
         assertTrue(fence(0));
         assertFalse(fence(1));
         cluster.passWhileAlive(ControllerFixture.SESSION_MS - 1_000, 1, 2);

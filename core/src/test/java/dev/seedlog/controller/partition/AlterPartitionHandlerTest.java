@@ -45,7 +45,7 @@ class AlterPartitionHandlerTest {
     }
 
     @Test
-    void anIsrWithoutEpochsOfBrokersIsTakenToo() {
+    void acceptsAnIsrWithoutBrokerEpochs() {
         assertEquals(IntList.of(0, 2), alter(0, partition().newIsr(IntList.of(0, 2))).isr());
     }
 
@@ -73,7 +73,7 @@ class AlterPartitionHandlerTest {
     }
 
     @Test
-    void onlyTheLeaderOfTheEpochMaySetIt() {
+    void onlyTheLeaderWithCurrentEpochsMayChangeTheIsr() {
         rejected(ErrorCode.INVALID_REQUEST, 1, isr(0, 1));
         rejected(ErrorCode.FENCED_LEADER_EPOCH, 0, isr(0, 1).leaderEpoch(-1));
         rejected(ErrorCode.NOT_CONTROLLER, 0, isr(0, 1).leaderEpoch(1));
@@ -83,20 +83,20 @@ class AlterPartitionHandlerTest {
     }
 
     @Test
-    void theIsrHasReplicasOnlyAndTheLeaderIsOneOfThem() {
+    void theIsrMustConsistOfDistinctReplicasAndIncludeTheLeader() {
         rejected(ErrorCode.INVALID_REQUEST, 0, isr(1, 2));
         rejected(ErrorCode.INVALID_REQUEST, 0, isr(0, 7));
         rejected(ErrorCode.INVALID_REQUEST, 0, isr(0, 1, 1));
     }
 
-    /** Otherwise its leader could remove nobody from the ISR until it fetches. */
+    /** Otherwise the leader could not shrink the ISR until the restarted broker fetches with its new broker epoch. */
     @Test
     void aRestartedMemberOfTheIsrMayStay() {
         alter(0, partition().newIsrWithEpochs(List.of(member(0), member(1).toBuilder().brokerEpoch(1).build())));
     }
 
     @Test
-    void aBrokerThatIsNotLiveOrAnotherIncarnationCannotJoin() {
+    void aBrokerThatIsFencedOrHasAStaleEpochCannotJoinTheIsr() {
         alter(0, isr(0));
         rejected(ErrorCode.INELIGIBLE_REPLICA, 0, partition().partitionEpoch(1).newIsrWithEpochs(List.of(
                 member(0), member(1).toBuilder().brokerEpoch(1).build())));

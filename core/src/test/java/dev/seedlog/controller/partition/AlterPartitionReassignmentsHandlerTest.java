@@ -39,7 +39,7 @@ class AlterPartitionReassignmentsHandlerTest {
     }
 
     @Test
-    void newReplicasAreAddedFirstAndTheOldOnesGoWhenTheNewAreInSync() {
+    void oldReplicasAreRemovedOnceTheNewReplicasAreInSync() {
         assertEquals(ErrorCode.NONE, error(move(3, 4).errorCode()));
         assertEquals(IntList.of(3, 4, 0, 1, 2), partition().replicas());
         assertEquals(IntList.of(3, 4), partition().assignment().adding());
@@ -59,7 +59,7 @@ class AlterPartitionReassignmentsHandlerTest {
     }
 
     @Test
-    void anotherOrderOfTheSameReplicasIsDoneImmediately() {
+    void reorderingReplicasCompletesImmediately() {
         move(2, 1, 0);
 
         assertEquals(IntList.of(2, 1, 0), partition().replicas());
@@ -68,7 +68,7 @@ class AlterPartitionReassignmentsHandlerTest {
     }
 
     @Test
-    void partitionsThatAreAddedMeanwhileGetTheFinalNumberOfReplicas() {
+    void partitionsCreatedDuringAReassignmentGetTheTargetReplicationFactor() {
         move(3, 4);
         cluster.respond(CreatePartitionsHandler.CALL, CreatePartitionsRequest.builder().topics(List.of(
                 CreatePartitionsTopic.builder().name("orders").count(2).assignments(null).build())).build());
@@ -127,7 +127,7 @@ class AlterPartitionReassignmentsHandlerTest {
     }
 
     @Test
-    void aReassignmentDoesNotWaitForTheNewReplicaThatALaterOneRemoves() {
+    void aRetargetedReassignmentDoesNotWaitForTheFormerTargetReplica() {
         move(0, 1, 3);
         move(0, 1, 4);
         alterIsr(0, 1, 2, 4);
@@ -138,7 +138,10 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(List.of(), list());
     }
 
-    /** The added replica alone has committed nothing, so the former replicas in the ELR have all committed records. */
+    /**
+     * Nothing is committed while the added replica is the only ISR member, so the original replicas in the ELR have all
+     * committed records.
+     */
     @Test
     void cancellationNeedsALiveOldReplicaWithAllRecords() {
         cluster = ControllerFixture.withElr().brokers(4);

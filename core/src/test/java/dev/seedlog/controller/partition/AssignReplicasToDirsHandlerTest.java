@@ -33,7 +33,7 @@ class AssignReplicasToDirsHandlerTest {
     }
 
     @Test
-    void aBrokerWithAnotherDirectoryLeadsAfterItsAssignment() {
+    void assigningAReplicaToAReplacementDirectoryDoesNotAddItToTheIsr() {
         register(1, NEW);
         cluster.heartbeat(1);
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 1, 2);
@@ -62,7 +62,7 @@ class AssignReplicasToDirsHandlerTest {
 
     /** Seed 20261226500545: broker 1 was elected, and the log in the source directory was truncated. */
     @Test
-    void aReplicaLeadsAgainIfTheTargetOfItsMoveFails() {
+    void aReplicaLeadsAgainIfTheDestinationOfItsLogDirectoryMoveFails() {
         Uuid source = ControllerFixture.directory(0);
         cluster = ControllerFixture.withElr();
         cluster.respond(BrokerRegistrationHandler.CALL,
@@ -96,7 +96,7 @@ class AssignReplicasToDirsHandlerTest {
     }
 
     @Test
-    void unknownPartitionsAndThoseOfOthersAreRejected() {
+    void rejectsUnknownPartitionsNonReplicasAndStaleBrokerEpochs() {
         assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, cluster.assign(0, NEW, new Uuid(9, 9), 0));
         assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, cluster.assign(0, NEW, topic, 5));
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, cluster.assign(2, NEW, topic, 0));

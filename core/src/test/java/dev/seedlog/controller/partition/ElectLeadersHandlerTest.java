@@ -43,7 +43,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void withoutPartitionsElectsForAllThatNeedIt() {
+    void aNullPartitionListElectsLeadersWhereverNeeded() {
         ordersLedByOne();
         ElectLeadersRequest all = ElectLeadersRequest.builder().electionType(PREFERRED).topicPartitions(null).build();
 

@@ -35,7 +35,7 @@ class PartitionChangeBuilderTest {
     private TreeSet<Integer> live = new TreeSet<>(List.of(1, 2, 3));
 
     @Test
-    void nothingChangesWithoutNeed() {
+    void buildsNoRecordIfNothingChanges() {
         assertNull(changer().change(TOPIC, 0));
         assertNull(changer().election(Election.PREFERRED).change(TOPIC, 0));
     }
@@ -139,7 +139,7 @@ class PartitionChangeBuilderTest {
     }
 
     @Test
-    void anIsrAtItsMinimumNeedsNoOthersToBeEligible() {
+    void theElrIsClearedWhenTheIsrReachesMinIsr() {
         replicasRemovedBelowTheMinimumIsrJoinTheElr();
         live.addAll(List.of(1, 2));
         changed(changer());

@@ -70,7 +70,7 @@ class UncleanRecoveryTest {
     }
 
     @Test
-    void aKafkaReplicaWinsByTheReportOfAnotherBroker() {
+    void aKafkaReplicaCanBeElectedWhenAnotherBrokerReportsItsLogEnd() {
         report(0, 4, 10);
         report(1, 4, 20);
         var ofKafka = new KafkaLogEndsField(2, cluster.image().cluster().brokerEpoch(2),

@@ -113,7 +113,7 @@ class ReplicaPlacerTest {
     }
 
     @Test
-    void aFullBrokerIsNotPassedOverAtTheCostOfARack() {
+    void aFullBrokerIsSkippedUnlessThatReducesRackDiversity() {
         add(0, "a", false);
         add(1, "a", false);
         add(FULL, "b", false);
@@ -149,7 +149,7 @@ class ReplicaPlacerTest {
     }
 
     @Test
-    void aLargeTopicIsEvenWhateverTheLoad() {
+    void aLargeTopicIsSpreadEvenlyRegardlessOfExistingLoad() {
         ReplicaCapacity headroom = headroom();
         for (int id = 0; id < 4; id++) {
             add(id, null, false);

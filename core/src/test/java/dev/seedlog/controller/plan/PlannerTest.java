@@ -58,7 +58,7 @@ class PlannerTest {
     }
 
     @Property(tries = 500)
-    void eachReplicaLeavesAnEmptiedBrokerOrIsNamed(@ForAll long seed) {
+    void everyReplicaOnADrainingBrokerIsReassignedOrReportedAsBlocked(@ForAll long seed) {
         ReassignmentPlan plan = PlannedCluster.random(seed).plan();
 
         plan.brokers().stream().filter(change -> change.broker().availability().isEmptied())
@@ -78,7 +78,7 @@ class PlannerTest {
     }
 
     @Property(tries = 100)
-    void slicesDoNotChangeThePlan(@ForAll long seed) {
+    void incrementalPlanningProducesTheSamePlan(@ForAll long seed) {
         Planner sliced = PlannedCluster.random(seed).planner();
 
         assertEquals(PlannedCluster.random(seed).plan(),
@@ -86,7 +86,7 @@ class PlannerTest {
     }
 
     @Property(tries = 200)
-    void aNewBrokerCostsLittleMoreThanItsShare(@ForAll long seed, @ForAll @IntRange(min = 3, max = 12) int brokers) {
+    void addingABrokerCopiesFewExtraReplicas(@ForAll long seed, @ForAll @IntRange(min = 3, max = 12) int brokers) {
         SeededRandom random = new SeededRandom(seed);
         PlannedCluster cluster = new PlannedCluster().brokers(brokers, 1);
         for (int topic = 0; topic < 12; topic++) {
@@ -114,7 +114,7 @@ class PlannerTest {
     }
 
     @Test
-    void eachTopicIsEvenThoughTheTotalsAreAlready() {
+    void balancesEachTopicEvenIfTotalReplicaCountsAreEqual() {
         PlannedCluster cluster = new PlannedCluster().brokers(2, 1).topic(4, any -> 0L, any -> IntList.of(0))
                 .topic(4, any -> 0L, any -> IntList.of(1));
 
@@ -123,7 +123,7 @@ class PlannerTest {
     }
 
     @Test
-    void racksComeBeforeCounts() {
+    void rackDiversityTakesPriorityOverEqualReplicaCounts() {
         PlannedCluster cluster = new PlannedCluster().broker(0, "a").broker(1, "a").broker(2, "a").broker(3, "b")
                 .topic(6, any -> MIB, any -> IntList.of(0, 1));
 
@@ -142,7 +142,7 @@ class PlannerTest {
     }
 
     @Test
-    void theMarginNeedNotFitOnASingleDisk() {
+    void theFreeSpaceMarginAppliesPerBrokerNotPerDisk() {
         ReassignmentPlan plan = new PlannedCluster().broker(0, "", Availability.OPEN, 90 * MIB)
                 .broker(1, Collections.nCopies(18, new DiskCapacity(List.of(), 1_000 * MIB, 0, 0)))
                 .topic(2, any -> 50 * MIB, any -> IntList.of(0))
@@ -162,7 +162,7 @@ class PlannerTest {
     }
 
     @Test
-    void aFullDiskGivesAwayNoMoreThanItMust() {
+    void relievingAFullDiskReassignsOnlyAsMuchDataAsNeeded() {
         ReassignmentPlan plan = new PlannedCluster().broker(0, "", Availability.OPEN, 1_000 * MIB).broker(1, "")
                 .topic(3, number -> List.of(800L, 200L, 50L).get(number) * MIB, any -> IntList.of(0))
                 .goals(new Goals(Goals.Scope.DISKS, Map.of(), Map.of())).plan();
@@ -208,7 +208,7 @@ class PlannerTest {
         assertEquals(List.of(0, 2), cluster.plan().moves().get(0).to());
     }
 
-    /** {@code -Dseedlog.planner.rounds=5} repeats it warm, and prints the CPU time. */
+    /** {@code -Dseedlog.planner.rounds=5} repeats the planning to warm up the JVM. Each round logs its CPU time. */
     @Test
     void aHundredBrokersWithTwoHundredThousandReplicasArePlannedInSlices() {
         SeededRandom random = new SeededRandom(1);
@@ -245,7 +245,7 @@ class PlannerTest {
     }
 
     @Test
-    void aBalanceEndsBesideABrokerThatReportsNoSizes() {
+    void balancingFinishesEvenIfABrokerReportsNoLogSizes() {
         PlannedCluster cluster = new PlannedCluster().brokers(2, 1).silent(1)
                 .topic(8, any -> 100 * PlannedCluster.MIB, number -> IntList.of(number % 2));
         cluster.balance();

@@ -33,7 +33,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void brokersCanBeChosenByHand() {
+    void acceptsManualReplicaAssignments() {
         assertEquals(List.of(ErrorCode.NONE), grow(assigned("orders", 4, IntList.of(2, 1), IntList.of(0, 2))));
 
         assertEquals(IntList.of(2, 1), cluster.partition("orders", 2).replicas());
@@ -41,7 +41,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void fewerOrAsManyAreRejected() {
+    void rejectsAPartitionCountThatIsNotAnIncrease() {
         assertEquals(List.of(ErrorCode.INVALID_PARTITIONS), grow(to("orders", 2)));
         assertEquals(List.of(ErrorCode.INVALID_PARTITIONS), grow(to("orders", 1)));
         assertEquals(List.of(ErrorCode.INVALID_PARTITIONS), grow(to("orders", -1)));
@@ -65,7 +65,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void aTopicThatIsThereTwiceIsRejected() {
+    void aDuplicateTopicNameIsRejected() {
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), grow(to("orders", 3), to("orders", 4)));
     }
 
@@ -85,7 +85,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void tooManyAreRejectedAsAWhole() {
+    void tooManyPartitionsFailTheEntireRequest() {
         CreatePartitionsRequest request = CreatePartitionsRequest.builder()
                 .topics(List.of(to("orders", Integer.MAX_VALUE))).build();
 

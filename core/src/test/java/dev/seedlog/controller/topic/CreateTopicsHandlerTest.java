@@ -128,7 +128,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void aNameThatIsThereTwiceIsRejectedOnceAndTheOthersAreCreated() {
+    void aDuplicateNameGetsOneErrorAndOtherTopicsAreCreated() {
         CreateTopicsResponse response = cluster.create(topic("twice", 1, 1).build(), topic("once", 1, 1).build(),
                 topic("twice", 2, 1).build());
 
@@ -149,7 +149,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void withoutALiveBrokerThereIsNoTopic() {
+    void topicCreationFailsWithoutAnUnfencedBroker() {
         ControllerFixture none = new ControllerFixture();
         assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, error(none.createOne(topic("a", 1, 1)).errorCode()));
         none.register(0);
@@ -158,7 +158,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void rejectedTopicsCountTowardsThePartitionsOfOneOperation() {
+    void rejectedTopicsCountTowardsThePerRequestPartitionLimit() {
         RecordingReply<CreateTopicsResponse> reply = cluster.submit(CreateTopicsHandler.CALL, CreateTopicsRequest
                 .builder().topics(List.of(topic("a", 6_000, 99).build(), topic("b", 6_000, 99).build())).build());
         cluster.commit();
@@ -166,7 +166,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void moreThanOneOperationMayWriteIsRejectedAsAWhole() {
+    void exceedingTheMetadataRecordLimitFailsTheEntireRequest() {
         long before = cluster.log.endOffset();
         for (int partitions : new int[] {10_000, Integer.MAX_VALUE}) {
             RecordingReply<CreateTopicsResponse> reply = cluster.submit(CreateTopicsHandler.CALL,
@@ -180,7 +180,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void brokersCanBeChosenByHand() {
+    void acceptsManualReplicaAssignments() {
         CreatableTopicResult result = cluster.createOne(assigned("orders", on(2, 0), on(1, 2)));
 
         assertEquals(List.of(2, 2), List.of(result.numPartitions(), (int) result.replicationFactor()));

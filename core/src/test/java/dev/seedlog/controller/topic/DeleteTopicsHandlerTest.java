@@ -48,7 +48,7 @@ class DeleteTopicsHandlerTest {
     }
 
     @Test
-    void oneOfNameAndIdIsNeeded() {
+    void requiresEitherANameOrAnIdButNotBoth() {
         assertEquals(List.of("null INVALID_REQUEST", "orders INVALID_REQUEST"), delete(
                 DeleteTopicState.builder().build(), DeleteTopicState.builder().name("orders").topicId(orders).build()));
     }
@@ -63,7 +63,7 @@ class DeleteTopicsHandlerTest {
     }
 
     @Test
-    void anIdOfWhichOnlyTheNameIsThereTwiceIsDeleted() {
+    void aTopicIsDeletedByIdEvenIfItsNameIsRejectedAsADuplicate() {
         assertEquals(List.of("orders INVALID_REQUEST", "orders NONE"),
                 delete(name("orders"), id(orders), name("orders")));
     }

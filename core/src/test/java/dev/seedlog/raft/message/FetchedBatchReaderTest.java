@@ -68,7 +68,7 @@ class FetchedBatchReaderTest {
     }
 
     @Test
-    void batchesAreDescribedByTheirEnds() {
+    void reportsTheOffsetRangeLastEpochAndSizeOfTheBatches() {
         byte[] first = leaderChange(7, 3);
         byte[] second = data(8, 3, 4);
         byte[] third = data(12, 5, 1);
@@ -99,7 +99,7 @@ class FetchedBatchReaderTest {
     }
 
     @Test
-    void anyChangedByteBehindTheChecksumIsNoticed() {
+    void detectsCorruptionOfAnyChecksummedByte() {
         byte[] batch = voters(8, 3);
         for (int i = 17; i < batch.length; i++) {
             byte[] changed = batch.clone();
