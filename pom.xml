@@ -32,7 +32,7 @@
     <module>sim/jvm</module>
     <module>sim/testkit</module>
     <module>sim/apps</module>
-    <module>specs</module>
+    <module>specs/integration-tests</module>
     <module>ci</module>
   </modules>
 

@@ -1,4 +1,4 @@
-# Builds, signs and publishes the release for a tag such as v0.1.0. specs/RELEASING.md lists the secrets and variables.
+# Builds, signs and publishes the release for a tag such as v0.1.0. ci/RELEASING.md lists the secrets and variables.
 name: Release
 
 on:

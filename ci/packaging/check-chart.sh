@@ -14,7 +14,7 @@ source ci/lib/node.sh
 # shellcheck source=ci/lib/kubernetes.sh
 source ci/lib/kubernetes.sh
 
-CHART=charts/seedlog
+CHART=net-real/charts/seedlog
 DOMAIN=demo-nodes.default.svc.cluster.local
 work=$(mktemp -d)
 chmod 755 "$work"

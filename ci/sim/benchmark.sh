@@ -3,7 +3,7 @@
 # If a run is interrupted, running it again at the same commit continues with the remaining bugs.
 #
 #   ci/sim/benchmark.sh                  the twelve bugs of the benchmark, in about 100 CPU minutes
-#   ci/sim/benchmark.sh BUG...           these bugs of specs/MUTANTS.md
+#   ci/sim/benchmark.sh BUG...           these bugs of specs/testing/mutants.md
 #   CPU_SECONDS=60 ci/sim/benchmark.sh   sets the CPU time per bug; the default is 480
 #   FROM=1 ci/sim/benchmark.sh           sets the first seed; use other seeds than the default for tuning
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Reproduces the first three kafka-clients bugs of specs/BUGS_FOUND.md in the simulator, and tests their workarounds.
+# Reproduces the first three kafka-clients bugs of specs/testing/bugs-found.md in the simulator, and tests their workarounds.
 #
 #   ci/sim/client-bugs.sh [--no-build] [auto-commit] [long-job] [renew-stall]    the default is all three
 #

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how many automatically generated mutants the simulator's seeds detect; see specs/MUTANTS.md.
+# Measures how many automatically generated mutants the simulator's seeds detect; see specs/testing/mutants.md.
 # If a run is interrupted, running it again at the same commit continues with the remaining mutants.
 #
 #   ci/sim/mutation-score.sh [SAMPLE]     SAMPLE is the number that selects the random sample; the default is 1

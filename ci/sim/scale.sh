@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Simulates 30 brokers in three racks with 3,000 partitions. The cluster grows by ten brokers, loses a rack and shrinks,
-# and must end even and at rest. Prints the tables of "A large cluster" in specs/BENCHMARKS.md.
+# and must end even and at rest. Prints the tables of "A large cluster" in specs/results/benchmarks.md.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a sweep, which tries one file fault, operator error, oversized input or flood at a time (specs/TESTING.md). Each
+# Runs a sweep, which tries one file fault, operator error, oversized input or flood at a time (specs/testing/README.md). Each
 # case prints one line as soon as it is decided.
 #
 #   ci/sim/sweep.sh                                 samples all file faults; writes specs/results/file-faults.md
@@ -21,11 +21,12 @@ if [[ ${1:-} == --operator-errors ]]; then
     shift
 elif [[ ${1:-} == --sizes ]]; then
     # Two trials run at a time. The simulated disks are in the heap, and a trial stores up to 1 GB.
-    program=(-Xmx5g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.SizeSweep) page=sizes.md test_module=specs
+    program=(-Xmx5g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.SizeSweep)
+    page=sizes.md test_module=specs/integration-tests
     shift
 elif [[ ${1:-} == --overload ]]; then
     program=(-Xmx3g -XX:ActiveProcessorCount=2 dev.seedlog.specs.broker.tenant.OverloadSweep)
-    page=overload.md test_module=specs
+    page=overload.md test_module=specs/integration-tests
     shift
 fi
 mkdir -p target/sweep

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * Starts a cluster of each target, warms each up, and lets them take turns at the cases. Only one cluster runs at a
- * time: the others are stopped with SIGSTOP, so they stay warm and take no CPU time. specs/BENCHMARKS.md has the
- * method, and ci/bench/run.sh the command line.
+ * time: the others are stopped with SIGSTOP, so they stay warm and take no CPU time. specs/results/benchmarks.md has
+ * the method, and ci/bench/run.sh the command line.
  */
 public final class Benchmark {
 

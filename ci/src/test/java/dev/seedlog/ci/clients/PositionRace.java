@@ -23,8 +23,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Provokes a race in kafka-clients 4.4.0, and tests its workarounds. See "A consumer throws after a leader change" in
- * specs/BUGS_FOUND.md. A slow deserializer and frequent metadata updates make the race more likely, but it depends on
- * thread timing, so the number of exceptions is only reported.
+ * specs/testing/bugs-found.md. A slow deserializer and frequent metadata updates make the race more likely, but it
+ * depends on thread timing, so the number of exceptions is only reported.
  */
 public final class PositionRace {
 

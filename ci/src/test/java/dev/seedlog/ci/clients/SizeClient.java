@@ -17,8 +17,8 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The check at size, which specs/TESTING.md describes. Arguments: the addresses of three nodes, the folder of their
- * cluster, and the megabytes to write.
+ * The check at size, which specs/testing/README.md describes. Arguments: the addresses of three nodes, the folder of
+ * their cluster, and the megabytes to write.
  */
 final class SizeClient {
 

@@ -6,7 +6,7 @@ import java.util.Locale;
  * Checks internal invariants. The checks are always enabled, including in production. A violation indicates a bug or a
  * hardware fault, and acknowledged data would be at risk if the node kept running.
  *
- * <p>{@code specs/INVARIANTS.md} documents each invariant by id.
+ * <p>{@code specs/testing/invariants.md} documents each invariant by id.
  */
 public final class Invariant {
 

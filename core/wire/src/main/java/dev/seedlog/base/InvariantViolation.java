@@ -7,7 +7,7 @@ public final class InvariantViolation extends RuntimeException {
 
     private final String id;
 
-    /** A violation of the invariant {@code id} of specs/INVARIANTS.md. */
+    /** A violation of the invariant {@code id} of specs/testing/invariants.md. */
     public InvariantViolation(String id, String what) {
         super("invariant " + id + " is broken: " + what);
         this.id = id;
@@ -29,7 +29,7 @@ public final class InvariantViolation extends RuntimeException {
         return violation;
     }
 
-    /** The invariant's id in specs/INVARIANTS.md. */
+    /** The invariant's id in specs/testing/invariants.md. */
     public String id() {
         return id;
     }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The kinds of faults that the simulator can inject. The seed determines which kinds occur in a run and how often, and
- * {@code --without} disables selected kinds. See specs/FAULT_INJECTION.md.
+ * {@code --without} disables selected kinds. See specs/testing/fault-injection.md.
  */
 public enum FaultKind {
     /** A node is killed, either between event loop iterations or during an iteration. */

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * The ids of all rare paths (unusual code paths that the simulator can force) and coverage probes, as listed in
- * specs/RARE_PATHS.md. Probes that indicate a violation are excluded.
+ * specs/testing/rare-paths.md. Probes that indicate a violation are excluded.
  */
 public final class RarePaths {
 

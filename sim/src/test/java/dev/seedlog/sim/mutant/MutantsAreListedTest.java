@@ -25,7 +25,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** specs/MUTANTS.md lists the planted bugs, the number of seeds for each, and the purpose of each fault and check. */
+/**
+ * specs/testing/mutants.md lists the planted bugs, the number of seeds for each, and the purpose of each fault and
+ * check.
+ */
 class MutantsAreListedTest {
 
     private static final Pattern MUTANT = Pattern.compile("^\\| `([A-Z_]+)` \\| .* \\| (\\d+) \\| .* \\|$");
@@ -44,7 +47,7 @@ class MutantsAreListedTest {
 
     private static List<String> found(Pattern row) throws IOException {
         List<String> found = new ArrayList<>();
-        for (String line : Files.readAllLines(Path.of("..", "specs", "MUTANTS.md"))) {
+        for (String line : Files.readAllLines(Path.of("../specs/testing/mutants.md"))) {
             Matcher matcher = row.matcher(line);
             if (matcher.matches()) {
                 found.add(matcher.group(1) + " " + matcher.group(2)

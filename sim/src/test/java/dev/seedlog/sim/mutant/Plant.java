@@ -52,7 +52,7 @@ public final class Plant {
     public static void main(String[] arguments) throws ReflectiveOperationException {
         Bug bug = find(arguments[0]).orElse(null);
         if (bug == null) {
-            System.err.println("plant: there is no bug " + arguments[0] + "; specs/MUTANTS.md lists them");
+            System.err.println("plant: there is no bug " + arguments[0] + "; specs/testing/mutants.md lists them");
             System.exit(2);
         }
         System.out.println("planted " + arguments[0] + " in " + bug.className() + "." + bug.method().split("/")[0]);

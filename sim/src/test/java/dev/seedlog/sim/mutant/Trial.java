@@ -3,7 +3,7 @@ package dev.seedlog.sim.mutant;
 import java.util.concurrent.Callable;
 
 /**
- * One claim of specs/MUTANTS.md about a planted bug.
+ * One claim of specs/testing/mutants.md about a planted bug.
  *
  * @param part the name of its table, for {@code ci/sim/mutants.sh}
  * @param bug the name of the bug

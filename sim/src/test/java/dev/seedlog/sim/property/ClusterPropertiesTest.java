@@ -39,8 +39,8 @@ import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.statistics.Statistics;
 
 /**
- * The guarantees of specs/FAULTS.md hold for any list of faults. Each try runs a plan, which the oracle and the
- * history checkers verify.
+ * The guarantees of specs/reference/fault-model.md hold for any list of faults. Each try runs a plan, which the oracle
+ * and the history checkers verify.
  */
 @AddLifecycleHook(value = FixedTries.class, propagateTo = PropagationMode.ALL_DESCENDANTS)
 public class ClusterPropertiesTest extends PlanArbitraries {

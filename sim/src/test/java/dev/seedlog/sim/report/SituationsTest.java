@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every documented violation and anomaly has either a situation or an exemption in specs/FAULT_INJECTION.md. */
+/**
+ * Every documented violation and anomaly has either a situation or an exemption in specs/testing/fault-injection.md.
+ */
 class SituationsTest {
 
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
@@ -23,7 +25,7 @@ class SituationsTest {
 
     @Test
     void everyViolationHasASituationOrAnExemption() throws IOException {
-        Set<String> violations = firstColumn("FAULT_INJECTION.md", NAMES);
+        Set<String> violations = firstColumn("fault-injection.md", NAMES);
         // The oracles report these invariants as node-failed.
         violations.addAll(List.of("quorum-one-leader", "quorum-committed-same", "controller-eligible-kept"));
         assertCovered(violations, RunSituation.values(), "| Exempt violation | Reason |");
@@ -31,14 +33,14 @@ class SituationsTest {
 
     @Test
     void everyAnomalyHasASituationOrAnExemption() throws IOException {
-        assertCovered(firstColumn("HISTORIES.md", NAMES), HistorySituation.values(), "| Exempt anomaly | Reason |");
+        assertCovered(firstColumn("histories.md", NAMES), HistorySituation.values(), "| Exempt anomaly | Reason |");
     }
 
     private static void assertCovered(Set<String> documented, Situation[] situations, String exemptionsHeader)
             throws IOException {
         List<String> guarded = Stream.of(situations).flatMap(situation -> situation.violations().stream()).toList();
         assertEquals(List.of(), guarded.stream().filter(name -> !documented.contains(name)).toList(), "unknown names");
-        assertEquals(List.copyOf(firstColumn("FAULT_INJECTION.md", exemptionsHeader)),
+        assertEquals(List.copyOf(firstColumn("fault-injection.md", exemptionsHeader)),
                 documented.stream().filter(name -> !guarded.contains(name)).toList(), "names without a situation");
     }
 
@@ -46,7 +48,7 @@ class SituationsTest {
     private static Set<String> firstColumn(String page, String header) throws IOException {
         Set<String> names = new TreeSet<>();
         boolean isInTable = false;
-        for (String line : Files.readAllLines(Path.of("..", "specs", page))) {
+        for (String line : Files.readAllLines(Path.of("../specs/testing", page))) {
             isInTable = line.equals(header) || isInTable && line.startsWith("|");
             if (isInTable) {
                 NAME.matcher(line.substring(0, line.indexOf('|', 1))).results()

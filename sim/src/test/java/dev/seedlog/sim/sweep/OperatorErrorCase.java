@@ -76,7 +76,10 @@ record OperatorErrorCase(Holder holder, Mistake mistake, Reach reach, Past past)
         };
     }
 
-    /** Whether the whole cluster believes in replicas that a reassignment has deleted. See specs/FAULTS.md. */
+    /**
+     * Whether the whole cluster believes in replicas that a reassignment has deleted. See
+     * specs/reference/fault-model.md.
+     */
     boolean revivesFormerAssignment() {
         return equals(new OperatorErrorCase(Holder.METADATA, Mistake.EARLIER_COPY, Reach.ALL_NODES, Past.REASSIGNMENT));
     }

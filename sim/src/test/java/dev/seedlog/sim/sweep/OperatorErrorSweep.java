@@ -13,7 +13,8 @@ public final class OperatorErrorSweep {
                     # Operator error sweep
 
                     `ci/sim/sweep.sh --operator-errors` generated this page from %d simulated runs. Each row runs once
-                    for each topic history. [The fault model](../FAULTS.md) describes what a run does and checks.
+                    for each topic history. [The fault model](../reference/fault-model.md)
+                    describes what a run does and checks.
 
                     Each outcome gives the cluster's reaction to the error, followed by the recovery steps that the
                     nodes requested. A number counts the runs with that outcome. After a loss of the metadata, the

@@ -1,0 +1,92 @@
+package dev.seedlog.specs.cluster.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.env.Disk;
+import dev.seedlog.metadata.TopicsImage;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.cluster.TopicClient;
+import dev.seedlog.specs.cluster.WritePauses;
+import dev.seedlog.wire.Api;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A log directory accepts writes, but completes no fsync. The metadata log is on another device. */
+class HungFlushTest {
+    private static final String STALLED = "kafka.server:type=KafkaServer,name=StalledLogDirectoryCount";
+
+    @AutoClose
+    private SimulatedCluster cluster;
+    private TopicClient topic;
+
+    private void start(boolean acksFlushed) {
+        cluster = ClusterDriver.simulated(1).brokers(3).config("log.dirs", "/data,/empty")
+                .config("metadata.log.dir", "/metadata").config("seedlog.fsync.acks", String.valueOf(acksFlushed))
+                .config("seedlog.fsync.timeout.ms", "10000").start();
+        topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2)
+                .config("flush.messages", "1"));
+        topic.produceAll(1, 2);
+        cluster.nodes().forEach(node -> topic.moveTo(node.id(), "/data"));
+        cluster.runFor(Duration.ofSeconds(2));
+    }
+
+    private SimulatedNode hang(int broker, String directory) {
+        cluster.node(broker).disk().faults().stick(path -> Disk.isWithin(path, directory));
+        return cluster.node(broker);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aBrokerFailsOverAfterTheTimeout(int broker) {
+        start(true);
+        SimulatedNode node = hang(broker, "/data");
+
+        WritePauses.assertBelow(cluster, List.of(topic), 25, 16);
+
+        assertEquals(1, node.metric(STALLED));
+        assertFalse(node.isReady());
+        assertFalse(cluster.metadata().cluster().isActive(broker));
+        node.unstickDisk();
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+        assertEquals(0, node.metric(STALLED));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, /data", "true, /empty"})
+    void aDirectoryThatDelaysNoAcknowledgementIsOnlyReported(boolean acksFlushed, String directory) {
+        start(acksFlushed);
+        SimulatedNode node = hang(1, directory);
+
+        // This is long enough for the periodic write of the directory epoch.
+        WritePauses.assertBelow(cluster, List.of(topic), 80, 1);
+
+        assertEquals(1, node.metric(STALLED));
+        assertTrue(node.isReady());
+        assertEquals(1, cluster.leaderOf("orders", 0).id());
+    }
+
+    @Test
+    void aHangOnEveryBrokerChangesNothing() {
+        start(true);
+        TopicsImage before = cluster.metadata().topics();
+        cluster.nodes().forEach(node -> hang(node.id(), "/data"));
+        cluster.node(1).connect().send(Api.PRODUCE, DataPath.PRODUCE_VERSION,
+                DataPath.produceRequest("orders", topic.id(), 0, DataPath.ALL, DataPath.batch(1)));
+
+        cluster.runFor(Duration.ofSeconds(25));
+
+        cluster.nodes().forEach(node -> assertEquals(1, node.metric(STALLED)));
+        assertEquals(before, cluster.metadata().topics());
+    }
+}
