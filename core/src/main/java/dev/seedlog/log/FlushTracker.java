@@ -79,7 +79,10 @@ public final class FlushTracker {
 
     /** What a crashed process may have left unflushed. Recovery sets the state, and rounds advance it towards NONE. */
     private enum CrashLeftovers {
-        /** Like FILES, and also the directory entries of producer snapshots. Ends with the first round. */
+        /**
+         * Like FILES, but producer snapshot directory entries may be unflushed too. Lasts until the first flush round
+         * completes.
+         */
         FILES_AND_SNAPSHOT_NAMES,
         /** Even unmodified files must be flushed. Ends with the first round that no truncation has invalidated. */
         FILES,

@@ -40,7 +40,7 @@ public final class InventoryFile {
     private long flushedBaseOffset = -1;
     /** The last flushed segment at the time of the previous update. */
     private @Nullable Segment lastFlushed;
-    /** The segments that a compaction replaces. */
+    /** The segments that a running compaction is about to replace. */
     private List<Segment> replaced = List.of();
     /** The highest offset passed to {@link #allowGapsBelow} since the last truncation. */
     private long requestedGapsBelow;

@@ -22,8 +22,8 @@ import org.agrona.MutableDirectBuffer;
 final class LogAppender {
 
     /**
-     * A longer queue of coordinator batches is written immediately. No memory budget covers these batches, and they can
-     * be much larger than their requests, because every committed offset repeats the group id.
+     * Queued coordinator batches are written immediately once they exceed this size. No memory budget covers these
+     * batches, and they can be much larger than their requests, because every committed offset repeats the group id.
      */
     private static final int MAX_COORDINATOR_QUEUE_BYTES = 64 * 1024;
 

@@ -36,7 +36,10 @@ public final class LogLookup {
         return log.search(storage.reader::batchOfMaxTimestamp);
     }
 
-    /** The batch with this offset or, after a compaction, the next one; null if the log has none. */
+    /**
+     * The batch that contains this offset, or the next batch if compaction removed the offset; null if there is no such
+     * batch.
+     */
     public @Nullable BatchPosition batchAt(long offset) {
         return log.search(() -> storage.reader.batchAt(offset));
     }

@@ -110,7 +110,7 @@ public final class LogReader {
         log.context.pageCache().beforeRead(log.segments.get(number).file(), position, firstBytes);
         int limitBytes = onlyCached ? Math.min(maxBytes, Math.max(readAhead(number, position), firstBytes)) : maxBytes;
         if (limitBytes < firstBytes && !minOneBatch) {
-            // Kafka's consumer fails if it gets only a part of a batch.
+            // The Kafka consumer fails if a response contains only a partial batch.
             return LogRead.TOO_LARGE;
         }
         int wanted = log.context.faults().at("log.read.one-batch") ? firstBytes : Math.max(limitBytes, firstBytes);
@@ -137,7 +137,10 @@ public final class LogReader {
         return all;
     }
 
-    /** Checks the located batch. If it begins before the offset, only the next batch can confirm its base offset. */
+    /**
+     * Validates the first batch of a read. If the batch starts before the requested offset, its base offset can only be
+     * verified against the next batch.
+     */
     private void checkFirstBatch(long offset, int number) {
         Segment segment = log.segments.get(number);
         RecordBatch batch = log.context.scan().batch();

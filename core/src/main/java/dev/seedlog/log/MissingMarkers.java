@@ -29,7 +29,10 @@ final class MissingMarkers {
         this.prefetch = prefetch;
     }
 
-    /** The first offset whose marker may be in the next hole after {@code offset}; {@link Long#MAX_VALUE} if none. */
+    /**
+     * The first offset of any transaction whose marker may have been lost in the next hole after {@code offset}, or
+     * {@link Long#MAX_VALUE} if there is no such hole.
+     */
     long firstDoubtfulOffset(long offset) {
         List<CorruptRange> ranges = log.corruption.all();
         for (int i = 0; i < ranges.size(); i++) {
@@ -48,14 +51,17 @@ final class MissingMarkers {
         return Long.MAX_VALUE;
     }
 
-    /** Throws {@link CorruptFileException} if any of these offsets is doubtful. */
+    /** Throws {@link CorruptFileException} if the range may include a transaction whose marker was lost. */
     void checkRange(long fromOffset, long endOffset) {
         if (endOffset > firstDoubtfulOffset(fromOffset)) {
             throw unknownOutcome();
         }
     }
 
-    /** Throws {@link CorruptFileException} if a read from the scan's position leaves a doubtful transaction open. */
+    /**
+     * Throws {@link CorruptFileException} if a read from the scan's position would end inside a transaction whose
+     * marker may have been lost.
+     */
     void checkRead(BatchScan scan, int sizeBytes, long firstDoubtfulOffset) {
         long end = scan.position() + sizeBytes;
         Set<Long> openProducerIds = new TreeSet<>();

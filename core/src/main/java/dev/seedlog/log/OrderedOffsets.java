@@ -127,7 +127,7 @@ public final class OrderedOffsets {
         highWatermark = Math.max(start, Math.min(offset, end));
     }
 
-    /** Raises the high watermark to an offset of this log, unless it is higher. */
+    /** Raises the high watermark; a lower offset is ignored. The offset must not exceed the log end offset. */
     void advanceHighWatermark(long offset) {
         Invariant.check(offset <= end, "log-high-watermark", partition,
                 "committed up to offset %d, but the log ends at %d", offset, end);
@@ -143,26 +143,29 @@ public final class OrderedOffsets {
         return moves;
     }
 
-    /** Raises the recovery point, unless it is higher. */
+    /** Raises the recovery point; a lower offset is ignored. */
     void advanceRecoveryPoint(long offset) {
         Invariant.check(offset <= flushedEnd, "log-recovery-point", partition,
                 "the recovery point moves to offset %d, but the log is flushed up to %d", offset, flushedEnd);
         recoveryPoint = Math.max(recoveryPoint, offset);
     }
 
-    /** Raises the end of the compacted part, unless it is higher. */
+    /** Raises the end offset of the compacted range; a lower offset is ignored. */
     void advanceCompactedBelow(long offset) {
         Invariant.check(offset <= end, "log-compacted-end", partition,
                 "compacted up to offset %d, but the log ends at %d", offset, end);
         compactedBelow = Math.max(compactedBelow, offset);
     }
 
-    /** Raises {@link #gapsBelow}, unless it is higher. */
+    /** Raises {@link #gapsBelow}; a lower offset is ignored. */
     void allowGapsBelow(long offset) {
         gapsBelow = Math.max(gapsBelow, offset);
     }
 
-    /** Lowers {@link #gapsBelow} to the end. The truncation must be durable, or a crash could restore later gaps. */
+    /**
+     * Lowers {@link #gapsBelow} to the log end offset. The truncation must be durable, or a crash could restore later
+     * gaps.
+     */
     void forbidGapsAfterEnd() {
         gapsBelow = Math.min(gapsBelow, end);
     }

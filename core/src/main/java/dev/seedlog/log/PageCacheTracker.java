@@ -136,7 +136,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         return ENTIRE_FILE;
     }
 
-    /** Returns how many bytes of a segment are cached from a position on, and prefetches more if there are few. */
+    /** Returns the number of cached bytes starting at a segment position, and prefetches more if few remain. */
     int readAhead(int segmentNumber, int position) {
         Segment segment = log.segments.get(segmentNumber);
         long cachedEnd = cachedEnd(segment.file(), position);
@@ -208,7 +208,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     }
 
     private boolean isEvicted(Range range) {
-        // An index is small, and must outlast the prefetch of the batches that it points to.
+        // An index is small, and must stay cached until the batches that it points to have been prefetched.
         long minNanos = range.to == ENTIRE_FILE ? PageCache.LIFETIME_NANOS : MIN_LIFETIME_NANOS;
         return range.arrival != null && log.context.clock().nanoTime() - range.arrival.nanos() >= minNanos
                 && log.context.pageCache().ageOf(range.arrival) >= 1;

@@ -4,6 +4,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
@@ -17,8 +18,10 @@ import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.integrity.CorruptRanges;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.producer.ProducerStateManager;
@@ -176,7 +179,8 @@ public final class PartitionLog {
      * Queues batches as the leader, and assigns their offsets and leader epoch in place. The caller must have checked
      * their sizes, checksums and counts.
      *
-     * @param lengthBytes the length of complete batches; exactly one from {@link AppendOrigin#CLIENT}
+     * @param lengthBytes the total size of the complete batches; there must be exactly one batch for
+     *     {@link AppendOrigin#CLIENT}
      */
     public AppendResult appendAsLeader(MutableDirectBuffer buffer, int offset, int lengthBytes, int leaderEpoch,
             AppendOrigin origin) {
@@ -185,8 +189,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Queues batches with the offsets of the leader. The caller must have checked their sizes, checksums and counts.
-     * They must begin at the log end, and may have gaps only below {@link #gapsBelow}.
+     * Queues replicated batches, keeping the offsets that the leader assigned. The caller must have checked their
+     * sizes, checksums and counts. They must begin at the log end, and may have gaps only below {@link #gapsBelow}.
      */
     public AppendResult appendAsFollower(DirectBuffer buffer, int offset, int lengthBytes) {
         checkAppendable();
@@ -241,7 +245,10 @@ public final class PartitionLog {
         return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.PLAIN));
     }
 
-    /** Like {@link #readWarm}, but skips leading empty batches: kafkajs does not advance if it gets only those. */
+    /**
+     * Like {@link #readWarm}, but skips leading empty batches: kafkajs does not advance if a response has only empty
+     * batches.
+     */
     public LogRead readForConsumer(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
         return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.CONSUMER));
     }
@@ -369,9 +376,43 @@ public final class PartitionLog {
         return lookup;
     }
 
-    /** Provides and persists the facts about a log that recovery reads after a restart. */
-    public LogCheckpointing checkpointing() {
-        return new LogCheckpointing(storage);
+    /** The offsets for the directory's checkpoints. */
+    public LogOffsets checkpointedOffsets() {
+        return log.checkpointedOffsets();
+    }
+
+    /** The high watermark of {@link #checkpointedOffsets}. */
+    public long checkpointedHighWatermark() {
+        return log.checkpointedHighWatermark();
+    }
+
+    /**
+     * Lowers the log's offset in the cleaner checkpoint to the end of its compacted part, if the checkpointed offset is
+     * higher. Earlier truncations must be durable.
+     *
+     * @return false if nothing is written; then {@code done} is not called
+     */
+    public boolean lowerCleanedOffset(DiskDone done) {
+        return log.lowerCleanedOffset(done);
+    }
+
+    /** Persists the current {@link Inventory}. Calls {@code done} immediately if the file is already up to date. */
+    public void updateInventory(DiskDone done) {
+        storage.flushes.inventory().update(done);
+    }
+
+    /**
+     * Rewrites {@code partition.metadata} for a log that lost its topic id, for example in a power failure.
+     *
+     * @throws LogDirectoryOffline if that fails
+     */
+    public void rememberTopicId(Uuid id) {
+        try {
+            log.assignTopicId(id);
+            storage.flushes.onCreated();
+        } catch (DiskException e) {
+            throw log.context.health().fail("writing the topic id of " + log.directory(), e);
+        }
     }
 
     /**
@@ -540,7 +581,7 @@ public final class PartitionLog {
                 .max().orElse(-1);
         if (gapsBelow >= 0) {
             log.offsets.allowGapsBelow(Math.min(gapsBelow, log.offsets.end()));
-            // During a truncation, a hole may end after the log.
+            // During a truncation, a hole may extend beyond the log end offset.
             storage.retention.skipTo(Math.min(log.corruption.acceptHoles(), log.offsets.end()));
             storage.flushes.inventory().update();
         }

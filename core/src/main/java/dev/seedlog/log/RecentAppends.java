@@ -68,7 +68,10 @@ final class RecentAppends {
         return Long.parseLong(file.path(), name, name + OFFSET_DIGITS, 10) >= start.offset;
     }
 
-    /** A position from which to search for an offset. It keeps a reader of new records away from older, cold bytes. */
+    /**
+     * The position at which to start an offset lookup, so that reading recent records does not touch older, uncached
+     * data.
+     */
     int searchStart(Segment segment, long offset) {
         Mark start = start();
         return start != null && start.segment == segment && offset >= start.offset ? start.position : 0;

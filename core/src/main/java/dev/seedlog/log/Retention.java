@@ -102,7 +102,7 @@ final class Retention {
         return new LogEvent.DeletedByAge(log.partition, log.offsets.start(), newStart - 1, config.retentionMs(), ageMs);
     }
 
-    /** Advances the log start, if the offset is above it. The segments below it are deleted later. */
+    /** Advances the log start offset; a lower offset is ignored. Segments below the new start are deleted later. */
     void deleteBefore(long offset, LogEvent.DeletionCause cause) {
         if (offset > log.offsets.start()) {
             advanceStartTo(offset, new LogEvent.Deleted(log.partition, log.offsets.start(), offset - 1, cause));
@@ -119,7 +119,7 @@ final class Retention {
         onStartMoved();
     }
 
-    /** Advances the log start over records that are lost, if the offset is above it. */
+    /** Advances the log start offset past lost records; a lower offset is ignored. */
     void skipTo(long offset) {
         if (offset > log.offsets.start()) {
             log.offsets.advanceHighWatermark(offset);
@@ -170,7 +170,7 @@ final class Retention {
         return below;
     }
 
-    /** The log start has moved: makes it durable, then deletes the segments below it. */
+    /** Checkpoints the new log start offset, then deletes the segments below that offset. */
     private void onStartMoved() {
         checkpoint(log.offsets.start());
     }
@@ -196,7 +196,10 @@ final class Retention {
         }
     }
 
-    /** Whether a deletion continues after a write of the log start. A failure takes the directory offline. */
+    /**
+     * Whether segment deletion may continue after the log start offset checkpoint was written. A failed write takes the
+     * log directory offline.
+     */
     private boolean mayProceed(@Nullable DiskException failure) {
         if (failure != null) {
             log.context.health().fail("writing the log start offset of " + log.directory(), failure);

@@ -53,7 +53,7 @@ final class SnapshotPrefetch {
         }
     }
 
-    /** Also called after a failure, which the read itself then handles. */
+    /** Called when the prefetch ends, even if it failed. The subsequent read handles any error. */
     private void arrived() {
         isPending = false;
         arrivedNanos = log.context.clock().nanoTime();

@@ -51,7 +51,7 @@ final class DirectoryMove {
     private DirectoryMoveState state = DirectoryMoveState.PREPARING;
     private boolean awaitsDisk;
     private Attempt attempt = Attempt.NONE;
-    /** The end of the attempt or the pause. */
+    /** The time at which the current replacement attempt, or the pause between attempts, ends. */
     private long deadlineNanos;
     private boolean isPaused;
     private long pausedUntilNanos;
@@ -228,7 +228,7 @@ final class DirectoryMove {
         source.add(copy.copy());
         target.add(replica.requireLog());
         // The log may have been truncated since the move began.
-        replica.requireLog().checkpointing().lowerCleanedOffset(failure -> {
+        replica.requireLog().lowerCleanedOffset(failure -> {
             if (failure != null) {
                 target.health().fail("moving " + copy, failure);
             }

@@ -51,7 +51,7 @@ public final class DirectoryMoves {
 
     /**
      * @param reports reports the directories of replicas to the controller
-     * @param config has the quota windows; the unused quota of all windows can be used later
+     * @param config supplies the quota window settings; unused quota accumulates across all windows
      */
     public DirectoryMoves(LogDirectories directories, DirectoryReports reports, Config config, Clock clock,
             Timers timers) {
@@ -166,7 +166,7 @@ public final class DirectoryMoves {
     void resume(Replica replica, PartitionLog copy) {
         if (copy.topicId().isZero()) {
             // The process was killed while it created the copy.
-            copy.checkpointing().rememberTopicId(replica.topicId());
+            copy.rememberTopicId(replica.topicId());
         }
         begin(replica, directories.of(copy), copy);
     }
@@ -283,7 +283,7 @@ public final class DirectoryMoves {
         return RETRY_NANOS;
     }
 
-    /** Reports how far the copies are behind. */
+    /** Reports the log directory move metrics, including the lag of the future logs. */
     void report(MetricReport report) {
         long maxLag = 0;
         long failed = 0;

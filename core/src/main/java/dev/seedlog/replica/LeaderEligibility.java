@@ -63,7 +63,7 @@ final class LeaderEligibility {
         LOSS_RECORDED,
         /**
          * The replica is in the ELR, and another replica leads. A Kafka controller leaves a replica that has lost
-         * records in the ELR, so the replica keeps its mark until it has caught up.
+         * records in the ELR, so the replica stays marked as incomplete until it has caught up.
          */
         FOLLOWING_IN_ELR,
         /** The metadata names this replica as the leader. */

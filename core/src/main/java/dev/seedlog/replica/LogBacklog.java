@@ -29,7 +29,9 @@ import java.util.function.Consumer;
  */
 final class LogBacklog implements TurnBudget.Task {
 
-    /** The minimum charge for each operation, which is its cost on ext4, in {@link TurnBudget} work units. */
+    /**
+     * The minimum charge for creating or deleting a log, in {@link TurnBudget} work units. Based on the cost on ext4.
+     */
     private static final long CREATION_WORK = 400_000;
     private static final long DELETION_WORK = 150_000;
     private static final long LONG_ITERATION_NANOS = Nanos.ofMillis(100);
@@ -39,7 +41,10 @@ final class LogBacklog implements TurnBudget.Task {
     private final LogDirectories directories;
     private final Consumer<Replica> opener;
     private final Set<Replica> creations = new LinkedHashSet<>();
-    /** The part of {@link #creations} that goes first, because coordinators wait for these logs. */
+    /**
+     * The subset of {@link #creations} for internal topics. These logs have priority because coordinators wait for
+     * them.
+     */
     private final Set<Replica> internalCreations = new LinkedHashSet<>();
     private final Map<TopicPartition, Runnable> deletions = new LinkedHashMap<>();
     private boolean isScheduled;
@@ -130,7 +135,7 @@ final class LogBacklog implements TurnBudget.Task {
         }
     }
 
-    /** A work unit is roughly one nanosecond. */
+    /** Runs an operation and charges its duration to the work budget. A work unit is roughly one nanosecond. */
     private void runAndCharge(Runnable operation, long minWork) {
         WorkTime time = new WorkTime(clock);
         operation.run();

@@ -64,7 +64,10 @@ final class QuarantinedLogGuard {
         return null;
     }
 
-    /** Renames the quarantined logs of a replica that has a log. If a crash undoes this, the next start repeats it. */
+    /**
+     * Marks a replica's quarantined logs as superseded by renaming them, now that the replica has a log. If a crash
+     * undoes a rename, the next startup repeats the rename.
+     */
     void supersede(Replica replica) {
         for (LogStore directory : directories.all()) {
             try {

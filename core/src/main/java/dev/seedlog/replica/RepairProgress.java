@@ -14,7 +14,7 @@ public final class RepairProgress {
     private static final int CHECKS_PER_READ = 25;
     /** A rejected resignation and a deferred fetch are retried after this many checks, which is ten seconds. */
     private static final int CHECKS_PER_RETRY = 50;
-    /** Followers have fetched from a new leader after this many checks, which is one second. */
+    /** The number of checks (one second) that a new leader waits for its followers to fetch before it resigns. */
     private static final int CHECKS_UNTIL_FETCHED = 5;
 
     /** The state of the request to leave the ISR. */
@@ -71,7 +71,7 @@ public final class RepairProgress {
         return hasChanged;
     }
 
-    /** Counts a check, and returns whether to read the corrupt range again. */
+    /** Called on each periodic check. Returns whether to re-read the corrupt range. */
     public boolean pollReread() {
         return ++rangeChecks % CHECKS_PER_READ == 0;
     }
@@ -80,7 +80,7 @@ public final class RepairProgress {
         return refetch;
     }
 
-    /** Counts a check with the fetcher's current state, and returns whether to retry a deferred fetch. */
+    /** Called on each periodic check with the fetcher's state. Returns whether to retry a deferred fetch. */
     public boolean pollRetry(boolean isDeferred) {
         if (isDeferred) {
             refetch = Refetch.DEFERRED;
@@ -99,7 +99,7 @@ public final class RepairProgress {
         }
     }
 
-    /** Counts a check, and returns whether the backoff before a resignation has ended. */
+    /** Called on each periodic check. Returns whether the resignation backoff has ended. */
     public boolean pollBackoffEnded() {
         backoffChecks = Math.max(0, backoffChecks - 1);
         return backoffChecks == 0;

@@ -38,7 +38,10 @@ public final class Replica {
     private final boolean olderThanProcess;
     /** Null until the log is opened. A log directory move keeps the same log object. */
     private @Nullable PartitionLog log;
-    /** Set from seeing the partition with epochs of 0 until the log is opened, which may be queued meanwhile. */
+    /**
+     * Set if the partition was seen with a leader epoch and partition epoch of 0. Stays set until the log is opened,
+     * because log creation may be queued.
+     */
     private boolean isNew;
     /** How far a loss of records has been reported to the controller. */
     private LossReport lossReport = LossReport.NONE;
@@ -51,7 +54,7 @@ public final class Replica {
     /** The partition's latest committed metadata, which may be ahead of the actual role. */
     @LateInit
     private PartitionImage metadata;
-    /** The state that was decided last. */
+    /** The most recently computed state. */
     private ReplicaState state = ReplicaState.OPENING;
     private String problemPath = "";
     /** Set while the log is being repaired. */

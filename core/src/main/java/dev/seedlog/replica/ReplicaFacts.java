@@ -65,7 +65,7 @@ record ReplicaFacts(int brokerId, LogDirectories directories, IncompleteReplicas
             }
             return last != null && log.leaderEpochs().epochOf(last.baseOffset() - 1) > leaderEpoch;
         } catch (CorruptFileException | LogDirectoryOffline e) {
-            // A repair or the directory's listener ends this role.
+            // The repair or the log directory's failure listener will end the replica's role.
             return false;
         }
     }

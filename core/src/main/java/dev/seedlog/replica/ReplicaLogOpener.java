@@ -80,7 +80,7 @@ final class ReplicaLogOpener {
         recovered = found;
     }
 
-    /** Gives a replica its log, or takes the replica offline. */
+    /** Opens or creates a replica's log. Takes the replica offline if neither is possible. */
     void open(Replica replica, PartitionImage partition) {
         TopicPartition name = replica.name();
         Uuid assigned = replica.assignedDirectory();
@@ -112,7 +112,7 @@ final class ReplicaLogOpener {
             directories.quarantine(former, QuarantineReason.MOVED);
         }
         if (log.topicId().isZero()) {
-            log.checkpointing().rememberTopicId(replica.topicId());
+            log.rememberTopicId(replica.topicId());
         }
         return new Opened(log);
     }

@@ -252,7 +252,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         for (Uuid removed : delta.removedTopics()) {
             TopicImage known = delta.before().topics().topic(removed);
             if (known != null) {
-                // This shard may have counted fetches from partitions of other shards.
+                // This shard may have topic metrics from fetches of partitions that other shards own.
                 appender.topicMetrics().remove(known.name());
             }
             ReplicaTopic topic = byId.remove(removed);

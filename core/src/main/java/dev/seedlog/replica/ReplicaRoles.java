@@ -114,7 +114,10 @@ public final class ReplicaRoles {
         replica.setState(next, path);
     }
 
-    /** A follower's state is evaluated again, because its free disk space changes without a change of its role. */
+    /**
+     * Returns a replica's state. An out-of-sync, repairing or low-on-space follower is re-evaluated, because free disk
+     * space can change without a role change.
+     */
     ReplicaState currentState(Replica replica) {
         return replica.state() == ReplicaState.OUT_OF_SYNC || replica.state() == ReplicaState.LOW_DISK_SPACE
                 || replica.state() == ReplicaState.REPAIRING ? LeaderEligibility.stateOf(facts.of(replica))

@@ -42,7 +42,7 @@ public enum ReplicaState {
     CHECKING_OBJECT_STORE("checking-object-store", Role.ELECTED),
     /** Leads with a corrupt log, because no other replica has taken over. */
     CORRUPT_LEADER("corrupt-leader", Role.LEADER),
-    /** Leads. */
+    /** The replica is the leader. */
     LEADER("leader", Role.LEADER),
     /** The replica was removed, or the broker is shutting down. */
     STOPPED("stopped", Role.NONE);

@@ -71,7 +71,7 @@ public final class ReplicationThrottles {
                 config.getLong(BrokerConfigKeys.FOLLOWER_REPLICATION_THROTTLED_RATE));
     }
 
-    /** Sets the node's rates; {@link Long#MAX_VALUE} for none. */
+    /** Sets the node-wide rate limits; {@link Long#MAX_VALUE} means unlimited. */
     void limit(long sentBytesPerSecond, long fetchedBytesPerSecond) {
         sending.limit(sentBytesPerSecond);
         fetching.limit(fetchedBytesPerSecond);

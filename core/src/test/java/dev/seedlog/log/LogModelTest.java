@@ -39,7 +39,7 @@ class LogModelTest {
                 .list().ofMinSize(1).ofMaxSize(60);
     }
 
-    /** The truncation moves the log start offset back, but the checkpoint still had the later one. */
+    /** The truncation lowers the log start offset while the checkpoint still has the higher offset. */
     @Example
     void truncationIntoTheFirstBatchMovesTheLogStart() {
         aLogMatchesAListModel(List.of(new Step(4, 1), new Step(3, 1), new Step(0, 0), new Step(0, 0),

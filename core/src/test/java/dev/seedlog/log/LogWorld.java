@@ -30,7 +30,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     /** The partition. */
     public static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     public static final Uuid TOPIC_ID = new Uuid(7, 9);
-    /** So few that files are opened and closed all the time. */
+    /** Deliberately low, so that files are constantly closed and reopened. */
     public int maxOpenFiles = 2;
 
     /** A batch that was read. */
@@ -97,7 +97,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
         return this;
     }
 
-    /** Begins a run, as a broker does before it registers and writes to logs. */
+    /** Records a broker startup in the durability marker, as a broker does before it registers and appends. */
     public LogWorld beginRun() {
         boolean[] begun = new boolean[1];
         directory.beginRun(new Uuid(1, nowMs), null, false, () -> begun[0] = true);
@@ -119,7 +119,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
         }
     }
 
-    /** Runs turns that are a millisecond apart, so that work which continues on a timer makes progress. */
+    /** Runs one event loop iteration per millisecond, so that timer-driven work makes progress. */
     public void runForMs(int durationMs) {
         for (int i = 0; i < durationMs; i++) {
             nowMs++;
@@ -164,7 +164,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
         return log.appendAsLeader(batch, 0, batch.capacity(), epoch, AppendOrigin.CLIENT);
     }
 
-    /** All batches from an offset on, read in several parts. */
+    /** Reads all batches from an offset to the log end, using multiple reads. */
     public static List<Read> readAll(PartitionLog log, long from, int maxBytes) {
         List<Read> found = new ArrayList<>();
         long offset = from;

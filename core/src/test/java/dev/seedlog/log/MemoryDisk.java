@@ -48,7 +48,7 @@ public final class MemoryDisk implements Disk {
     private int boots;
     private long operations;
 
-    /** The number of operations before all following ones fail; negative if none fails. */
+    /** The number of operations that succeed before all later operations fail; negative to disable failures. */
     public long operationsUntilFailure = -1;
     /** The number of bytes that a failing write still writes. */
     public int bytesOfFailingWrite;
@@ -325,7 +325,7 @@ public final class MemoryDisk implements Disk {
         return files.get(path).cached.clone();
     }
 
-    /** All operations fail after this number of them. */
+    /** Makes all operations fail after {@code count} more operations. */
     public void operationsUntilFailure(long count) {
         operationsUntilFailure = count;
     }

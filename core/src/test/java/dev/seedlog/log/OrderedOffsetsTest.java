@@ -26,7 +26,7 @@ class OrderedOffsetsTest {
     }
 
     @Test
-    void aChangeThatWouldBreakTheOrderChangesNothing() {
+    void rejectsUpdatesThatViolateTheOffsetOrder() {
         assertViolates("log-end", () -> offsets.advanceEnd(9));
         assertViolates("log-start", () -> offsets.advanceStart(2));
         assertViolates("log-start", () -> offsets.advanceStart(9));
@@ -38,7 +38,7 @@ class OrderedOffsetsTest {
     }
 
     @Test
-    void aTruncationLowersAllOffsetsAfterIt() {
+    void truncationClampsOffsetsToTheNewLogEnd() {
         offsets.truncate(3, 5);
         assertEquals(List.of(3L, 4L, 5L, 5L, 5L, 5L), all());
         offsets.truncate(3, 2);
@@ -46,7 +46,7 @@ class OrderedOffsetsTest {
     }
 
     @Test
-    void aLogThatSkipsAheadIsNotFlushedThere() {
+    void restartingBeyondTheLogEndDoesNotAdvanceTheFlushedOffset() {
         offsets.truncate(20, 20);
         assertEquals(List.of(20L, 4L, 5L, 6L, 20L, 20L), all());
     }

@@ -184,7 +184,7 @@ class PageCacheTrackerTest {
     }
 
     @Test
-    void aFailedPrefetchLeavesTheVerdictToTheRead() {
+    void aFailedPrefetchRequestsVerificationAndAFailedReadTakesTheDirectoryOffline() {
         world.faults = "log.read.cold"::equals;
         disk.failPrefetches = true;
         awaitRead(0);

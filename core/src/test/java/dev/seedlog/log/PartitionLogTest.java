@@ -69,7 +69,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aReadOfTheNewestLargeBatchesCostsOneHeader() {
+    void locatingARecentLargeBatchReadsOnlyOneHeader() {
         PartitionLog log = world.create();
         for (int i = 0; i < 100; i++) {
             LogWorld.append(log, Batches.at(i).records(10, 1_000), 0);
@@ -104,7 +104,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aBatchLargerThanMaxBytesIsReadOnlyIfOneIsWantedInAnyCase() {
+    void aBatchLargerThanMaxBytesIsReturnedOnlyWithMinOneBatch() {
         PartitionLog log = withBatches(2, 5);
         LogRead none = log.read(0, 10, false, Long.MAX_VALUE);
         assertEquals(0, none.sizeBytes());
@@ -141,7 +141,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aTimestampIsFoundInItsFirstBatch() {
+    void aTimestampLookupReturnsTheFirstMatchingBatch() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000).withIndexIntervalBytes(100);
         PartitionLog log = withBatches(40, 4);
         assertEquals(0, log.lookup().batchByTimestamp(0, 0).baseOffset());
@@ -197,7 +197,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void recordsAreFlushedTogetherWhenAcknowledgementsNeedIt() {
+    void flushesAreCoalescedWhenAcknowledgementsRequireAFlush() {
         world.config = LogConfig.DEFAULT.withFlushesAcknowledged(true);
         PartitionLog log = world.create();
         LogWorld.append(log, Batches.at(1).records(3, 10), 0);
@@ -214,7 +214,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void flushMessagesAndFlushMsFlush() {
+    void flushMessagesAndFlushMsTriggerFlushes() {
         world.config = LogConfig.DEFAULT.withFlush(5, Long.MAX_VALUE);
         PartitionLog log = withBatches(2, 2);
         world.turns(5);
@@ -259,7 +259,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void retentionByTimeTakesTheActiveSegmentToo() {
+    void retentionByTimeAlsoDeletesTheActiveSegment() {
         world.config = LogConfig.DEFAULT.withRetention(60_000, -1);
         PartitionLog log = withBatches(3, 4);
         log.highWatermark(12);
@@ -308,7 +308,10 @@ class PartitionLogTest {
         assertNotNull(log.read(17, 100, true, Long.MAX_VALUE).region());
     }
 
-    /** Otherwise a power cut could keep only some of the segments, while the checkpoint covers all of them. */
+    /**
+     * Otherwise a power cut could keep only some of the segments, while the checkpointed log start offset implies that
+     * all segments exist.
+     */
     @Test
     void deletesSegmentsOnlyAfterTheNewLogStartIsDurable() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000);
@@ -348,7 +351,7 @@ class PartitionLogTest {
             List<AbortedTransaction> told = log.lookup().abortedTransactionsOfRead(from, read.sizeBytes());
             List<AbortedTransaction> all = log.lookup().abortedTransactions(from, 1_000);
             assertEquals(all.subList(0, told.size()), told);
-            // A transaction takes 258 bytes; the index knows an offset every 4,096.
+            // A transaction takes 258 bytes, and the offset index has an entry every 4,096 bytes.
             int met = read.sizeBytes() / 258;
             assertTrue(told.size() >= met && told.size() <= met + 18, told.size() + " of " + met);
             read.region().release();
@@ -356,7 +359,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void abortedTransactionsAreFoundAndTheStableOffsetWaits() {
+    void indexesAbortedTransactionsAndHoldsBackTheLastStableOffset() {
         PartitionLog log = world.create();
         LogWorld.append(log, Batches.at(1).producer(5, 0, 0).transactional().records(3, 5), 0);
         LogWorld.append(log, Batches.at(2).producer(6, 0, 0).transactional().records(2, 5), 0);

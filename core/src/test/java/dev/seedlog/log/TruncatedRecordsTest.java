@@ -59,7 +59,7 @@ class TruncatedRecordsTest {
     }
 
     @Test
-    void committedRecordsAreQuarantinedWithAllLaterOnes() {
+    void truncatingCommittedRecordsQuarantinesTheEntireTail() {
         logCommittedUpTo(3).truncateTo(1);
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L), quarantine());
         assertEquals(2, writer.log.quarantinedCommittedRecords());
@@ -74,7 +74,7 @@ class TruncatedRecordsTest {
     }
 
     @Test
-    void aSecondTruncationTakesOverFromThePendingOne() {
+    void aSecondTruncationSupersedesAPendingTruncation() {
         for (int turns = 0; turns < 10; turns++) {
             logCommittedUpTo(6).truncateTo(3);
             writer.world.runForMs(turns);

@@ -101,9 +101,9 @@ class DirectoryMovesTest {
         }
     }
 
-    /** Without an id, the next start would quarantine the log. */
+    /** Without a topic id, the log would be quarantined at the next startup. */
     @Test
-    void aCopyThatWasJustCreatedAtACrashGetsItsTopicId() {
+    void restoresTheTopicIdOfAFutureLogCreatedJustBeforeACrash() {
         PartitionLog nameless = directories.at(OTHER).create(new TopicPartition("orders", 7), Uuid.ZERO,
                 LogConfig.DEFAULT, world);
         moves().resume(replica(7, 1), nameless);
@@ -130,7 +130,7 @@ class DirectoryMovesTest {
     }
 
     @Test
-    void aReplicaThatCannotBeCopiedIsCounted() {
+    void aReplicaThatCannotBeCopiedIsReportedAsFailed() {
         DirectoryMoves moves = moves();
         Replica replica = replica(0, 1);
         String file = replica.log().directory() + "/00000000000000000000.log";
@@ -151,7 +151,7 @@ class DirectoryMovesTest {
 
     /** The checksum does not cover the base offset. Corruption raises an even offset and lowers an odd offset. */
     @Test
-    void aCorruptOffsetInACompactedLogIsNoGap() {
+    void aCorruptBaseOffsetIsNotMistakenForACompactionGap() {
         for (int corrupted = 0; corrupted < 8; corrupted++) {
             Replica replica = replica(corrupted, 1);
             replica.log().updateConfig(LogConfig.DEFAULT.withCleanupPolicy(false, true));
@@ -168,7 +168,7 @@ class DirectoryMovesTest {
     }
 
     @Test
-    void aBaseOffsetThatIsLoweredDuringTheMoveIsNoGap() {
+    void aBaseOffsetLoweredDuringTheMoveIsNotMistakenForAGap() {
         Replica replica = replica(0, 4);
         DirectoryMoves moves = moves();
         begin(moves, replica);

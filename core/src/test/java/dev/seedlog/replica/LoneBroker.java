@@ -69,7 +69,7 @@ public final class LoneBroker {
         return replicas;
     }
 
-    /** The default configuration of topics, except for these. */
+    /** The default topic configuration, with the given overrides. */
     static TopicConfigs configs(IntSupplier minInsyncReplicas, BooleanSupplier flushedAcks) {
         return new TopicConfigs() {
             @Override

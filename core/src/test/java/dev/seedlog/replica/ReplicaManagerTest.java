@@ -41,14 +41,14 @@ class ReplicaManagerTest {
     }
 
     @Test
-    void aPartitionThatAnotherBrokerLeadsIsNot() {
+    void aPartitionThatAnotherBrokerLeadsIsNotServed() {
         fixture.withTopic(2, 1);
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, fixture.replica().unavailable());
         assertNull(new ReplicasFixture().withTopic(2, 3).replica(), "this broker has no replica");
     }
 
     @Test
-    void aProduceIsAcknowledgedWhenTheTurnsWriteHasReturned() {
+    void aProduceIsAcknowledgedAfterTheQueuedBatchesAreWritten() {
         fixture.withTopic(1);
         for (Acks acks : Acks.values()) {
             produce(acks);
@@ -61,7 +61,7 @@ class ReplicaManagerTest {
     }
 
     @Test
-    void withFlushedAcknowledgementsTheFlushIsWaitedFor() {
+    void withFlushedAcknowledgementsAProduceWaitsForTheFlush() {
         fixture.flushedAcks = true;
         fixture.withTopic(1);
         produce(Acks.LEADER);
@@ -180,7 +180,7 @@ class ReplicaManagerTest {
     }
 
     @Test
-    void aReplicaThatMayBeElectedDoesNotBeginEmptyBesideAnOfflineDirectory() {
+    void anElectableReplicaDoesNotStartEmptyWhileADirectoryIsOffline() {
         assertTrue(beginsEmpty(PartitionChangeRecord.builder().isr(List.of())));
         assertFalse(beginsEmpty(PartitionChangeRecord.builder().isr(List.of(1))));
         assertFalse(beginsEmpty(PartitionChangeRecord.builder().isr(List.of()).eligibleLeaderReplicas(List.of(1))));
@@ -205,7 +205,7 @@ class ReplicaManagerTest {
     }
 
     @Test
-    void aPartitionThatFailsBeforeTheWaitFailsItsPart() {
+    void aProduceFailsImmediatelyIfThePartitionWentOfflineAfterTheAppend() {
         fixture.withTopic(1);
         boolean[] isComplete = {false};
         PendingProduce pending = new PendingProduce(Acks.ALL, () -> isComplete[0] = true);

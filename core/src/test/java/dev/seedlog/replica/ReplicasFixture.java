@@ -76,9 +76,9 @@ final class ReplicasFixture {
     final List<IsrProposal> proposals = new ArrayList<>();
     /** The directory that was reported for each replica, by partition. */
     final Map<Integer, Uuid> directoriesTold = new LinkedHashMap<>();
-    /** The leader of each follower: broker ids by log. */
+    /** The leader's broker id for each follower log. */
     final Map<PartitionLog, Integer> followed = new LinkedHashMap<>();
-    /** The logs whose oldest records were deleted while they followed. */
+    /** The follower logs whose log start offset has advanced. */
     final List<PartitionLog> startsMoved = new ArrayList<>();
     private final RecordApplier applier = new RecordApplier(SupportedFeatures.CURRENT);
     private MetadataImage image = MetadataImage.EMPTY;
@@ -224,7 +224,7 @@ final class ReplicasFixture {
         }
     }
 
-    /** Creates the topic as {@link #withTopic}, before the replicas follow the metadata. */
+    /** Like {@link #withTopic}, but for use before the replica manager starts applying metadata. */
     ReplicasFixture withTopicKnown(Integer... brokers) {
         know(topic(brokers));
         return this;
@@ -244,7 +244,7 @@ final class ReplicasFixture {
         follow(change.topicId(TOPIC_ID).partitionId(0).build());
     }
 
-    /** Sets the directory of this broker's replica in the metadata, before the replicas follow it. */
+    /** Sets the directory of this broker's replica in the metadata, before the replica manager starts. */
     ReplicasFixture withDirectoryKnown(Uuid directory) {
         know(PartitionChangeRecord.builder().topicId(TOPIC_ID).partitionId(0).directories(List.of(directory)).build());
         return this;

@@ -33,7 +33,7 @@ class ReplicatedLeaderTest {
     private final List<ErrorCode> responses = new ArrayList<>();
 
     @Test
-    void acksAllWaitsForAllThatAreInSync() {
+    void acksAllWaitsForAllInSyncReplicas() {
         fixture.withTopic(1, 2, 3);
         produce(3);
         fetched(2, 3);
@@ -45,7 +45,7 @@ class ReplicatedLeaderTest {
     }
 
     @Test
-    void aLaggingFollowerCountsUntilItsRemovalIsCommitted() {
+    void aLaggingFollowerHoldsBackTheHighWatermarkUntilTheIsrShrinkCommits() {
         fixture.withTopic(1, 2, 3);
         produce(3);
         fetched(2, 3);
@@ -99,7 +99,7 @@ class ReplicatedLeaderTest {
     }
 
     @Test
-    void aProposedIsrMemberCountsImmediately() {
+    void aProposedIsrMemberImmediatelyHoldsBackTheHighWatermark() {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fetched(2, 0);
@@ -128,7 +128,7 @@ class ReplicatedLeaderTest {
     }
 
     @Test
-    void aFencedBrokerAndOneThatWasReplacedDoNotJoin() {
+    void aBrokerThatIsFencedOrHasAStaleEpochDoesNotJoinTheIsr() {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fixture.register(2, 150, false);
@@ -224,7 +224,7 @@ class ReplicatedLeaderTest {
     /** With the higher minimum, the controller has made broker 2 an eligible leader replica. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSmallerIsrCommitsNothingUnderAnOutdatedMinimum(boolean responseArrivesFirst) {
+    void anIsrShrinkDoesNotCommitRecordsUnderAStaleMinIsr(boolean responseArrivesFirst) {
         fixture.withTopic(1, 2);
         produce(2);
         if (responseArrivesFirst) {
@@ -297,7 +297,7 @@ class ReplicatedLeaderTest {
     }
 
     @Test
-    void theMetadataCompletesAResponse() {
+    void appliesTheAssignmentFromMetadataAfterAnAlterPartitionResponse() {
         fixture.withTopic(1, 2, 3);
         fixture.change(PartitionChangeRecord.builder().replicas(List.of(1, 2, 3)).addingReplicas(List.of(3))
                 .isr(List.of(1, 2)));
@@ -346,7 +346,7 @@ class ReplicatedLeaderTest {
 
     /** Seed 26078847: a replaced leader reported a gap, but the next leader had the missing batches. */
     @Test
-    void returnsASequenceGapOnceLeadershipIsProved() {
+    void returnsOutOfOrderSequenceOnlyAfterLeadershipIsConfirmed() {
         fixture.withTopic(1, 2);
         produceInSequence(0);
         fetched(2, 1);

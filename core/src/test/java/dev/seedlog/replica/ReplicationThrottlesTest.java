@@ -74,12 +74,12 @@ class ReplicationThrottlesTest {
             clock.advanceMillis(1_000);
             seconds++;
         }
-        // The quota of one second was saved.
+        // One second of unused quota had accumulated.
         return 10_000 / (seconds + 1);
     }
 
     @Test
-    void shardsShareTheRateByTheirPendingCopies() {
+    void dividesTheRateAmongShardsByTheirOutOfSyncReplicas() {
         assertEquals(RATE / 2, rate(shards.get(0)));
         assertEquals(RATE / 2, rate(shards.get(1)));
         PartitionOwners first = new PartitionOwners(0, 2);

@@ -48,7 +48,7 @@ class TransactionalLeaderTest {
 
     /** KAFKA-14884: otherwise the record would stay in an open transaction for ever. */
     @Test
-    void nothingIsAppendedBehindTheMarkerThatEndedTheTransactionMeanwhile() {
+    void rejectsABatchWhoseTransactionEndedDuringVerification() {
         TransactionVerification verification = produce(0, 0, ONE_EPOCH);
         assertEquals(ErrorCode.NONE, end(0, false, 0).error());
         verification.decide(ErrorCode.NONE, false);
@@ -70,7 +70,7 @@ class TransactionalLeaderTest {
     }
 
     @Test
-    void aVoidVerificationDoesNotRemoveTheNextOne() {
+    void anInvalidatedVerificationDoesNotRemoveItsSuccessor() {
         TransactionVerification first = produce(1, 0, ONE_EPOCH);
         assertEquals(ErrorCode.NONE, end(1, false, 0).error());
         TransactionVerification second = produce(1, 1, ONE_EPOCH);
@@ -82,7 +82,7 @@ class TransactionalLeaderTest {
 
     /** KAFKA-18575: the marker of the previous transaction may arrive while the next one is verified. */
     @Test
-    void theNextTransactionMayBeVerifiedBeforeTheMarkerOfTheLastOneIsThere() {
+    void aTransactionMayBeVerifiedBeforeThePreviousMarkerArrives() {
         produce(0, 0, OWN_EPOCHS).decide(ErrorCode.NONE, false);
         TransactionVerification next = produce(1, 0, OWN_EPOCHS);
         assertNotNull(next, "the open transaction has another epoch");
@@ -101,7 +101,7 @@ class TransactionalLeaderTest {
     }
 
     @Test
-    void rejectsABatchAheadOfARetriedOne() {
+    void rejectsABatchThatWouldOvertakeARetry() {
         produce(0, 0, ONE_EPOCH).decide(ErrorCode.NOT_ENOUGH_REPLICAS, true);
         produce(0, 1, ONE_EPOCH).decide(ErrorCode.NONE, false);
         produce(0, 0, ONE_EPOCH).decide(ErrorCode.NONE, false);

@@ -23,7 +23,7 @@ abstract class EvenCounts {
     }
 
     static Pass ofReplicas(ClusterModel cluster) {
-        return new ReplicaManager(cluster).pass();
+        return new Replicas(cluster).pass();
     }
 
     static Pass ofLeaders(ClusterModel cluster) {
@@ -78,8 +78,8 @@ abstract class EvenCounts {
         });
     }
 
-    private static final class ReplicaManager extends EvenCounts {
-        ReplicaManager(ClusterModel cluster) {
+    private static final class Replicas extends EvenCounts {
+        Replicas(ClusterModel cluster) {
             super(cluster);
         }
 

@@ -72,7 +72,7 @@ final class BatchFilter {
     private long mappedEndOffset;
     private long rangeEndOffset;
     private long nowMs;
-    /** Delete horizons up to this time have passed. */
+    /** A delete horizon at or before this timestamp has expired. */
     private long expiryMs;
     private boolean mayExpire;
     private long deleteRetentionMs;
@@ -194,7 +194,7 @@ final class BatchFilter {
         return beginsEpoch ? headerWithoutProducerOf(batch) : null;
     }
 
-    /** Returns whether all records are read. */
+    /** Selects the records to retain, up to the work limit. Returns true once the entire batch has been read. */
     private boolean look(RecordBatch batch, long untilWork) {
         long workBefore = work - KeyHash.work(reader);
         while (reader.hasNext() && work < untilWork) {
@@ -292,7 +292,7 @@ final class BatchFilter {
         return requireBuilder().build(batch.lastOffsetDelta());
     }
 
-    /** The builder, during a compaction. */
+    /** The batch builder. Call only while a compaction is in progress. */
     private BatchBuilder requireBuilder() {
         return requireNonNull(builder);
     }

@@ -40,7 +40,7 @@ final class CleanedTransactions {
         this.kept = kept;
     }
 
-    /** Adds the aborted transactions of the next batches. */
+    /** Registers the aborted transactions that overlap the batches about to be checked. */
     void add(List<AbortedTransaction> transactions) {
         coming.addAll(transactions);
     }

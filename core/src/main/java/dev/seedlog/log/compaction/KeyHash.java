@@ -26,7 +26,7 @@ final class KeyHash implements ByteSink {
     private long v1;
     private long v2;
     private long v3;
-    /** The bytes after the last whole word. */
+    /** The input bytes that do not yet fill a 64-bit word. */
     private long tail;
     private int totalBytes;
     private long low;

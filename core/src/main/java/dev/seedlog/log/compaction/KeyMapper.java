@@ -55,7 +55,7 @@ final class KeyMapper {
         return KeyHash.work(reader) - before;
     }
 
-    /** Whether the batch of the last slice has more records. */
+    /** Whether the last mapping step stopped before the end of its batch. */
     boolean isInBatch() {
         return reader.hasNext();
     }

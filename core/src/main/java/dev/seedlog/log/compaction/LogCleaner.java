@@ -211,7 +211,7 @@ public final class LogCleaner {
     }
 
     /**
-     * Reports the last compaction, and what cannot be compacted.
+     * Reports metrics for the last compaction and for uncleanable partitions.
      *
      * @param directories the paths of all log directories
      */

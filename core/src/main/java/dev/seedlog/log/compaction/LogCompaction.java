@@ -43,7 +43,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
         MAPPING,
         /** Copies a group of segments into one. Then SWAPPING. */
         COPYING,
-        /** Swaps the copy in. Then COPYING for the next group, or RECORDING. */
+        /** Replaces the group with its compacted copy. Followed by COPYING for the next group, or by RECORDING. */
         SWAPPING,
         /** Writes the end of the compacted range to the checkpoint. Then DONE. */
         RECORDING,
@@ -80,7 +80,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
     private @Nullable BatchSequence sequence;
     /** The batches loaded from {@link #position}, kept across event loop iterations until processed; otherwise null. */
     private @Nullable BatchCursor chunk;
-    /** Whether the current batch of the chunk is not finished. */
+    /** Whether the chunk's current batch has been only partly processed. */
     private boolean isInBatch;
     /** Whether the current batch is aborted data or an obsolete transaction marker. */
     private boolean isDiscarded;
@@ -90,8 +90,8 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
     private boolean prefetching;
     /** The offset below which all dirty keys are in the key map. */
     private long mappedEndOffset;
-    @LateInit
     /** The segments currently being copied into {@link #output}. */
+    @LateInit
     private List<Segment> group;
     private @Nullable CleanedSegment output;
     private @Nullable SegmentSwap swap;
@@ -200,14 +200,14 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
     }
 
     private void end(Segment segment) {
-        // The active segment is never compacted, so another one follows.
+        // The active segment is never compacted, so another segment follows.
         long endOffset = log.segments().get(log.segmentNumberOf(segment.baseOffset()) + 1).baseOffset();
         requireNonNull(sequence).checkEnd(endOffset);
         sequence = null;
         segmentNumber++;
     }
 
-    /** Returns false if the next batches have to be prefetched first, or wait for memory. */
+    /** Loads the next batches. Returns false if the compaction must first wait for a prefetch or for memory. */
     private boolean loadChunk(Segment segment) {
         if (chunk == null && isWarm(segment)) {
             chunk = chunks.tryLoad(segment, position, filter.memory()::tryCopy);
@@ -515,7 +515,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
         return bytes;
     }
 
-    /** The size of the part that had to be compacted. */
+    /** The size of the log's dirty section when the compaction started. */
     long dirtyBytes() {
         return range.dirtyBytes();
     }

@@ -70,7 +70,7 @@ public final class MissingKeys {
         }
     }
 
-    /** Removes the keys for which a batch of the other log has the missing record or a later record. */
+    /** Marks a key as resolved if this batch from the other log contains the key's missing record or a newer record. */
     public void resolve(RecordBatch batch) {
         try {
             for (reader.wrap(batch); reader.hasNext();) {

@@ -94,7 +94,7 @@ final class OffsetMap {
         return page == null ? NONE : page.getLong(at(slot) + OFFSET_AT) - 1;
     }
 
-    /** The slot of the hash, or the free slot for it. At least one slot is always free. */
+    /** The slot that holds this hash, or the free slot where the hash belongs. At least one slot is always free. */
     private long slotOf(KeyHash hash) {
         long slot = Long.remainderUnsigned(hash.low(), slots);
         while (true) {

@@ -138,7 +138,7 @@ final class SegmentSwap {
     }
 
     private void logReplacement() {
-        // The active segment is never compacted, so another one follows.
+        // The active segment is never compacted, so another segment follows.
         List<Segment> segments = log.segments();
         long nextOffset = segments.get(segments.indexOf(cleaned) + 1).baseOffset();
         log.context().probes().report(LOGGER,

@@ -21,7 +21,10 @@ final class CleanShutdownMarker {
         return ("{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The epoch, or {@link #NO_EPOCH} if there is none: older versions of Kafka write an empty file. */
+    /**
+     * Parses the broker epoch, or returns {@link #NO_EPOCH} if there is none: older versions of Kafka write an empty
+     * file.
+     */
     static long decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         int key = text.indexOf(EPOCH_KEY);

@@ -59,7 +59,10 @@ public final class DirectoryEpoch {
         return value;
     }
 
-    /** Writes the next epoch, unless a write is running. {@code onFlushed} is not called if the disk fails. */
+    /**
+     * Increments and persists the epoch, unless a write is in progress. {@code onFlushed} is not called if the disk
+     * fails.
+     */
     public void advance(Runnable onFlushed) {
         if (writing != null && !writing.isComplete()) {
             return;

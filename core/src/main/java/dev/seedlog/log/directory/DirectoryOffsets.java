@@ -86,7 +86,7 @@ final class DirectoryOffsets {
      * Reads the checkpoints. A missing or corrupt checkpoint is treated as empty, which makes recovery scan more data
      * than would otherwise be necessary.
      *
-     * @param ours whether Seedlog has registered with this directory; Kafka stores less about compactions
+     * @param ours whether Seedlog has registered with this directory; Kafka's cleaner checkpoint is less complete
      */
     void load(boolean ours) {
         SortedMap<TopicPartition, Long> points = read(LogFileNames.RECOVERY_POINTS);
@@ -251,7 +251,7 @@ final class DirectoryOffsets {
         return hasChecksum ? OffsetCheckpoint.encode(points) : OffsetCheckpoint.encodeWithoutChecksum(points);
     }
 
-    /** Encodes the log starts, without those that are unknown. */
+    /** Encodes the log start offset checkpoint, omitting logs whose start offset is unknown. */
     private byte[] encodeStarts() {
         SortedMap<TopicPartition, Long> starts = offsets(LogOffsets::logStartOffset);
         starts.keySet().removeAll(startsUnknown);
@@ -260,7 +260,7 @@ final class DirectoryOffsets {
 
     private SortedMap<TopicPartition, Long> offsets(ToLongFunction<LogOffsets> value) {
         for (PartitionLog log : logs.values()) {
-            reported.put(log.partition(), log.checkpointing().offsets());
+            reported.put(log.partition(), log.checkpointedOffsets());
         }
         SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
         reported.forEach((partition, of) -> offsets.put(partition, value.applyAsLong(of)));
@@ -290,8 +290,8 @@ final class DirectoryOffsets {
     }
 
     /**
-     * Writes the high watermarks if one has decreased, and the cleaner checkpoint if a log was removed. The old offsets
-     * must not apply to records that are appended from now on.
+     * Writes the high watermark checkpoint if any high watermark has decreased, and the cleaner checkpoint if a log was
+     * removed. The old offsets must not apply to records that are appended from now on.
      */
     private void writeOutdated(All all) {
         if (watermarkLowered) {
@@ -363,12 +363,15 @@ final class DirectoryOffsets {
     private long hashOfWatermarks() {
         long hash = logs.size();
         for (PartitionLog log : logs.values()) {
-            hash = 31 * hash + log.checkpointing().highWatermark();
+            hash = 31 * hash + log.checkpointedHighWatermark();
         }
         return hash;
     }
 
-    /** Waits for several operations and a last call of {@link #onDone}, and reports the first failure. */
+    /**
+     * Combines several disk operations into one callback, which receives the first failure. The caller must call
+     * {@link #onDone} once more after starting all operations.
+     */
     private static final class All implements DiskDone {
         private final DiskDone done;
         private @Nullable DiskException failure;
@@ -378,7 +381,7 @@ final class DirectoryOffsets {
             this.done = done;
         }
 
-        /** Waits for another operation. */
+        /** Registers an additional operation, and returns its callback. */
         private All another() {
             left++;
             return this;

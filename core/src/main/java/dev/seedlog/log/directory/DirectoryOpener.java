@@ -67,7 +67,7 @@ final class DirectoryOpener {
     }
 
     /**
-     * Starts the writes, after {@link #read}.
+     * Starts the writes that must be durable before any append. Call after {@link #read}.
      *
      * @param newIdentity the new content of {@code meta.properties}, or null if it is unchanged
      */
@@ -102,7 +102,8 @@ final class DirectoryOpener {
     }
 
     /**
-     * Deletes the clean shutdown marker before anything is appended: after a crash it would cover unflushed records.
+     * Deletes the clean shutdown marker before anything is appended: after a crash the marker would make recovery trust
+     * unflushed records.
      */
     private void dropMarker(@Nullable DiskException failure) {
         if (failure != null) {

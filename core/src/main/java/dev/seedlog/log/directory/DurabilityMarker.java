@@ -81,7 +81,7 @@ public final class DurabilityMarker {
                 trusted ? found.incarnations() : List.of());
     }
 
-    /** Whether Seedlog has used this directory; otherwise only Kafka may have. */
+    /** Whether Seedlog has used this directory. If not, the directory is new or was used only by Kafka. */
     boolean isOurs() {
         return ours;
     }

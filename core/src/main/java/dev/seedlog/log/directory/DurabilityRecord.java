@@ -50,12 +50,15 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
         return new DurabilityRecord(bootId, durable, stoppedAtBrokerEpoch, incarnations, processes);
     }
 
-    /** Whether nothing was lost since the registration of this process, or since the clean shutdown with this epoch. */
+    /**
+     * Whether the directory has lost no data since the given incarnation registered, or since a clean shutdown with the
+     * given broker epoch.
+     */
     public boolean hasAllDataSince(Uuid incarnation, long brokerEpoch) {
         return incarnations.contains(incarnation) || brokerEpoch >= 0 && brokerEpoch == stoppedAtBrokerEpoch;
     }
 
-    /** Whether there is a registration or a clean shutdown since which nothing was lost. */
+    /** Whether the directory is known to have lost no data since at least one registration or clean shutdown. */
     boolean hasAnyRegistration() {
         return !incarnations.isEmpty() || stoppedAtBrokerEpoch >= 0;
     }

@@ -55,11 +55,11 @@ public final class LogCopy {
         this.log = log;
         this.copy = copy;
         this.target = copy.state();
-        // Acknowledgements only wait for flushes of the log, not of the copy.
+        // Acknowledgements wait only for the source log's flushes, not for the future log's flushes.
         copy.updateConfig(log.config().withFlushesAcknowledged(false));
     }
 
-    /** The copy. After {@link #replace}, it has the log's former files. */
+    /** The future log. After {@link #replace}, it holds the source log's old files. */
     public PartitionLog copy() {
         return copy;
     }
@@ -146,7 +146,10 @@ public final class LogCopy {
         }
     }
 
-    /** A compacted log may end with offsets that have no batch, after a truncation or a power failure. */
+    /**
+     * Advances the copy across a trailing offset gap, which a compacted log may have after a truncation or a power
+     * failure.
+     */
     private void skipGap() {
         if (log.state().isLoss(copy.logEndOffset(), log.logEndOffset())) {
             throw new CorruptFileException(log.directory(), "no batch has offset " + copy.logEndOffset());
@@ -244,7 +247,7 @@ public final class LogCopy {
         return lengthBytes;
     }
 
-    /** The base offset of the first batch from this position on; the log end offset if there is none. */
+    /** The base offset of the first batch at or after this position, or the log end offset if there is none. */
     private long baseOffsetAt(int segment, int position) {
         LogState from = log.state();
         for (int number = segment; number < from.segments.size(); number++) {

@@ -28,7 +28,10 @@ public final class LogDeleter {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDeleter.class);
     private static final long NANOS_PER_MS = 1_000_000;
-    /** Each waiting log uses heap, so beyond this many, a topic cannot extend the default delay. */
+    /**
+     * Once this many logs await deletion, longer topic-level delays are capped at the default delay, because each
+     * waiting log uses heap.
+     */
     private static final int MAX_LONG_DELAYS = 1_000;
 
     private final LogContext context;

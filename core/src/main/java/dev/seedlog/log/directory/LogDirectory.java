@@ -366,7 +366,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Starts filling the ballast file, which blocks on the disk. A data directory leaves this to one of its proxies.
+     * Starts filling the ballast file, which blocks on the disk. For a data directory, one of the directory's proxies
+     * fills the file instead.
      */
     public void fillBallast() {
         ballast.start();

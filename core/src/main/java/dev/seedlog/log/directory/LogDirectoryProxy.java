@@ -58,7 +58,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     public interface Listener {
 
         /** The directory is offline until the node restarts. May be called from any method that accesses the disk. */
-        void onOffline(LogDirectoryProxy share, LogDirectoryOffline reason);
+        void onOffline(LogDirectoryProxy proxy, LogDirectoryOffline reason);
     }
 
     /**
@@ -186,7 +186,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     private void report(Iterable<PartitionLog> which) {
         List<LogReport> reports = new ArrayList<>();
         for (PartitionLog log : which) {
-            LogOffsets now = log.checkpointing().offsets();
+            LogOffsets now = log.checkpointedOffsets();
             if (!now.equals(reported.put(log.partition(), now))) {
                 reports.add(new LogReport(log.partition(), now));
             }

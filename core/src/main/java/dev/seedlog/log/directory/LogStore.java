@@ -25,7 +25,7 @@ public interface LogStore extends CleanerCheckpoints {
 
     String path();
 
-    /** The path that responses and metrics show, as in Kafka. */
+    /** The absolute path, which is shown in responses and metrics, as in Kafka. */
     default String absolutePath() {
         return disk().absolutePath(path());
     }

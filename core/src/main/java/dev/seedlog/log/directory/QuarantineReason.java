@@ -32,7 +32,7 @@ public enum QuarantineReason {
         return topicId.isZero() ? NO_TOPIC_ID : otherwise;
     }
 
-    /** The reason as a part of the directory's name. */
+    /** The form of this reason that appears in a quarantined directory's name. */
     String inName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -36,7 +36,7 @@ public final class BadSectors {
     /** Set in every garbage byte, so that numbers decode as negative and text is not valid ASCII. */
     private static final int SIGN_BIT = 0x80;
 
-    /** The numbers of the bad sectors, by path. */
+    /** The bad sector numbers, by file path. */
     private final Map<String, Set<Long>> found = new TreeMap<>();
     private int count;
 

@@ -25,7 +25,7 @@ public final class FileReplacement {
         DONE,
         /** A step failed. The file may contain either the old or the new content. */
         FAILED,
-        /** The directory is renamed, or will be. The replacement ends without a callback. */
+        /** The directory was renamed or is about to be renamed. The replacement ends without a callback. */
         ABANDONED
     }
 

@@ -22,9 +22,9 @@ public final class LogFileNames {
     public static final String DELETED = ".deleted";
     /** The suffix of a file from a compaction that is not complete. */
     public static final String CLEANED = ".cleaned";
-    /** The suffix of a file from a complete compaction, which is about to replace others. */
+    /** The suffix of a finished compaction output file that is about to replace the original segment files. */
     public static final String SWAP = ".swap";
-    /** The suffix of a temporary file, which is about to replace another one. */
+    /** The suffix of a temporary file that will be renamed to its final name. */
     public static final String TEMPORARY = ".tmp";
 
     /** The leader epochs of a partition with their start offsets. */
@@ -116,7 +116,10 @@ public final class LogFileNames {
         return offset;
     }
 
-    /** The new name of a partition's directory that is being deleted. {@code unique} distinguishes several of them. */
+    /**
+     * The new name of a partition's directory that is being deleted. {@code unique} distinguishes repeated deletions of
+     * the same partition.
+     */
     public static String deletedDirectory(TopicPartition partition, Uuid unique) {
         return renamedDirectory(partition, unique, "", DELETE_DIRECTORY);
     }

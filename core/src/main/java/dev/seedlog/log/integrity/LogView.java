@@ -19,7 +19,7 @@ public interface LogView {
 
     long logStartOffset();
 
-    /** The offset after the last record; during recovery, as far as it is known. */
+    /** The offset after the last record. During recovery, this is the end offset found so far. */
     long logEndOffset();
 
     boolean isClosed();

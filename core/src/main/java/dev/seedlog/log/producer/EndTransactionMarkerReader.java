@@ -44,7 +44,7 @@ public final class EndTransactionMarkerReader {
         return true;
     }
 
-    /** Reads a zigzag number; -1 at the end of the range. */
+    /** Reads a zigzag-encoded varint. Returns -1 if the input ends first. */
     private long varint(DirectBuffer records) {
         long value = 0;
         for (int i = 0; i < MAX_VARINT_BYTES; i++) {

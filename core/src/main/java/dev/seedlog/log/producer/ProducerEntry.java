@@ -67,7 +67,7 @@ public final class ProducerEntry {
         lastTimestampMs = timestampMs;
     }
 
-    /** Starts a new epoch, which has its own sequences. */
+    /** Switches to a new producer epoch, discarding the previous epoch's sequence numbers. */
     void enterEpoch(short newEpoch) {
         if (epoch != newEpoch) {
             epoch = newEpoch;
@@ -75,7 +75,7 @@ public final class ProducerEntry {
         }
     }
 
-    /** Whether the batch with this last offset is one that the producer may retry. */
+    /** Whether the batch with this last offset is among the recent batches kept for duplicate detection. */
     public boolean remembers(long lastOffset) {
         for (int i = 0; i < batches; i++) {
             if (lastOffsetOf(i) == lastOffset) {

@@ -365,14 +365,20 @@ public final class ProducerStateManager {
                 && entry.lastTimestampMs < expiredBeforeMs);
     }
 
-    /** Commits the markers below the high watermark. Their transactions no longer hold back the last stable offset. */
+    /**
+     * Completes the transactions whose markers are below the high watermark. These transactions no longer hold back the
+     * last stable offset.
+     */
     public void onHighWatermark(long highWatermark) {
         if (!unreplicated.isEmpty()) {
             unreplicated.values().removeIf(transaction -> transaction.lastOffset < highWatermark);
         }
     }
 
-    /** The first offset of a transaction without a committed marker, or {@link Long#MAX_VALUE}. */
+    /**
+     * The first offset of the oldest transaction whose marker is unwritten or not yet below the high watermark, or
+     * {@link Long#MAX_VALUE} if there is no such transaction.
+     */
     public long firstUnstableOffset() {
         return unreplicated.isEmpty() ? firstOpenOffset() : Math.min(firstOpenOffset(), unreplicated.firstKey());
     }
@@ -385,7 +391,7 @@ public final class ProducerStateManager {
         return highWatermark < loadedMarkersBelow;
     }
 
-    /** The first offset of the transactions without a marker; {@link Long#MAX_VALUE} if there is none. */
+    /** The first offset of the oldest open transaction, or {@link Long#MAX_VALUE} if none is open. */
     long firstOpenOffset() {
         return ongoing.isEmpty() ? Long.MAX_VALUE : ongoing.firstKey();
     }
@@ -418,7 +424,7 @@ public final class ProducerStateManager {
         return producers.size() + newProducers;
     }
 
-    /** The producers of the open transactions, by the first offset. */
+    /** Maps the first offset of each open transaction to its producer id. */
     Map<Long, Long> ongoingTransactions() {
         Map<Long, Long> result = new TreeMap<>();
         ongoing.forEach((offset, transaction) -> result.put(offset, transaction.producerId));

@@ -50,7 +50,10 @@ public final class SnapshotFiles {
         return read(offset) != null;
     }
 
-    /** An offset below which all transactions had ended before {@code limit}; 0 without a usable snapshot. */
+    /**
+     * Returns an offset below which every transactional record has its marker before {@code limit}, according to the
+     * latest snapshot at or below {@code limit}. Returns 0 if that snapshot is missing or corrupt.
+     */
     public long decidedBelow(long limit) {
         long offset = latest(limit);
         List<ProducerEntry> producers = read(offset);

@@ -29,7 +29,7 @@ public final class QuarantineCleaner {
 
     private static final long MIN_PAUSE_NANOS = Nanos.ofMillis(100);
     private static final long MAX_PAUSE_NANOS = Nanos.ofSeconds(10);
-    /** A slice takes two steps, so a shard compares about 64 MiB/s. */
+    /** The interval between steps. Each slice takes two steps, so a shard compares about 64 MiB/s. */
     private static final long STEP_NANOS = Nanos.ofMillis(2);
 
     private final Supplier<List<PartitionLog>> logs;
@@ -39,7 +39,7 @@ public final class QuarantineCleaner {
     private final Map<LogStorage, QuarantinedFiles> files = new LinkedHashMap<>();
     private final ArrayDeque<QuarantinedFiles> leftInRound = new ArrayDeque<>();
     private @Nullable QuarantinedFiles current;
-    /** The buffer for slices, while a round runs. */
+    /** The read buffer for comparisons; null between rounds. */
     private @Nullable UnsafeBuffer buffer;
     private long pauseNanos = MAX_PAUSE_NANOS;
     private boolean running;

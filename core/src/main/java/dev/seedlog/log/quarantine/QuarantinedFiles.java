@@ -38,7 +38,7 @@ final class QuarantinedFiles {
     private final long maxBytes;
     private final Runnable onDiskDone;
     private final Map<String, RefetchCheck> checks = new LinkedHashMap<>();
-    /** The files that are not checked again until the log is truncated or repaired. */
+    /** The files that may contain data missing from the log. They are rechecked only after a truncation or repair. */
     private final Set<String> different = new LinkedHashSet<>();
     private final ArrayDeque<String> leftInRound = new ArrayDeque<>();
     private Map<String, Long> sizes = new TreeMap<>();
@@ -156,7 +156,7 @@ final class QuarantinedFiles {
         return StrayFiles.sum(sizes);
     }
 
-    /** The size of the files that count towards the limit. */
+    /** The total size of the re-fetched files, which are the only files subject to the size limit. */
     long refetchedBytes() {
         return sizes.keySet().stream().filter(LogFileNames::isRefetched).mapToLong(this::sizeOf).sum();
     }

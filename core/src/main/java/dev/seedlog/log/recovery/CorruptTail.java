@@ -30,7 +30,10 @@ final class CorruptTail {
     private final List<Segment> searched = new ArrayList<>();
     private final List<Segment> kept = new ArrayList<>();
     private final List<DiskFile> copies = new ArrayList<>(1);
-    /** The segment that the log ends in, or null if it ends where a segment begins. */
+    /**
+     * The segment that contains both the log end and the start of the tail; null if the tail starts at a segment
+     * boundary.
+     */
     private final @Nullable Segment shared;
     private final int sharedPosition;
     private @Nullable BatchSearch search;

@@ -106,14 +106,17 @@ final class LeftoverFiles {
         return deleted;
     }
 
-    /** Kafka also renames deleted metadata snapshots. They do not belong to the log, and are kept. */
+    /**
+     * Whether a file is a deleted or temporary log file that recovery should remove. Kafka uses the same suffix for
+     * deleted metadata snapshots, which are not part of the log and are kept.
+     */
     private static boolean isLeftover(String name) {
         return name.endsWith(LogFileNames.DELETED) && !name.endsWith(".checkpoint" + LogFileNames.DELETED)
                 || name.endsWith(LogFileNames.TEMPORARY) && !name.startsWith(LogFileNames.PARTITION_METADATA)
                         && !name.startsWith("quorum-state");
     }
 
-    /** Deletes the replaced segments, then renames the compacted batches, and then their indexes. */
+    /** Deletes the replaced segments, then renames the compacted log files, and finally renames their indexes. */
     private static Step completeSwaps(Disk disk, String directory, List<String> swaps, BatchScan scan) {
         List<String> batches = swaps.stream().filter(name -> name.endsWith(LogFileNames.LOG + LogFileNames.SWAP))
                 .toList();

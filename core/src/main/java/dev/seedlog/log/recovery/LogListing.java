@@ -149,8 +149,8 @@ final class LogListing {
     }
 
     /**
-     * Whether the host has rebooted, and the replica has none of the files that follow a flush. Retention waits for
-     * those files, so it cannot explain a missing segment.
+     * Whether the host has rebooted, and the replica has no producer snapshot or inventory entry, which are written
+     * after a flush. Retention waits for those files, so it cannot explain a missing segment.
      */
     private boolean hasLostPowerBeforeFirstFlush() {
         return log.kind.isRepairable() && hints.machineWasBooted() && !hints.clean() && !hints.lastRun().wasKafka()

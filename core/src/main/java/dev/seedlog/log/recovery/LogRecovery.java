@@ -283,9 +283,9 @@ public final class LogRecovery {
         }
         flushing = 1;
         if (log.logEndOffset < hints.heldUpTo()) {
-            // The checkpoints must not cover records that are appended from now on.
+            // Checkpoint now, so that stale offsets do not apply to records appended later.
             flushing++;
-            log.context.checkpoints().checkpoint(log.partition, loaded.checkpointing().offsets(), this::onFlushed);
+            log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onFlushed);
         }
         if (corruption.hasMarkers()) {
             // Restored batches may have corrected the epochs. Persist them now, because the batches are not rescanned
@@ -296,7 +296,7 @@ public final class LogRecovery {
         if ((changes.isTruncationMarked() || corruption.hasMarkers()) && log.inventory != null) {
             // Update the inventory, so that it does not describe truncated segments or outdated leader epochs.
             flushing++;
-            loaded.checkpointing().updateInventory(this::onFlushed);
+            loaded.updateInventory(this::onFlushed);
         }
         if (changes.isDirectoryChanged()) {
             flushing++;
@@ -334,7 +334,7 @@ public final class LogRecovery {
 
     private void finishFlushing() {
         if (flushing == 1) {
-            if (afterFlushing == State.READY && loaded.checkpointing().lowerCleanedOffset(this::onFlushed)) {
+            if (afterFlushing == State.READY && loaded.lowerCleanedOffset(this::onFlushed)) {
                 flushing++;
                 return;
             }
@@ -362,7 +362,10 @@ public final class LogRecovery {
         return loaded;
     }
 
-    /** The reason for FAILED: {@link CorruptFileException} for this log, {@link LogDirectoryOffline} for all logs. */
+    /**
+     * Why recovery FAILED: {@link CorruptFileException} if only this log is affected, or {@link LogDirectoryOffline} if
+     * the entire log directory is affected.
+     */
     public @Nullable RuntimeException failure() {
         return failure;
     }

@@ -45,11 +45,14 @@ enum Loss {
         VANISHED,
         /** The log has no segment or no topic id. Only the metadata shows whether it ever had records. */
         EMPTIED,
-        /** Segments precede a gap among flushed records, so they seem to be below the log start. */
+        /**
+         * The flushed records have an offset gap, so the segments before the gap appear to be below the log start
+         * offset.
+         */
         BELOW_START,
         /** The log ends at an offset, and no valid batch follows. */
         END,
-        /** The files show that records from an offset on are missing, or valid but not served. */
+        /** The records starting at a given offset are missing, or are valid but will not be served. */
         MISSING
     }
 

@@ -62,7 +62,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         return clean() && (recoveryPoint <= 0 || snapshots.contains(recoveryPoint));
     }
 
-    /** Whether the record at this offset was flushed, or has stayed in the page cache. */
+    /** Whether the record at this offset must have survived, because it was flushed or the host has not rebooted. */
     boolean survivesCrash(long offset) {
         return !machineWasBooted() || clean() || offset < recoveryPoint;
     }

@@ -60,7 +60,7 @@ final class SegmentRecovery {
         this.changes = changes;
     }
 
-    /** Opens some segments and checks their indexes; true if all are open. */
+    /** Opens the next few segments and checks their indexes. Returns true once all segments are open. */
     boolean open() {
         List<Long> baseOffsets = listing.baseOffsets();
         int limit = Math.min(baseOffsets.size(), log.segments.size() + SEGMENTS_IN_SLICE);
@@ -234,7 +234,7 @@ final class SegmentRecovery {
         }
     }
 
-    /** The part after the log's end, once {@link #check} has returned {@link Step#CORRUPT_TAIL}. */
+    /** The data beyond the recovered log end. Available once {@link #check} has returned {@link Step#CORRUPT_TAIL}. */
     CorruptTail tail() {
         return requireTail();
     }
@@ -341,7 +341,7 @@ final class SegmentRecovery {
         }
     }
 
-    /** The check of the segment, once it has begun. */
+    /** The current segment's check. Call only after the check has started. */
     private SegmentCheck requireCheck() {
         return requireNonNull(check);
     }

@@ -79,7 +79,7 @@ final class StoppedLog implements LogView {
         SegmentVerification verification =
                 SegmentVerification.inRecovery(context, this, contents, segment, Long.MAX_VALUE, Long.MAX_VALUE);
         while (!verification.advance()) {
-            // A tool has no other work, so it does not yield between the slices.
+            // An offline tool has no other work, so verification runs without yielding.
         }
     }
 

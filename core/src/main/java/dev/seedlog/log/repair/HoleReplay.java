@@ -43,7 +43,7 @@ final class HoleReplay implements ProducerReplay.Observer {
     private Segment segment;
     /** The offset after the segment's last replayed batch. */
     private long nextOffset;
-    /** Null between two segments. */
+    /** The producer state replay for the current segment; null between segments. */
     private @Nullable ProducerReplay replay;
     /** The new indexes of a segment that is already in the log; otherwise null. */
     private @Nullable SegmentIndexes replacement;
@@ -171,7 +171,7 @@ final class HoleReplay implements ProducerReplay.Observer {
         return !isLast;
     }
 
-    /** The new indexes that no segment uses yet, if any. */
+    /** The rebuilt indexes that have not been installed in their segment yet, or null. */
     @Nullable SegmentIndexes unusedIndexes() {
         return replacement;
     }

@@ -95,7 +95,10 @@ public final class RangeRepair implements SegmentRewrites.Rewrite {
     private final PendingFlushes pendingFlushes;
 
     private State state = State.PLANNED;
-    /** The log's ranges as the repair expects them. The first range is what remains of {@link #range}. */
+    /**
+     * The corrupt ranges that the repair expects the log to have. The first entry is the unrepaired part of
+     * {@link #range}.
+     */
     private List<CorruptRange> expectedRanges;
     /** The segment that tracks the first expected range. */
     private Segment segment;
@@ -251,8 +254,9 @@ public final class RangeRepair implements SegmentRewrites.Rewrite {
     }
 
     /**
-     * Whether the batches before the hole end where the hole starts, and yield the producer state at that offset. In a
-     * tiered log, only the first producer snapshot has the transactions that started in uploaded segments.
+     * Whether the producer state at the start of the hole can be rebuilt, which requires the preceding batches to end
+     * exactly there. In a tiered log, only the first producer snapshot has the transactions that started in uploaded
+     * segments.
      */
     private boolean hasReplayStart() {
         long first = log.segments.first().baseOffset();

@@ -32,7 +32,7 @@ final class StagedSegments {
 
     /** The offset after the last staged batch. */
     private long endOffset;
-    /** Whether the leader has sent all missing batches and the anchor. */
+    /** Whether the leader has sent all missing batches and the first batch after the hole (the anchor). */
     private boolean isComplete;
 
     /** Identifies the first batch after the hole. */

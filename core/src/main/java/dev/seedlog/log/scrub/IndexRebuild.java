@@ -37,7 +37,7 @@ final class IndexRebuild implements ProducerReplay.Observer, SegmentRewrites.Rew
     private final List<Segment> replayedSegments;
     private final long truncations;
     private final SegmentIndexes indexes;
-    /** Null before the first step. */
+    /** The replay that rebuilds the indexes; null before the first step. */
     private @Nullable ProducerReplay replay;
     /** Whether the new indexes are complete, and only wait for their flush. */
     private boolean sealed;

@@ -133,7 +133,7 @@ public final class LogScrubber {
         private final Timer timer;
         private final double bytesPerSecond;
         private final Supplier<ScrubJob> jobs;
-        /** The current or the last job; null if {@code jobs} had none. */
+        /** The current or most recent job; null if {@code jobs} supplied no job. */
         private @Nullable ScrubJob job;
 
         private Worker(ShardEnv env, String name, double bytesPerSecond, Supplier<ScrubJob> jobs) {

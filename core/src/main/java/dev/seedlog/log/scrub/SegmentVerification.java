@@ -82,7 +82,10 @@ public final class SegmentVerification {
         this.valid = new Boundary(position, position == 0 ? segment.baseOffset() : UNKNOWN, -1);
     }
 
-    /** Verifies a segment of a loaded log, from the batch before {@code offset} on. */
+    /**
+     * Verifies a segment of a loaded log, starting at an indexed batch before {@code offset} or at the segment's first
+     * batch.
+     */
     static SegmentVerification from(LogState log, Segment segment, long offset) {
         int position = offset <= segment.baseOffset() ? 0 : segment.positionBefore(offset - 1);
         SegmentVerification verification = new SegmentVerification(log.context, log, log.contents(), segment, position,
@@ -160,7 +163,7 @@ public final class SegmentVerification {
         return Math.max(valid.offset, segment.corruption().endOffsetBefore(valid.position));
     }
 
-    /** Adds the hole before the last valid batch, if there is one. */
+    /** Records any unexpected offset gap before the last valid batch as a hole. */
     private void confirmGap() {
         if (offsetAfterGap != UNKNOWN) {
             Boundary before = requireNonNull(validBeforeLast);
@@ -170,7 +173,7 @@ public final class SegmentVerification {
         }
     }
 
-    /** Checks the end of the segment; false if the last batch turns out to be wrong. */
+    /** Checks the end of the segment. Returns false if the last batch turns out to have a corrupt base offset. */
     private boolean end() {
         if (offsetAfterGap != UNKNOWN && valid.offset > endOffset) {
             problem = "offset " + offsetAfterGap + " is out of order";

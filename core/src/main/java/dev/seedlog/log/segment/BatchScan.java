@@ -33,7 +33,7 @@ public final class BatchScan {
 
     private static final int CRC_COVERS_FROM = 21;
 
-    /** The buffer. It only grows for a scan of whole segments, so logs that need no recovery take less memory. */
+    /** The read buffer. It grows only for full segment scans, which saves memory if no log needs recovery. */
     private byte[] bytes = new byte[LOOKUP_BYTES];
     private final UnsafeBuffer window = new UnsafeBuffer(bytes);
     private final RecordBatch batch = new RecordBatch();
@@ -55,7 +55,9 @@ public final class BatchScan {
         this.faults = faults;
     }
 
-    /** Starts at {@code from}, where a batch must begin. The last one must end at {@code endPosition}. */
+    /**
+     * Starts a scan at {@code from}, which must be a batch boundary. The last batch must end at {@code endPosition}.
+     */
     public BatchScan start(DiskFile scanned, long from, long endPosition, int readAhead) {
         file = scanned;
         skipped = null;
@@ -143,7 +145,7 @@ public final class BatchScan {
         return (int) crc.getValue() == stored;
     }
 
-    /** Loads the first {@code count} bytes of the current batch's records, or all of them. */
+    /** Loads the first {@code count} bytes of the current batch's records, or all record bytes if there are fewer. */
     public void loadRecords(int count) {
         int wanted = (int) Math.min(nextPosition - position, RecordBatch.HEADER_SIZE_BYTES + count);
         load(position, wanted);

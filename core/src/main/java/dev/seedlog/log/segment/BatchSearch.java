@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class BatchSearch {
 
-    /** No valid batch. */
+    /** Indicates that no valid batch was found. */
     public static final long NONE = -1;
 
     private static final int SLICE_BYTES = 1_024 * 1_024;

@@ -36,7 +36,10 @@ public final class DirectorySpace {
     private static final int MARGIN_PART = 4;
     /** The estimated disk space for the indexes, producer snapshot and checkpoints written after a roll. */
     private static final int ROLL_BYTES = 8 * 4_096;
-    /** Rolls must leave the reserve divided by this number free, which is less than the size of the ballast file. */
+    /**
+     * Segment rolls must leave at least {@code reserve / ROLL_FLOOR_PART} bytes free, which is less than the size of
+     * the ballast file.
+     */
     private static final int ROLL_FLOOR_PART = 64;
 
     private final Disk disk;

@@ -63,12 +63,12 @@ final class IndexFile {
         return entries;
     }
 
-    /** The first entry that is in memory; {@link #entries()} if none is. */
+    /** The number of the first entry held in memory, or {@link #entries()} if no entry is in memory. */
     int firstInMemory() {
         return firstNewest;
     }
 
-    /** Adds an entry. The caller sets its fields in the returned buffer, from {@link #newEntryAt()} on. */
+    /** Adds an entry. The caller sets its fields in the returned buffer, starting at {@link #newEntryAt()}. */
     UnsafeBuffer append() {
         int used = entries - firstNewest;
         if (used == MAX_NEWEST) {

@@ -56,7 +56,10 @@ final class IndexedSearch {
         return segment.scan(from, BatchScan.LOOKUP_BYTES).next();
     }
 
-    /** Whether an entry's position has a batch that ends at or before an offset. The first batch has no entry. */
+    /**
+     * Validates an index entry: its position must hold a batch that ends at or before {@code offset}. Position 0 is
+     * invalid, because a segment's first batch is never indexed.
+     */
     private boolean hasBatchUpTo(int position, long offset) {
         if (segment.corruption().skip(position) != position) {
             return false;
@@ -91,7 +94,10 @@ final class IndexedSearch {
         return isAtBatch(step);
     }
 
-    /** Moves to the batch of a time index entry; false if the batch has another timestamp. */
+    /**
+     * Positions the scan at the batch that a time index entry refers to. Returns false if the batch is missing or its
+     * largest timestamp differs from the entry.
+     */
     private boolean locateWithTimestamp(long offset, long timestampMs) {
         boolean isRight = locate(offset, 0) && scan.batch().maxTimestamp() == timestampMs;
         hasMetWrongEntry |= !isRight && segment.corruption().ranges().isEmpty();

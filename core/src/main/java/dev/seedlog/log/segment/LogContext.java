@@ -123,7 +123,7 @@ public final class LogContext {
         return segments;
     }
 
-    /** The buffer that all logs share to read many index entries. */
+    /** The buffer for bulk index reads, shared by all logs in this context. */
     UnsafeBuffer indexChunk() {
         return indexChunk;
     }

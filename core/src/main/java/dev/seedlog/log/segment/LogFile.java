@@ -26,7 +26,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     private String path;
     private @Nullable DiskFile open;
     private HeldFiles.@Nullable Entry regions;
-    /** Truncations that were done through earlier descriptors. */
+    /** The number of truncations before the file was last reopened. */
     private long earlierTruncations;
     private long changes;
     private long flushedChanges;

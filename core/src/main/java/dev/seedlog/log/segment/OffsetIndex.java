@@ -64,7 +64,7 @@ final class OffsetIndex {
         return hasGap ? position(before + 1) : -1;
     }
 
-    /** The first entry at this position or after it; the number of entries if there is none. */
+    /** The slot of the first entry at or after this file position, or the entry count if there is no such entry. */
     int firstSlotFrom(int position) {
         int low = 0;
         int high = index.entries();
@@ -93,7 +93,7 @@ final class OffsetIndex {
         return index.entries() == 0 ? 0 : position(index.entries() - 1);
     }
 
-    /** Removes the entries from {@code offset} on. */
+    /** Removes the entries at or above {@code offset}. */
     void truncateTo(long offset) {
         index.truncateTo(slotFor(offset - 1) + 1);
     }

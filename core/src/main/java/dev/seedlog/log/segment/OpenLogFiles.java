@@ -98,7 +98,7 @@ final class OpenLogFiles {
         return held;
     }
 
-    /** Adds an open file; others may be closed. */
+    /** Registers a newly opened file, and closes other files if a limit is exceeded. */
     void opened(Entry file) {
         file.place = open.size();
         open.add(file);
@@ -133,7 +133,7 @@ final class OpenLogFiles {
         }
     }
 
-    /** Removes a closed file; the last one takes its place. */
+    /** Removes a closed file from the list, and moves the last entry into its slot. */
     void closed(Entry file) {
         Entry last = open.remove(open.size() - 1);
         if (last != file) {

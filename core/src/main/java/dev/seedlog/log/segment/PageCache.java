@@ -23,7 +23,9 @@ public final class PageCache {
     /** A read that takes this long has probably reached the disk. */
     private static final long SLOW_READ_NANOS = Nanos.ofMillis(2);
 
-    /** The node-wide count is updated in steps, so that shards rarely contend for it. */
+    /**
+     * The node-wide count of cached bytes is updated in increments of this size, to limit contention between shards.
+     */
     private static final long SYNC_BYTES = 1024 * 1024;
     private static final long SYNC_NANOS = Nanos.ofMillis(10);
 
@@ -43,7 +45,7 @@ public final class PageCache {
         void beforeRead(DiskFile file, long position, int lengthBytes);
     }
 
-    /** When data entered the cache, in time and in bytes cached by the node. */
+    /** When data entered the page cache: the time, and the total number of bytes that the node had cached by then. */
     public record Arrival(long nanos, long nodeBytes) {
     }
 
@@ -74,7 +76,9 @@ public final class PageCache {
         return new Arrival(clock.nanoTime(), nodeBytes());
     }
 
-    /** The fraction of its expected lifetime that data has spent in the cache. From 1 on, it counts as evicted. */
+    /**
+     * The fraction of its expected lifetime that data has spent in the cache. At 1 or more, the data counts as evicted.
+     */
     public double ageOf(Arrival arrival) {
         if (arrival.nanos < evictedBeforeNanos) {
             return 1;

@@ -161,9 +161,9 @@ public final class Segment {
      * are durable.
      */
     public SegmentIndexes newTemporaryIndexes(LogConfig config) {
-        SegmentIndexes quarantined = new SegmentIndexes(context, directory, baseOffset, LogFileNames.TEMPORARY, config);
-        quarantined.delete();
-        return quarantined;
+        SegmentIndexes temporary = new SegmentIndexes(context, directory, baseOffset, LogFileNames.TEMPORARY, config);
+        temporary.delete();
+        return temporary;
     }
 
     /** Closes the current indexes and switches to the rebuilt indexes. */
@@ -275,7 +275,8 @@ public final class Segment {
     }
 
     /**
-     * Moves the scan to the batch with {@code offset}, or to the next one. The search starts at {@code from} or later.
+     * Positions the scan at the first batch that contains or follows {@code offset}. The search starts at position
+     * {@code from} or later.
      *
      * @return whether there is such a batch
      * @throws CorruptFileException if it finds invalid bytes
@@ -285,8 +286,8 @@ public final class Segment {
     }
 
     /**
-     * Moves the scan to the first batch from {@code fromOffset} on with this timestamp or a later one; false if there
-     * is none.
+     * Positions the scan at the first batch at or after {@code fromOffset} whose largest timestamp is at least
+     * {@code timestampMs}. Returns false if there is no such batch.
      */
     public boolean locateTimestamp(long timestampMs, long fromOffset) {
         return maxTimestampMs() >= timestampMs && search.locateTimestamp(timestampMs, fromOffset);
@@ -312,7 +313,10 @@ public final class Segment {
         return corruption;
     }
 
-    /** The position at which a search for {@code offset} starts, if the index is right. It reads no batch. */
+    /**
+     * The position at which to start searching for {@code offset}, according to the offset index. The index entry is
+     * not verified against the log file.
+     */
     public int positionBefore(long offset) {
         int position = indexes.offsets().lookup(offset);
         return position < 0 || position >= sizeBytes ? 0 : position;

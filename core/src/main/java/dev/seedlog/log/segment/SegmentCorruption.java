@@ -12,7 +12,7 @@ public final class SegmentCorruption {
     private long firstUndecidedOffset = Long.MAX_VALUE;
     private final OffsetsClearance clearance = new OffsetsClearance();
 
-    /** Whether the offsets of the segment were verified for followers. */
+    /** Tracks whether the segment's batch offsets have been verified, so that followers may fetch from it. */
     public OffsetsClearance clearance() {
         return clearance;
     }

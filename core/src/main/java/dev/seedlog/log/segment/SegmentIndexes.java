@@ -25,7 +25,7 @@ public final class SegmentIndexes {
     private final TimeIndex times;
     private final TransactionIndex transactions;
     private String directory;
-    /** The suffix of the files while they are built or deleted; else empty. */
+    /** The temporary file name suffix while the indexes are being built or deleted; otherwise empty. */
     private String ending;
     private long bytesSinceEntry;
     private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
@@ -45,7 +45,10 @@ public final class SegmentIndexes {
         this.maxTimestampOffset = baseOffset;
     }
 
-    /** Opens the files; false if one is missing or implausible, so that all must be rebuilt. */
+    /**
+     * Opens the index files. Returns false if any index is missing or implausible, in which case all indexes must be
+     * rebuilt.
+     */
     boolean open(int segmentBytes) {
         checked = false;
         if (exists(LogFileNames.TXN_INDEX) && !transactions.open() || !exists(LogFileNames.INDEX)

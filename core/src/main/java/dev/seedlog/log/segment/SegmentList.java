@@ -107,7 +107,7 @@ public final class SegmentList {
         return number >= 0 && segments.get(number).baseOffset() == offset;
     }
 
-    /** The end offset of segment {@code number}: the next one's base offset, or {@code logEndOffset}. */
+    /** The end offset of segment {@code number}: the next segment's base offset, or {@code logEndOffset}. */
     public long endOffset(int number, long logEndOffset) {
         return number + 1 < segments.size() ? segments.get(number + 1).baseOffset() : logEndOffset;
     }

@@ -40,7 +40,7 @@ final class TimeIndex {
         return ascending && relativeOffset(0) >= 0 && lastTimestamp >= 0;
     }
 
-    /** Adds the largest timestamp until now, if it is larger than the last one in the index. */
+    /** Adds an entry for the largest timestamp so far, if that timestamp exceeds the last indexed timestamp. */
     void maybeAppend(long timestamp, long offset) {
         if (timestamp <= lastTimestamp) {
             return;
@@ -89,7 +89,7 @@ final class TimeIndex {
         return index.entries() == 0 ? baseOffset : baseOffset + relativeOffset(index.entries() - 1);
     }
 
-    /** Removes the entries from {@code offset} on. */
+    /** Removes the entries at or above {@code offset}. */
     void truncateTo(long offset) {
         int kept = index.entries();
         while (kept > 0 && baseOffset + relativeOffset(kept - 1) >= offset) {

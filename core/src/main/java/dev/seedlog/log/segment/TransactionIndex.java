@@ -162,7 +162,7 @@ public final class TransactionIndex {
         return file;
     }
 
-    /** The file was renamed, if it exists. */
+    /** Updates the path after a rename. The index file does not have to exist. */
     void renamed(String newPath) {
         path = newPath;
         if (file != null) {

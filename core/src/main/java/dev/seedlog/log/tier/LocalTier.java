@@ -50,7 +50,7 @@ public final class LocalTier {
         return !log.isClosed() && log.isOnline() && log.isAppendable();
     }
 
-    /** The segments that have rolled, from {@code fromOffset} on, that end at or below {@code maxEndOffset}. */
+    /** The inactive segments that end at or below {@code maxEndOffset}, starting at {@code fromOffset}. */
     public List<Part> closedSegments(long fromOffset, long maxEndOffset) {
         SegmentList segments = log.state().segments;
         List<Part> parts = new ArrayList<>();
@@ -98,7 +98,7 @@ public final class LocalTier {
         return !log.state().rewrites.isRunning(Kind.COMPACTION) ? log.state().settledOffset() : log.logStartOffset();
     }
 
-    /** The size of the batches from an offset on. */
+    /** The total size of the batches from this offset to the log end. */
     public long bytesFrom(long offset) {
         SegmentList segments = log.state().segments;
         return segments.all().stream().skip(Math.max(0, segments.floor(offset)))

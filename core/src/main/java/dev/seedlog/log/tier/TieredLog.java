@@ -43,7 +43,7 @@ public final class TieredLog {
         return remote == null || remote.isLoaded() || remote.startOffset() >= local.logStartOffset();
     }
 
-    /** Whether the record at this offset is, or may be, in the object store alone. */
+    /** Whether this offset precedes the local log, and may therefore be available only in the object store. */
     public boolean isOnlyRemote(long offset) {
         return remote != null && offset < local.logStartOffset() && offset >= remote.startOffset();
     }

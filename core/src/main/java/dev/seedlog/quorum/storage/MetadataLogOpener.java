@@ -217,7 +217,7 @@ public final class MetadataLogOpener {
         log = found;
         if (log.topicId().isZero()) {
             // A log without a topic id is treated as never flushed at the next start.
-            log.checkpointing().rememberTopicId(Uuid.METADATA_TOPIC_ID);
+            log.rememberTopicId(Uuid.METADATA_TOPIC_ID);
         }
         snapshots.open();
         SnapshotId latest = snapshots.latest();

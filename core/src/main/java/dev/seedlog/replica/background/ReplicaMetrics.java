@@ -39,7 +39,7 @@ public final class ReplicaMetrics {
     private final long lateAfterMs;
 
     /**
-     * Reports these replicas.
+     * Creates the metrics for a shard's replicas.
      *
      * @param eachPartition {@code seedlog.metrics.partitions}
      * @param longestTransactionMs {@code transaction.max.timeout.ms}

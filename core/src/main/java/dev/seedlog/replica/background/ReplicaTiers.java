@@ -83,7 +83,7 @@ public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
     private static final class UnreadReply implements Reply<AssignReplicasToDirsResponse> {
         @Override
         public void respond(AssignReplicasToDirsResponse response) {
-            // A controller that does not know the field responds in the same way.
+            // The response does not show whether the controller understood the tagged field.
         }
 
         @Override

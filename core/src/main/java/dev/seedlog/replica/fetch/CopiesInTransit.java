@@ -29,7 +29,7 @@ public final class CopiesInTransit {
         change(result.heapBytes());
     }
 
-    /** Stops counting the result of another shard. */
+    /** Subtracts the heap bytes of another shard's fetch result from the total. */
     public void remove(ShardFetchResult result) {
         change(-result.heapBytes());
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class CrossShardSession {
 
     /**
-     * A leader measures lag from the last fetch that its shard has seen, so a follower's fetch is always forwarded once
-     * max_wait_ms divided by this value has passed.
+     * A follower's fetch is always forwarded to the owning shard once max_wait_ms divided by this value has passed,
+     * because the leader measures lag from the last fetch that the owning shard has seen.
      */
     private static final int FOLLOWER_SILENCE_PART = 4;
 
@@ -52,7 +52,10 @@ final class CrossShardSession {
         return last == null || !changed.isEmpty() || !forgotten.isEmpty() || isDue || !last.canResume(limits);
     }
 
-    /** Whether a consumer has just moved to the end of partitions, so that the shard probably has no records. */
+    /**
+     * Whether all changed fetch offsets have reached the last high watermark sent to the consumer, in which case the
+     * owning shard probably has no new records.
+     */
     boolean hasCaughtUp() {
         for (SessionPartition.Position position : changed) {
             if (position.sentHighWatermark() < 0 || position.wanted().fetchOffset() < position.sentHighWatermark()) {

@@ -9,7 +9,7 @@ package dev.seedlog.replica.fetch;
  */
 public record FetchLimits(int maxBytes, int minBytes, int maxWaitMs) {
 
-    /** Lowers a {@code minBytes} that no response could reach. */
+    /** Caps {@code minBytes} at {@code maxBytes}, so that the fetch can be satisfied. */
     public FetchLimits {
         minBytes = Math.min(minBytes, maxBytes);
     }

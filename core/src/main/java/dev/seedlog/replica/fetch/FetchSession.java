@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FetchSession {
 
-    /** The id of a session that ends with its first fetch. */
+    /** The session id for a sessionless fetch, whose state is discarded after one request. */
     public static final int NOT_KEPT = 0;
 
     /** The estimated memory of a partition in a session, or in a fetch that waits. */
@@ -107,7 +107,9 @@ public final class FetchSession {
         return memoryBytes;
     }
 
-    /** The estimated memory of a request on this session. Any partition of another shard may be active. */
+    /**
+     * The estimated memory for one request in this session. All partitions on other shards are assumed to be active.
+     */
     public long requestMemoryBytes() {
         return (long) PARTITION_BYTES * Math.min(size(), part.activeCount() + remotePartitions);
     }

@@ -163,7 +163,7 @@ public final class FetchSessions {
         }
     }
 
-    /** Whether the request contains all its partitions: it has no session, or starts one. */
+    /** Whether this is a full fetch request, which is either sessionless or creates a new session. */
     private static boolean isFull(FetchRequest request) {
         return request.sessionEpoch() == FIRST_EPOCH || request.sessionEpoch() == LAST_EPOCH;
     }

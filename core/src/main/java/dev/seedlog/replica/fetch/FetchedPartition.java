@@ -47,7 +47,9 @@ public final class FetchedPartition {
     private long logStartOffset = UNKNOWN;
     private long gapsBelow = UNKNOWN;
 
-    /** A partition with an error, or, with {@link ErrorCode#NONE}, one that has not been read yet. */
+    /**
+     * Creates a partition result with an error. Pass {@link ErrorCode#NONE} for a partition that has not been read yet.
+     */
     FetchedPartition(SessionPartition requested, ErrorCode error) {
         this.requested = requested;
         this.error = error;
@@ -72,7 +74,10 @@ public final class FetchedPartition {
         return requested.wanted().partitionMaxBytes();
     }
 
-    /** The partition's leader or follower on this shard; null with an error, and on other shards. */
+    /**
+     * The local leader or follower that serves the partition. Null after an error, or once the result has been sent to
+     * another shard.
+     */
     @Nullable ServedPartition served() {
         return served;
     }
@@ -92,7 +97,7 @@ public final class FetchedPartition {
         topic = newServed.log().partition().topic();
     }
 
-    /** Whether the reader is a follower for which the high watermark waits. */
+    /** Whether the reader is a follower that must replicate records before the high watermark can advance. */
     boolean isReaderInSync() {
         return readerInSync;
     }
@@ -204,7 +209,7 @@ public final class FetchedPartition {
         return mustBeInResponse() || read != null && !read.mayGrow() || hasNewOffsets();
     }
 
-    /** Whether a response of a session must contain this partition even without new records or offsets. */
+    /** Whether an incremental fetch response must contain this partition even without new records or offsets. */
     boolean mustBeInResponse() {
         return error != ErrorCode.NONE || diverging != null || preferredReplica != ReplicaSelector.LEADER;
     }

@@ -133,7 +133,8 @@ public final class PartitionReader {
     }
 
     /**
-     * Checks the result of another shard before it is sent. The fetch may have waited since that shard read it.
+     * Rechecks authorization before another shard's result is sent, because ACLs may have changed while the fetch was
+     * waiting.
      *
      * @return the result, or an error if the reader has lost its grant
      */
@@ -431,7 +432,7 @@ public final class PartitionReader {
             partition.throttle();
             return leader.readNothing(offset);
         }
-        // Only versions with tagged fields have a broker epoch.
+        // A broker epoch implies a Fetch version that supports tagged fields.
         if (reader.brokerEpoch() >= 0) {
             partition.allowGapsBelow(offset < leader.log().gapsBelow() ? leader.log().gapsBelow() : 0);
         }

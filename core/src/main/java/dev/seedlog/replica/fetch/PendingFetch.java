@@ -116,7 +116,8 @@ public final class PendingFetch implements Waiter {
         for (CrossShardSession remote : remotes) {
             requests += remote.needsRequest(reader, limits) ? 1 : 0;
         }
-        // If a consumer will wait unless a single shard has records, an empty result would wake this shard for nothing.
+        // If only one other shard is asked and the consumer would wait anyway, that shard need not send an empty
+        // result, which would only cause a needless wakeup.
         boolean willWait = requests == 1 && incremental && !reader.isFollower() && limits.maxWaitMs() > 0
                 && !own.isEnough(limits.minBytes());
         for (CrossShardSession remote : remotes) {

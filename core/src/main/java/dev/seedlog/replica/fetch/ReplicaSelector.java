@@ -38,7 +38,7 @@ public final class ReplicaSelector {
                 node.config().getString(BrokerConfigKeys.REPLICA_SELECTOR_CLASS));
     }
 
-    /** Whether the preferred replica can change while the partition does not. */
+    /** Whether the preferred read replica can change even if the partition's state stays the same. */
     boolean mayPreferOthers(FetchReader reader) {
         return byRack && reader.mayReadFollowers() && !requireNonNull(reader.place()).rack().isEmpty();
     }

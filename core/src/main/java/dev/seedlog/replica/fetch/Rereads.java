@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * fetch's partitions, so the work would otherwise be quadratic in the number of partitions.
  */
 final class Rereads {
-    /** Most fetches are complete after an append and the advance of the high watermark. */
+    /**
+     * The number of re-reads allowed before additional re-reads are deferred to the next event loop iteration. Most
+     * fetches complete after one append and one high watermark advance.
+     */
     private static final int IMMEDIATE_READS = 3;
 
     private final PartitionReader partitions;

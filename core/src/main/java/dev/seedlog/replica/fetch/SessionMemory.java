@@ -30,7 +30,7 @@ final class SessionMemory implements MemoryAccount.Owner {
         update();
     }
 
-    /** Charges the partitions that were added, and releases those that were removed. */
+    /** Adjusts the session's memory charge after partitions were added or removed. */
     void update() {
         account.charge(session.memoryBytes() - account.bytes());
     }

@@ -105,7 +105,7 @@ public final class SessionPart implements FollowerLiveness {
         setReader(request.reader());
     }
 
-    /** Makes a partition active, at another place in the order. */
+    /** Moves a partition to a new position in the read order, and makes the partition active. */
     void moveTo(SessionPartition partition, long place) {
         active.remove(partition.place());
         partition.place(place);
@@ -128,8 +128,8 @@ public final class SessionPart implements FollowerLiveness {
     }
 
     /**
-     * Makes a partition idle. The result of an earlier request does not count if a later one has changed the sender or
-     * removed the partition.
+     * Marks a partition as idle, unless a later request has changed the session's reader or removed the partition since
+     * this result was read.
      */
     void setIdle(FetchedPartition found, FetchReader readBy) {
         SessionPartition partition = found.requested();

@@ -26,7 +26,7 @@ public final class SessionPartition {
     private long place;
     /** Null unless another shard owns the partition. */
     private @Nullable CrossShardSession remote;
-    /** The grant of the last read. */
+    /** The authorization grant used for the last read. */
     private @Nullable Grant grant;
     /** Null while the partition is not watched. */
     private @Nullable Watch watch;
@@ -59,7 +59,7 @@ public final class SessionPartition {
 
     /** Sets the client's position. A follower also sends its offsets, because it may have missed a response. */
     final void want(FetchRequest.FetchPartition newWanted) {
-        // A session is charged a fixed size for each partition, and a client can make unknown fields large.
+        // Drop unknown tagged fields: they can be large, and a session is charged a fixed size per partition.
         wanted = newWanted.unknownTaggedFields().isEmpty() ? newWanted
                 : newWanted.toBuilder().unknownTaggedFields(LowDiskSpaceSignal.retain(newWanted)).build();
         if (sendsOffsets()) {

@@ -71,7 +71,7 @@ public final class ShardFetch implements Waiter {
         part.onComplete(this);
     }
 
-    /** An unexpected exception fails all partitions, which completes the fetch. */
+    /** Reads the active partitions. An unexpected exception fails all partitions, which completes the fetch. */
     private ShardFetchResult read(boolean isFirst) {
         PartitionReads reads = new PartitionReads(part.active(), order, reader, limits.maxBytes(), copies::hasSpace);
         try {
@@ -88,7 +88,10 @@ public final class ShardFetch implements Waiter {
         }
     }
 
-    /** Watches the idle partitions of a result, and the others too if the fetch waits for more. */
+    /**
+     * Watches a result's idle partitions for changes. If the fetch waits for more data, also watches the active
+     * partitions.
+     */
     private Outlook watch(ShardFetchResult result, boolean mayWait) {
         boolean waits = mayWait && !result.isEnough(limits.minBytes());
         for (FetchedPartition found : result.partitions()) {

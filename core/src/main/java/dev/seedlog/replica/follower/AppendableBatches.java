@@ -33,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String problem) {
 
-    /** Kafka accepts batches without a leader epoch. The log rejects one that follows a batch with an epoch. */
+    /**
+     * Marks a batch without a leader epoch, which Kafka accepts. The log rejects such a batch if an earlier batch has
+     * an epoch.
+     */
     private static final int NO_EPOCH = -1;
 
     /**

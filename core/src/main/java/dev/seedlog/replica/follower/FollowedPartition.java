@@ -43,7 +43,7 @@ public final class FollowedPartition {
      * repairing a compacted log by truncation refetches the entire log.
      */
     static final long GAPS_UNKNOWN = Long.MAX_VALUE;
-    /** A leader's offset that is not known. */
+    /** Indicates that the leader's high watermark or log start offset is unknown. */
     static final long UNKNOWN = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowedPartition.class);
@@ -84,7 +84,7 @@ public final class FollowedPartition {
         if (!log.isAppendable()) {
             state = PartitionFetchState.TRUNCATING;
         } else if (log.leaderEpochs().latestEpoch() < 0 && log.logEndOffset() > log.highWatermark()) {
-            // Without leader epochs, only committed records are known to be equal to the leader's.
+            // Without leader epochs, only committed records are known to match the leader's log.
             truncateTo(log.highWatermark());
         } else {
             // Removes the epochs in which this broker was the leader and appended nothing.
@@ -214,7 +214,10 @@ public final class FollowedPartition {
         sessionPosition = null;
     }
 
-    /** Whether the response to the current fetch continues this log. */
+    /**
+     * Whether the partition is still fetching at the offset stored in the fetch session, so that the response applies
+     * to this log.
+     */
     boolean isServedBySession() {
         return state == PartitionFetchState.FETCHING && sessionPosition != null
                 && sessionPosition.fetchOffset() == fetchOffset();
@@ -331,7 +334,7 @@ public final class FollowedPartition {
      * them to consumers.
      *
      * @param leaders the largest epoch in the leader's log up to this log's last epoch, and its end offset. If this log
-     *     does not have that epoch, the next fetch returns an earlier one.
+     *     does not have that epoch, the next fetch returns an earlier epoch.
      */
     void truncate(EpochEnd leaders, long leadersStartOffset) {
         if (isFetchingAfterDeletedRecords(leadersStartOffset) && lastEpoch() != log.leaderEpochs().latestEpoch()) {
@@ -367,7 +370,7 @@ public final class FollowedPartition {
         }
     }
 
-    /** Removes all records, because the leader's log starts after the end of this one. */
+    /** Removes all records, because the leader's log start offset is beyond the local log end offset. */
     void truncateFullyAndStartAt(long offset) {
         log.truncateFullyAndStartAt(offset);
         becomeUnlessFailed(PartitionFetchState.TRUNCATING);

@@ -56,7 +56,7 @@ public final class FollowerReadView extends ServedPartition {
         return !waiters.isEmpty();
     }
 
-    /** Cold records were loaded. */
+    /** Called when a prefetch has loaded records into the page cache. */
     public void onPrefetched() {
         prefetched = true;
     }

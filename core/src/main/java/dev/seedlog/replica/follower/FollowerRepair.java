@@ -31,7 +31,7 @@ final class FollowerRepair {
 
     private final PartitionLog log;
     private State state = State.NONE;
-    /** Null in {@link State#NONE} only. */
+    /** The re-fetch of the corrupt range; null only in {@link State#NONE}. */
     private @Nullable RangeRefetch refetch;
     private long uploadedBelow = -1;
 
@@ -82,7 +82,7 @@ final class FollowerRepair {
         }
     }
 
-    /** Whether fetches and their responses belong to the repair, and not to the log end. */
+    /** Whether the follower is fetching for the repair instead of from the log end offset. */
     boolean isActive() {
         return state == State.ACTIVE || state == State.RETRYING;
     }

@@ -23,7 +23,10 @@ final class FollowerThrottle {
         this.over = timers.create("follower throttle", () -> {});
     }
 
-    /** Updates which partitions are excluded, before a fetch. Those that change are added to {@code changed}. */
+    /**
+     * Updates which partitions the throttle excludes from the next fetch. Partitions whose status changes are added to
+     * {@code changed}.
+     */
     void holdBack(Map<PartitionKey, FollowedPartition> partitions, Set<PartitionKey> changed) {
         boolean exceeded = throttle.isExceeded();
         if (!exceeded && !holding) {

@@ -34,7 +34,7 @@ final class LeaderConnection {
 
     private static final long FIRST_RECONNECT_NANOS = 50_000_000L;
     private static final long LAST_RECONNECT_NANOS = 1_000_000_000L;
-    /** The silence that is tolerated at first, in addition to {@code replica.fetch.wait.max.ms}. */
+    /** The initial limit on how long the leader may send nothing, in addition to {@code replica.fetch.wait.max.ms}. */
     private static final long SILENCE_NANOS = Nanos.ofSeconds(3);
     /** How long connection attempts must fail before the leader counts as unreachable. */
     private static final long UNREACHABLE_NANOS = Nanos.ofSeconds(5);
@@ -108,7 +108,7 @@ final class LeaderConnection {
         if (!silenceCheck.armed()) {
             silenceCheck.startIn(silenceLimitNanos);
         }
-        // replica.socket.timeout.ms begins after the time that the leader may wait.
+        // replica.socket.timeout.ms is added to the time for which the leader may delay the response.
         return requireNonNull(current).channel.send(PeerRequest.of(api, version -> request),
                 settings.timeoutNanos() + waitNanos, handler);
     }

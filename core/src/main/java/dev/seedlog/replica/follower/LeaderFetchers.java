@@ -40,7 +40,10 @@ final class LeaderFetchers {
         return true;
     }
 
-    /** See {@link ReplicaFetcher#pollUnreachable}. An empty fetcher's last failure counts only if all are empty. */
+    /**
+     * See {@link ReplicaFetcher#pollUnreachable}. A fetcher without partitions is ignored, unless no fetcher for this
+     * leader has partitions.
+     */
     boolean pollUnreachable() {
         boolean isUnreachable = false;
         for (int i = 0; i < fetchers.size(); i++) {

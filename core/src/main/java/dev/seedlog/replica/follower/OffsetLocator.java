@@ -55,13 +55,13 @@ final class OffsetLocator {
         this.listener = listener;
     }
 
-    /** Starts the search for a partition. */
+    /** Starts looking up the leader's offsets after a partition's fetch offset was out of range. */
     void locate(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
         ask(partition, LATEST);
     }
 
-    /** Starts the search for a partition whose next records the leader has deleted locally. */
+    /** Starts looking up the leader's local log start offset, because the next records are only in the object store. */
     void locateAfterUploaded(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
         ask(partition, EARLIEST_LOCAL);

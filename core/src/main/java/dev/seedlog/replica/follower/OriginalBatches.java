@@ -34,7 +34,7 @@ final class OriginalBatches {
     private long nextOffset;
 
     /**
-     * Starts without a batch.
+     * Prepares to collect the leader's batches for a corrupt range.
      *
      * @param evidence the corrupt bytes if the range is in the compacted part; otherwise null
      */
@@ -57,7 +57,7 @@ final class OriginalBatches {
         return bytes;
     }
 
-    /** Takes or skips the leader's next valid batch. */
+    /** Collects the leader's next valid batch if it is one of the range's original batches. */
     Progress offer(RecordBatch batch) {
         if (isOriginal(batch)) {
             bytes = collectedBytes == 0 ? new byte[range.sizeBytes()] : bytes;

@@ -25,11 +25,12 @@ enum PartitionFetchState {
      */
     INSTALLING_PRODUCERS,
     /**
-     * The log end offset is out of the leader's range. Asks for the end, and then for the start of the leader's log.
-     * With tiered storage, the object store has the offset at which this log starts again.
+     * The log end offset is out of the leader's range. The follower requests the leader's log end offset, and then the
+     * leader's log start offset. With tiered storage, the object store determines the offset at which this log
+     * restarts.
      */
     LOCATING,
-    /** Waits after an error of this partition. */
+    /** Waits to retry after a partition-level error. */
     BACKING_OFF,
     /** Stopped for this epoch, because the leader has a later epoch or the log is unusable. */
     FAILED;
@@ -46,7 +47,7 @@ enum PartitionFetchState {
         };
     }
 
-    /** Whether the local disk ends this wait, so that the partition will soon be fetched again. */
+    /** Whether this state waits only for local disk I/O, so that fetching will resume soon. */
     boolean isWaitingForDisk() {
         return switch (this) {
             case TRUNCATING, ALLOWING_GAPS, RESTARTING_AT_BATCH, RESTARTING_AT_SNAPSHOT, INSTALLING_PRODUCERS -> true;

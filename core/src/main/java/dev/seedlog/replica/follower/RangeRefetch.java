@@ -60,7 +60,7 @@ final class RangeRefetch {
         }
     }
 
-    /** Starts to read the leader's log from an offset on. */
+    /** Starts reading the leader's log at this offset, to verify that the leader can resend the records. */
     void probeFrom(long offset) {
         state = State.PROBING;
         fetchOffset = offset;
@@ -89,7 +89,7 @@ final class RangeRefetch {
         return agreedOffset;
     }
 
-    /** Whether it needs more batches. */
+    /** Whether the repair needs more batches from the leader. */
     boolean isFetching() {
         return state != State.WRITING && state != State.REFETCHABLE;
     }
@@ -136,7 +136,7 @@ final class RangeRefetch {
             return;
         }
         if (log.config().compacts() && log.logStartOffset() < refetchOffset && refetchOffset < leaderGapsBelow) {
-            // The leader may have removed tombstones whose keys still have values before the truncation.
+            // The leader may have removed tombstones for keys that still have values below the truncation offset.
             refetchOffset = log.logStartOffset();
             probeFrom(refetchOffset);
             return;

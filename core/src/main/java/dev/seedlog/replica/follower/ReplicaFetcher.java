@@ -47,7 +47,10 @@ import org.slf4j.LoggerFactory;
 final class ReplicaFetcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
-    /** The time that a fetch waits for a flush. After that the other partitions continue without the slow one. */
+    /**
+     * The longest time that the next fetch waits for a partition's flush. The other partitions then continue without
+     * the slow partition.
+     */
     private static final long FLUSH_WAIT_NANOS = Nanos.ofMillis(100);
 
     private final ShardEnv env;
@@ -377,7 +380,7 @@ final class ReplicaFetcher {
 
     private void fail(FollowedPartition partition, ErrorCode error) {
         if (error == ErrorCode.FENCED_LEADER_EPOCH) {
-            // The partition has a later leader epoch. The metadata will contain it.
+            // The partition has a newer leader epoch, which will arrive in a metadata update.
             partition.become(PartitionFetchState.FAILED);
         } else {
             backOff(partition, error.toString());

@@ -8,12 +8,12 @@ import dev.seedlog.metric.MetricReport;
 /** Fetches the partitions that this shard follows from their leaders. */
 public interface ReplicaFetcherManager {
 
-    /** The log is not followed. */
+    /** Indicates that the log is not being replicated from a leader. */
     int NO_EPOCH = -1;
-    /** The log is not to be truncated. */
+    /** Indicates that the log must not be truncated. */
     long NO_OFFSET = -1;
 
-    /** For a cluster with one broker. */
+    /** A no-op implementation for a single-broker cluster. */
     ReplicaFetcherManager NONE = new ReplicaFetcherManager() {
         @Override
         public void brokerAt(int brokerId, HostPort address) {
@@ -104,7 +104,7 @@ public interface ReplicaFetcherManager {
     void endTurn();
 
     /**
-     * Reports the lag behind the leaders. Without followed partitions there is none.
+     * Reports the follower lag metrics. The lag is 0 if no partition is being followed.
      *
      * @param eachPartition whether to report the lag of each partition
      */

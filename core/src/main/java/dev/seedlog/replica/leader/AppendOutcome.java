@@ -35,13 +35,13 @@ public record AppendOutcome(ErrorCode error, @Nullable String message, List<Reco
         return new AppendOutcome(ErrorCode.NONE, null, List.of(), baseOffset, endOffset, appendTimeMs);
     }
 
-    /** This outcome with only its first defects. */
+    /** Returns this outcome with at most {@code count} per-record errors. */
     AppendOutcome withMaxDefects(int count) {
         return defects.size() <= count ? this
                 : new AppendOutcome(error, message, List.copyOf(defects.subList(0, count)), NONE, NONE, NONE);
     }
 
-    /** Whether the batch was appended, or is a duplicate of an appended one. */
+    /** Whether the batch was appended, or duplicates a batch that was appended earlier. */
     public boolean accepted() {
         return error == ErrorCode.NONE;
     }

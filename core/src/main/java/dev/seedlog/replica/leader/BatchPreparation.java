@@ -74,7 +74,7 @@ final class BatchPreparation {
                 clock.epochMillis());
     }
 
-    /** Does a slice of work. Returns whether the batch is ready to be appended, or is rejected. */
+    /** Performs a bounded amount of work. Returns true once the batch is ready to append or has been rejected. */
     boolean advance() {
         long untilWork = spentWork + budget.sliceWork();
         try {

@@ -40,7 +40,7 @@ public final class DeferredAppends {
             @Nullable TransactionVerification verification) {
     }
 
-    /** Starts without batches. */
+    /** Creates an instance with no deferred batches. */
     public DeferredAppends(LeaderAppender appender, TurnBudget budget, Grants grants) {
         this.grants = grants;
         this.appender = appender;

@@ -18,7 +18,7 @@ final class FollowerProgress {
     private static final long MIN_BACKOFF_NANOS = Nanos.ofSeconds(1);
     private static final long MAX_BACKOFF_NANOS = Nanos.ofSeconds(8);
 
-    /** What the last fetch says about the follower. Every fetch leads to CURRENT. */
+    /** What the last fetch says about the follower. Every fetch resets the state to CURRENT. */
     private enum LastFetch {
         /** The follower has not fetched in this leader epoch. */
         NONE,
@@ -37,7 +37,7 @@ final class FollowerProgress {
     }
 
     private final int brokerId;
-    /** Qualifies the next six fields, which describe the last fetch. */
+    /** Whether the next six fields, which describe the last fetch, are set and up to date. */
     private LastFetch lastFetch = LastFetch.NONE;
     /** Identifies the follower's process (KIP-903). */
     private long brokerEpoch = UNKNOWN;
@@ -58,7 +58,10 @@ final class FollowerProgress {
     private long caughtUpNanos;
     /** When the controller last rejected this follower as an ISR member; empty after the backoff. */
     private OptionalLong ineligibleNanos = OptionalLong.empty();
-    /** Doubles with each rejection, because every rejection costs a metadata record. */
+    /**
+     * The delay before this follower is proposed for the ISR again. Doubles with each rejection, because every
+     * rejection costs a metadata record.
+     */
     private long backoffNanos;
     /** The partition epoch in which the follower last left the ISR, or -1. */
     private int leftIsrInEpoch = -1;

@@ -56,7 +56,7 @@ final class InSyncReplicas {
     /** The latest partition epoch that is known to have no eligible leader replicas, or -1. */
     private int epochWithoutElr;
 
-    /** The replicas at the start of the epoch. Changes of the committed ISR are counted. */
+    /** Creates the replica state at the start of a leader epoch. {@code changes} counts ISR expansions and shrinks. */
     InSyncReplicas(LeaderContext context, PartitionImage image, IsrMeters changes) {
         this.context = context;
         this.changes = changes;
@@ -225,10 +225,10 @@ final class InSyncReplicas {
     }
 
     /**
-     * The smallest end offset of the maximal ISR and of followers that are about to join it. Without the latter, a
-     * follower might never catch up with an advancing high watermark.
+     * The smallest end offset of the maximal ISR and of followers that are about to join it. If joining followers were
+     * ignored, they might never catch up with an advancing high watermark.
      *
-     * @param ownEnd the leader's end offset; with flushed acknowledgements, the flushed one
+     * @param ownEnd the leader's end offset; with flushed acknowledgements, the flushed end offset
      * @param logEnd the leader's log end offset
      */
     long minEnd(long ownEnd, long logEnd) {

@@ -24,7 +24,7 @@ final class IsrProposer {
     private final PartitionLeader leader;
     private final PartitionLog log;
     private final LeaderContext context;
-    /** The number of requested leadership checks, and the number of those that the controller has confirmed. */
+    /** The number of leadership checks requested, and the number confirmed by the controller. */
     private long requestedChecks;
     private long confirmedChecks;
 
@@ -136,7 +136,7 @@ final class IsrProposer {
         public void rejected(ErrorCode error) {
             context.isrChanges().failed();
             if (error == ErrorCode.INELIGIBLE_REPLICA && joining != null) {
-                // The partition epoch that comes with this error may already have ended the proposal.
+                // The new partition epoch may arrive before this error, so back off even if the proposal has ended.
                 joining.onIneligible(context.nowNanos());
             }
             if (!isPending()) {

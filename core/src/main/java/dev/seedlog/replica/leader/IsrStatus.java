@@ -20,7 +20,7 @@ public record IsrStatus(int members, int replicas, int minimum, boolean isReassi
         return members < minimum;
     }
 
-    /** Whether one more lost replica stops producers with acks=all. */
+    /** Whether the ISR is at its minimum size, so that losing another member would make acks=all requests fail. */
     public boolean isAtMinIsr() {
         return members == minimum;
     }

@@ -76,7 +76,7 @@ public final class LeaderAppender {
         return topicMetrics;
     }
 
-    /** Reports the topics, the appends and their budgets. */
+    /** Reports the topic, produce, work budget and producer budget metrics. */
     public void report(MetricReport report) {
         topicMetrics.report(report);
         produced.report(report);
@@ -111,11 +111,11 @@ public final class LeaderAppender {
         mutableView.release();
     }
 
-    /** Does a slice of a batch's preparation, and appends the batch if the preparation is complete. */
+    /** Performs the next step of preparing a batch, and appends the batch once it is ready. */
     AppendOutcome continueAppend(PartitionLeader leader, BatchPreparation preparation, Acks acks,
             @Nullable TransactionVerification verification) {
         if (leader.isEpochEnded()) {
-            // Not counted: the topic may be deleted, and its metrics with it.
+            // Do not update the metrics, which may have been removed along with the topic.
             return AppendOutcome.rejected(requireNonNull(leader.ended()), null);
         }
         AppendOutcome outcome;

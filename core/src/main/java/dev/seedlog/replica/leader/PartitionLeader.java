@@ -100,8 +100,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * Whether ListOffsets may return the high watermark as the end offset. At the start of an epoch it may be lower
-     * than one that clients have seen, and the end offset must not decrease (KIP-207).
+     * Whether ListOffsets may return the high watermark as the end offset. At the start of an epoch the high watermark
+     * may be lower than a value that clients have already seen, and the end offset must not decrease (KIP-207).
      */
     public boolean isEndOffsetKnown() {
         return highWatermark() >= epochStartOffset;
@@ -166,7 +166,7 @@ public final class PartitionLeader extends ServedPartition {
         return appender.append(this, batch, acks, produceVersion, verification);
     }
 
-    /** Whether records belong to a transaction, by the header of their batch, which is not validated yet. */
+    /** Whether the records are transactional, according to their batch header, which has not been validated yet. */
     public boolean isTransactional(BufferSlice records) {
         return appender.isTransactional(records);
     }
@@ -182,8 +182,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * The verification that records of a coordinator on this broker have to wait for; null if the producer's
-     * transaction has begun in this partition.
+     * The transaction verification that a local coordinator's records must wait for; null if the producer already has
+     * an open transaction in this partition.
      */
     public @Nullable TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
         return appender.verificationOf(this, producerId, producerEpoch, hasOwnEpoch);
@@ -356,14 +356,14 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * Whether a follower's session can treat this partition as idle: the follower is in the ISR and its log ends where
-     * this one does.
+     * Whether a follower's session can treat this partition as idle: the follower is in the ISR and has reached the
+     * leader's log end offset.
      */
     public boolean canBeIdle(int brokerId, long offset) {
         return replicas.isCommitted(brokerId) && offset == log.logEndOffset() && !isEpochEnded();
     }
 
-    /** Whether a broker is in the ISR, or in one that this leader has proposed. */
+    /** Whether a broker is in the maximal ISR, which includes the members of a pending ISR proposal. */
     public boolean isInMaximalIsr(int brokerId) {
         return replicas.isInMaximal(brokerId);
     }
@@ -422,13 +422,14 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * The in-sync followers that a consumer may fetch from at {@code offset} (KIP-392). Others could lag without limit.
+     * The in-sync followers that a consumer may fetch from at {@code offset} (KIP-392). Out-of-sync followers could lag
+     * without limit.
      */
     public List<ReadableFollower> readableFollowers(long offset) {
         return replicas.readable(offset);
     }
 
-    /** The log has new records, or more of it is flushed. */
+    /** Called when the log end offset or the flushed end offset has advanced. */
     public void logMoved() {
         replicas.wakeFollowers();
         advanceHighWatermark();

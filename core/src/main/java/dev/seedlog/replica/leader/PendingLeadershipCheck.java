@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  */
 public final class PendingLeadershipCheck extends PendingParts<PendingLeadershipCheck.Check> {
 
-    /** The partition. */
+    /** The leadership check for one partition. */
     static final class Check extends PendingParts.Part {
         private final long number;
 

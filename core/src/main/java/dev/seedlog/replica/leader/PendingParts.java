@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class PendingParts<P extends PendingParts.Part> {
 
-    /** Null when the request has ended. */
+    /** The completion callback; null once the request has ended. */
     private @Nullable Runnable onComplete;
     private List<P> parts = new ArrayList<>();
     private @Nullable Timer timeout;
@@ -90,7 +90,7 @@ abstract class PendingParts<P extends PendingParts.Part> {
         Part state = part;
         if (part.requireLeader().ended() != null) {
             // The log directory failed while another partition of the request was handled. No later event would
-            // complete this one.
+            // complete this partition.
             state.error = part.requireLeader().ended();
         } else if (isReached(part)) {
             state.error = resultOf(part);
@@ -133,7 +133,7 @@ abstract class PendingParts<P extends PendingParts.Part> {
         }
     }
 
-    /** A partition was not finished in time. */
+    /** Called for each partition that is still waiting when the request times out. */
     void expired(Part part) {
         // Overridden by requests that count their timeouts.
     }

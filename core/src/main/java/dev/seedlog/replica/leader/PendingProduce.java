@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingProduce extends PendingParts<PendingProduce.Part> {
 
-    /** A tiny compressed batch can have many invalid records, so the limit applies to all batches together. */
+    /**
+     * The maximum number of per-record errors in a response. The limit spans all batches, because a tiny compressed
+     * batch can contain many invalid records.
+     */
     private static final int MAX_DEFECTS = 100;
 
     private final Acks acks;

@@ -38,8 +38,8 @@ final class ProduceMetrics {
     }
 
     /**
-     * A batch was converted to the form in which the topic stores it. Kafka's histograms also count requests without a
-     * conversion, with 0.
+     * Records that a batch was converted to the topic's storage format. Unlike these histograms, Kafka's histograms
+     * also record a 0 for each request without a conversion.
      */
     void converted(String topic, RecordBatch received, int uncompressedBytes, long workNanos) {
         topics.mark(topic, TopicMeter.PRODUCE_CONVERSIONS, received.recordCount());

@@ -32,9 +32,15 @@ public final class ProducerBudget {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
-    /** A flood outdates a count quickly, so the logs are also counted this many times while the budget fills. */
+    /**
+     * How many times producers are recounted while the budget fills, in addition to the periodic count. A burst of new
+     * producers would otherwise make the count stale.
+     */
     private static final int COUNTS_PER_BUDGET = 64;
-    /** The replica limit bounds the memory of these producers. */
+    /**
+     * A partition with fewer producers than this is exempt from the shrinking of portions. The replica count limit
+     * bounds the memory for these producers.
+     */
     private static final int FIRST_PRODUCERS = 8;
 
     private final long maxProducers;
@@ -58,7 +64,7 @@ public final class ProducerBudget {
         logs = all;
     }
 
-    /** The rejection of a producer that a log does not know; null if it is admitted. */
+    /** Checks whether a log may track a new producer. Returns the rejection, or null if the producer is admitted. */
     @Nullable AppendOutcome rejectionOfNewProducer(PartitionLog log) {
         countIfStale();
         if (admits(log.producers().sizeWithQueued(), producers, counts, maxProducers)) {

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class RejectedFirstBatches {
 
-    /** The limit for a shard. Beyond it, the oldest rejection is forgotten. */
+    /** The maximum number of producers tracked per shard. Beyond this limit, the oldest rejection is evicted. */
     private static final int MAX_PRODUCERS = 4_096;
 
     /** The lowest rejected sequence, by {@link #keyOf}. */

@@ -21,7 +21,10 @@ public record TransactionMarker(long producerId, short producerEpoch, boolean is
 
     private static final int FIRST_VERSION_THAT_RAISES_EPOCHS = 2;
 
-    /** Whether the epoch must be higher than that of the transaction's records (KIP-890); else it may be equal. */
+    /**
+     * Whether the marker's producer epoch must be higher than the epoch of the transaction's records (KIP-890).
+     * Otherwise the epochs may be equal.
+     */
     boolean raisesEpoch() {
         return transactionVersion >= FIRST_VERSION_THAT_RAISES_EPOCHS;
     }

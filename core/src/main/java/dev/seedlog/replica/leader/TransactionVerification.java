@@ -32,7 +32,7 @@ public final class TransactionVerification {
     /**
      * A verification that was not sent yet.
      *
-     * @param onVoid runs when it admits no more batches
+     * @param onVoid runs when the verification is invalidated
      */
     TransactionVerification(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch,
             Consumer<TransactionVerification> onVoid) {
@@ -52,7 +52,10 @@ public final class TransactionVerification {
         return producerEpoch;
     }
 
-    /** Whether the caller has to ask the coordinator, because no earlier caller has. */
+    /**
+     * Marks the verification request as in flight. Returns true if the caller must send it to the coordinator, or false
+     * if a request is already in flight.
+     */
     public boolean beginAsking() {
         boolean isFirst = !isAsked;
         isAsked = true;
@@ -71,7 +74,7 @@ public final class TransactionVerification {
      */
     public void decide(ErrorCode error, boolean isRetriable) {
         isAsked = false;
-        // Without an epoch for each transaction, the first sequence number has to outlast a retry.
+        // Without per-transaction epochs, the first sequence number must be remembered across retries.
         if (error != ErrorCode.NONE && (hasOwnEpoch || !isRetriable)) {
             voidWith(error);
         }
@@ -105,7 +108,7 @@ public final class TransactionVerification {
         }
     }
 
-    /** A marker of the producer was written, or the producer has begun a later epoch. */
+    /** Called when a transaction marker is written for the producer, or the producer starts a newer epoch. */
     void onTransactionEnded(short nextEpoch) {
         if (!hasOwnEpoch) {
             voidWith(ErrorCode.INVALID_TXN_STATE);

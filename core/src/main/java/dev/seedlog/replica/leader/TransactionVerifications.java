@@ -17,7 +17,9 @@ final class TransactionVerifications {
     private static final int MAX_VERIFICATIONS = 256;
 
     private final ProducerStateManager producers;
-    /** The oldest first. Null until the first transaction: most partitions have none. */
+    /**
+     * The verifications by producer id, oldest first. Allocated lazily, because most partitions have no transactions.
+     */
     private @Nullable Map<Long, TransactionVerification> byProducer;
 
     TransactionVerifications(ProducerStateManager producers) {
@@ -73,7 +75,7 @@ final class TransactionVerifications {
         requireNonNull(byProducer).remove(voided.producerId(), voided);
     }
 
-    /** The transaction of a marker has ended in this partition, whether or not the log knows its producer. */
+    /** Called when a marker ends a transaction in this partition, even if the log does not know the producer. */
     void onMarker(TransactionMarker marker) {
         TransactionVerification known = byProducer == null ? null : byProducer.get(marker.producerId());
         if (known == null) {

@@ -64,7 +64,7 @@ public final class TurnBudget {
         this.probes = probes;
     }
 
-    /** The work after which an attempt or a slice ends. */
+    /** The maximum number of work units for one attempt or slice. */
     public long sliceWork() {
         return sliceWork;
     }
@@ -124,7 +124,7 @@ public final class TurnBudget {
         }
     }
 
-    /** Deferred tasks have a slice of their own, so that new requests cannot starve them. */
+    /** Runs deferred tasks with a separate work budget, so that new requests cannot starve them. */
     private void runDeferred() {
         spentWork = 0;
         wasSliceLast = !sliced.isEmpty() && (attempts.isEmpty() || !wasSliceLast);

@@ -88,7 +88,9 @@ public final class OffsetSearch {
         isOfMaxTimestamp = ofMaxTimestamp;
     }
 
-    /** Copies the batch to search next, unless no visible record of it can match. */
+    /**
+     * Copies the next batch to search, unless the batch cannot contain a matching record that is visible to the client.
+     */
     private void readOrEnd(@Nullable BatchPosition next) {
         end();
         if (next == null) {

@@ -193,7 +193,7 @@ public final class PartitionLookup {
         throw failure;
     }
 
-    /** New versions of requests name topics by id, older ones by name. */
+    /** Whether the request identifies the topic by id, as newer request versions do, rather than by name. */
     private static boolean byId(Uuid topicId, @Nullable String topic) {
         return topic == null || topic.isEmpty() && !topicId.isZero();
     }

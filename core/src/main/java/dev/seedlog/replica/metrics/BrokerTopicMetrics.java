@@ -23,7 +23,7 @@ public final class BrokerTopicMetrics {
     private final Map<String, Counts> byTopic = new LinkedHashMap<>();
     private final Set<TopicPartition> added = new LinkedHashSet<>();
 
-    /** Starts without topics. */
+    /** Creates the broker-wide meters. Per-topic meters are created on first use. */
     public BrokerTopicMetrics(Clock clock) {
         this.clock = clock;
         for (TopicMeter meter : METERS) {

@@ -15,7 +15,7 @@ public final class IsrMeters {
     private final Meter shrinks;
     private final Meter failures;
 
-    /** Starts at zero. */
+    /** Creates the meters. */
     public IsrMeters(Clock clock) {
         this.expands = new Meter("expands", clock::nanoTime);
         this.shrinks = new Meter("shrinks", clock::nanoTime);

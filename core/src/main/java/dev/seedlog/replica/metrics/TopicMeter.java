@@ -36,7 +36,7 @@ public enum TopicMeter {
     REASSIGNMENT_BYTES_IN("ReassignmentBytesInPerSec", "bytes", false),
     /** The part of {@link #REPLICATION_BYTES_OUT} for replicas that a reassignment is adding. */
     REASSIGNMENT_BYTES_OUT("ReassignmentBytesOutPerSec", "bytes", false),
-    /** Batches with records without a key for a compacted topic. */
+    /** Batches rejected by a compacted topic because a record has no key. */
     NO_KEY_COMPACTED("NoKeyCompactedTopicRecordsPerSec", "requests", false),
     /** Batches of an old format. */
     INVALID_MAGIC("InvalidMagicNumberRecordsPerSec", "requests", false),

@@ -146,7 +146,10 @@ public final class ReplicaRepairs implements CorruptionListener {
         resignIfNeeded(replica, repair);
     }
 
-    /** Occasionally checks whether an operator has restored the file, or a repair that needs less space can work. */
+    /**
+     * Occasionally checks whether an operator has restored the file. Also retries a repair that is blocked on free disk
+     * space, in case the repair now needs less space.
+     */
     private void rereadIfDue(PartitionLog log, RepairProgress repair) {
         RangeRepair first = RangeRepair.ofFirstRange(log);
         if (first != null && repair.pollReread()) {
@@ -190,7 +193,7 @@ public final class ReplicaRepairs implements CorruptionListener {
         replica.endRepair();
     }
 
-    /** Each retry tells the leader that the follower is still corrupt. */
+    /** Periodically retries a deferred repair. Each retry tells the leader that the follower is still corrupt. */
     private void retryIfDeferred(Replica replica, RepairProgress repair) {
         PartitionLog log = replica.requireLog();
         boolean isDeferred = following.isRepairDeferred(log);
@@ -354,7 +357,10 @@ public final class ReplicaRepairs implements CorruptionListener {
             return truncates && rangesVersion == repair.rangesVersion();
         }
 
-        /** The resignation's new leader epoch can arrive before the response, and restarts the fetcher. */
+        /**
+         * Whether the replica already follows the same leader in the epoch that the resignation created. That epoch can
+         * arrive in the metadata before the response, which restarts the fetcher.
+         */
         private boolean followsSameLeaderInNextEpoch(AlterPartitionResponse.PartitionData result) {
             return result.leaderId() == partition.leader() && following.epochOf(log) == result.leaderEpoch()
                     && !following.isRepairDeferred(log) && !replica.metadata().isInSyncOrEligible(brokerId);

@@ -102,7 +102,7 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
                 .brokerEpoch(brokerEpoch.getAsLong()).directories(directories).build(), reply);
     }
 
-    /** A controller without support for directory assignments does not need them. */
+    /** Treats UNSUPPORTED_VERSION as success, because such a controller does not need directory assignments. */
     @Override
     ErrorCode errorOf(AssignReplicasToDirsResponse response) {
         ErrorCode error = ErrorCode.forCode(response.errorCode());
@@ -111,6 +111,6 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
 
     @Override
     void take(Map<TopicPartitionId, Uuid> assigned, AssignReplicasToDirsResponse response) {
-        // The metadata contains the result.
+        // The result arrives through a metadata update.
     }
 }

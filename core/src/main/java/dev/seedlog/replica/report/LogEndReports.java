@@ -103,6 +103,6 @@ public final class LogEndReports extends ReplicaReports<LogEndReports.Report, As
 
     @Override
     void take(Map<TopicPartitionId, Report> reported, AssignReplicasToDirsResponse response) {
-        // The metadata contains the result.
+        // The result arrives through a metadata update.
     }
 }

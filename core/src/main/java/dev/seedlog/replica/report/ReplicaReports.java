@@ -85,7 +85,7 @@ abstract class ReplicaReports<V, A> {
         sent.clear();
     }
 
-    /** Retries reports after the backoff, unless there are newer ones. */
+    /** Retries reports after the backoff, except for partitions that have a newer report. */
     void again(Map<TopicPartitionId, V> reports) {
         reports.forEach(waiting::putIfAbsent);
         retryLater();

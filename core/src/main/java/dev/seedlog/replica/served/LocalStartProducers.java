@@ -18,20 +18,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalStartProducers {
 
-    /** Fits at least 4,500 producers. A larger snapshot would delay the fetches on the same connection. */
+    /**
+     * The maximum snapshot size, which is enough for at least 4,500 producers. A larger snapshot would delay the
+     * fetches on the same connection.
+     */
     private static final int MAX_BYTES = 1024 * 1024;
 
     private LocalStartProducers() {
     }
 
-    /** The field for a log's local start offset; empty if the snapshot is missing or too large. */
+    /**
+     * The tagged field with the producer snapshot at the local log start offset; empty if the snapshot is missing or
+     * too large.
+     */
     public static List<UnknownTaggedField> of(PartitionLog log) {
         ProducerSnapshot producers = new LocalTier(log).producersAtStart();
         return producers == null || producers.bytes().length > MAX_BYTES ? List.of()
                 : Extension.fields(new ProducersField(BufferSlice.of(producers.bytes())));
     }
 
-    /** The snapshot in a response; null if it has no valid one. */
+    /** The producer snapshot in a response; null if the snapshot is absent or invalid. */
     public static @Nullable ProducerSnapshot in(ListOffsetsPartitionResponse response) {
         return Optional.ofNullable(ProducersField.in(response))
                 .map(field -> new ProducerSnapshot(response.offset(), field.snapshot().toByteArray()))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LowDiskSpaceSignal {
 
-    /** Fetch sessions keep the field, so only the end of a longer path is sent. */
+    /** A longer path is shortened to its last characters, because fetch sessions keep the field in memory. */
     private static final int MAX_PATH_LENGTH = 64;
 
     private LowDiskSpaceSignal() {

@@ -9,8 +9,8 @@ public interface Waiter {
     void moved(ServedPartition partition);
 
     /**
-     * The leader epoch has ended. A request that reads the partition again gets the error then, so it may ignore this
-     * call.
+     * Called when the leader epoch ends. A request that re-reads the partition gets the error from that read, and so
+     * need not override this method.
      */
     default void aborted(ServedPartition partition, ErrorCode why) {
         moved(partition);

@@ -29,7 +29,7 @@ public final class RecoveredLogs {
 
     private record Found(PartitionLog log, Uuid directoryId) {
 
-        /** A log without a topic id belongs to any topic as long as it has no records. */
+        /** Whether the log may belong to this topic. A log without a topic id matches any topic if the log is empty. */
         boolean isOf(Uuid topicId) {
             return log.topicId().isZero() ? log.logEndOffset() == 0 : log.topicId().equals(topicId);
         }
@@ -108,7 +108,7 @@ public final class RecoveredLogs {
         return null;
     }
 
-    /** Whether a partition without a loaded log may have one that could not be loaded. */
+    /** Whether the partition may have a log on disk that could not be loaded. */
     public boolean hasFailed(TopicPartition name) {
         return failed.contains(name);
     }
@@ -118,7 +118,10 @@ public final class RecoveredLogs {
         failed.remove(name);
     }
 
-    /** Removes and returns the logs of other topics with this name, and those with records but without a topic id. */
+    /**
+     * Removes and returns the logs of other topics with this name, and any non-empty logs with this name that have no
+     * topic id.
+     */
     public List<PartitionLog> takeOthers(TopicPartition name, Uuid topicId) {
         List<PartitionLog> others = new ArrayList<>();
         for (Found found : List.copyOf(loaded.getOrDefault(name, List.of()))) {

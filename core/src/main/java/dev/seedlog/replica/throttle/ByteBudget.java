@@ -12,7 +12,7 @@ import dev.seedlog.metric.RecentRate;
  */
 public final class ByteBudget {
 
-    /** The rate without a limit. */
+    /** The rate that disables the limit. */
     public static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -25,7 +25,7 @@ public final class ByteBudget {
     private final double savedSeconds;
     private final RecentRate taken;
     private double bytesPerSecond = UNLIMITED;
-    /** The debt; negative if budget is saved. */
+    /** The bytes used in excess of the quota (the debt); negative if unused quota has accumulated. */
     private double owedBytes;
     private long settledNanos;
 
@@ -74,8 +74,8 @@ public final class ByteBudget {
     }
 
     /**
-     * Takes bytes that are not subject to the limit, such as those of in-sync replicas. Their debt is limited, so that
-     * others are not blocked long after such traffic ends.
+     * Records bytes that cannot be throttled, such as in-sync replica traffic. The resulting debt is capped, so that
+     * throttled replicas are not blocked long after that traffic ends.
      */
     void takeAnyway(long sizeBytes) {
         payOff();
@@ -84,7 +84,7 @@ public final class ByteBudget {
     }
 
     /**
-     * Reports the bytes per second that were taken, with or without a limit.
+     * Reports the measured byte rate, even if no limit is set.
      *
      * @param type the type of Kafka's bean, such as {@code LeaderReplication}
      */
@@ -93,7 +93,7 @@ public final class ByteBudget {
                 MetricValue.Merge.SUM);
     }
 
-    /** Whether there is a debt. */
+    /** Whether more bytes have been used than the quota allows. */
     public boolean isExceeded() {
         if (!isLimited()) {
             return false;
@@ -102,7 +102,7 @@ public final class ByteBudget {
         return owedBytes > 0;
     }
 
-    /** The time until the debt is paid off. */
+    /** The time until usage is back within the quota. */
     public long waitNanos() {
         double seconds = Math.min(owedBytes / bytesPerSecond, LONGEST_WAIT_SECONDS);
         return (long) (Math.max(seconds, SHORTEST_WAIT_SECONDS) * NANOS_PER_SECOND);

@@ -27,7 +27,8 @@ public final class ReplicationThrottle {
     /**
      * Creates a throttle without limits.
      *
-     * @param windows the largest saved budget in windows ({@code replication.quota.window.num}); it starts with one
+     * @param windows how many windows of unused quota can accumulate ({@code replication.quota.window.num}); the
+     *     initial quota is one window
      * @param windowSeconds the length of a window ({@code replication.quota.window.size.seconds})
      * @param onThrottled called whenever a replica is throttled
      */
@@ -36,7 +37,7 @@ public final class ReplicationThrottle {
         this.onThrottled = onThrottled;
     }
 
-    /** Sets the node's rate; {@link Long#MAX_VALUE} for none. */
+    /** Sets the node-wide rate limit; {@link Long#MAX_VALUE} means unlimited. */
     public void limit(long newBytesPerSecond) {
         bytesPerSecond = newBytesPerSecond;
         apportion();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 record ThrottledPartitions(boolean all, int[] numbers) {
 
     private static final String ALL = "*";
-    /** A longer number is not a valid partition. */
+    /** Matches {@code PARTITION:BROKER}. A partition number with more than nine digits is treated as invalid. */
     private static final Pattern REPLICA = Pattern.compile("([0-9]{1,9}):([0-9]+)");
 
     /** Parses the topic's configuration: {@code *}, or {@code PARTITION:BROKER,...}. Ignores malformed items. */

@@ -92,7 +92,8 @@ class AlterPartitionHandlerTest {
     /** Otherwise the leader could not shrink the ISR until the restarted broker fetches with its new broker epoch. */
     @Test
     void aRestartedMemberOfTheIsrMayStay() {
-        alter(0, partition().newIsrWithEpochs(List.of(member(0), member(1).toBuilder().brokerEpoch(1).build())));
+        assertEquals(0, alter(0, partition()
+                .newIsrWithEpochs(List.of(member(0), member(1).toBuilder().brokerEpoch(1).build()))).errorCode());
     }
 
     @Test

@@ -90,7 +90,7 @@ class CleanerCheckpointTest {
     }
 
     @Test
-    void aDeletedLogIsRemoved() {
+    void aDeletedLogIsRemovedFromTheCleanerCheckpoint() {
         compact();
         byte[] old = disk.content(FILE);
         world.directory.delete(compacted.log);
@@ -125,7 +125,7 @@ class CleanerCheckpointTest {
 
     /** The copy will replace the log in another log directory. */
     @Test
-    void anUnfinishedCopyHasTheOffsetOfTheOriginal() {
+    void aFutureLogKeepsTheCleanerOffsetOfItsSourceLog() {
         long offset = compact();
         MemoryDisk target = new MemoryDisk();
         LogWorld copies = LogWorld.on(target).start();
@@ -145,7 +145,7 @@ class CleanerCheckpointTest {
     }
 
     @Test
-    void kafkaFindsNoPartitionInTwoDirectories() {
+    void theChecksumEntryUsesADifferentPartitionInEachLogDirectory() {
         assertNotEquals(partitionOfChecksum("/data/a"), partitionOfChecksum("/data/b"));
     }
 

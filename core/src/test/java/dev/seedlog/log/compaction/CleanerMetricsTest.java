@@ -23,7 +23,7 @@ class CleanerMetricsTest {
     }
 
     @Test
-    void theLastCompactionIsDescribed() {
+    void reportsMetricsForTheLastCompaction() {
         metrics.begin();
         metrics.mapped(240, 1_000);
         metrics.read(500);
@@ -40,7 +40,7 @@ class CleanerMetricsTest {
     }
 
     @Test
-    void theDirtiestLogOfTheLastLookIsDescribed() {
+    void reportsTheDirtiestLogFromTheLatestLogSelection() {
         metrics.look();
         metrics.seen(new CleanableRange(0, 9, 300, 100, 7_000));
         metrics.seen(new CleanableRange(0, 9, 100, 100, 0));

@@ -51,8 +51,7 @@ final class CleaningRun {
     private final Map<Long, Long> tombstoneTimesMs = new LinkedHashMap<>();
     private final TreeMap<Long, Integer> sequences = new TreeMap<>();
     /**
-     * Records below this offset were flushed by this or an earlier process. A restart also finds records that were only
-     * written.
+     * Records below this offset were flushed by this or an earlier process. Recovery may also find unflushed records.
      */
     private long durableEndOffset;
     private int values;

@@ -61,7 +61,7 @@ public final class CompactedLog {
     public Compression compression = Compression.NONE;
     public int leaderEpoch;
     long sliceWork = 8_000_000;
-    /** The number of turns in which a cleaner must finish. */
+    /** The maximum number of event loop iterations that the cleaner may take to finish. */
     public int patienceTurns = 400;
 
     CompactedLog(LogWorld world) {
@@ -101,7 +101,7 @@ public final class CompactedLog {
         log = world.load();
         assertNotNull(log, () -> "recovery failed: " + world.recovery.failure());
         if (log.topicId().isZero()) {
-            log.checkpointing().rememberTopicId(LogWorld.TOPIC_ID);
+            log.rememberTopicId(LogWorld.TOPIC_ID);
         }
         log.highWatermark(log.logEndOffset());
         startCleaner();

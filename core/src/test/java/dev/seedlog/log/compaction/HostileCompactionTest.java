@@ -36,7 +36,7 @@ class HostileCompactionTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void oneBatchIsMappedFilteredAndRewrittenInManyTurns(Compression compression) {
+    void compactingOneBatchCanSpanManyEventLoopIterations(Compression compression) {
         int pieces = 16;
         String large = "x".repeat(pieces << 16);
         compacted.sliceWork = 1;
@@ -60,7 +60,7 @@ class HostileCompactionTest {
     }
 
     @Test
-    void aBatchThatOurCompressionWouldBlowUpIsNotRewritten() {
+    void aBatchThatWouldGrowTooMuchWhenRecompressedIsNotRewritten() {
         allowSegmentsOf(4 << 20);
         compacted.put(batchWithDistantRepetitions());
         allowSegmentsOf(600);
@@ -87,7 +87,10 @@ class HostileCompactionTest {
         assertEquals(sizeBytes, compacted.log.sizeBytes());
     }
 
-    /** Its random bytes repeat beyond the window of our compressor. Its tombstone makes the cleaner rewrite it. */
+    /**
+     * Builds a batch that grows when recompressed, because its random bytes repeat at a distance beyond our
+     * compressor's window. A tombstone forces the cleaner to rewrite the batch.
+     */
     private byte[] batchWithDistantRepetitions() {
         byte[] random = new byte[2_500_000];
         new Random(1).nextBytes(random);

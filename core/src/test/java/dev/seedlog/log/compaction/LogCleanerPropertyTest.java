@@ -20,7 +20,7 @@ class LogCleanerPropertyTest {
         new CleaningRun(seed, new CleaningRun.Totals()).run(0);
     }
 
-    /** The next process finds the unflushed records of a killed one. A power cut may still remove them. */
+    /** Recovery finds the unflushed records of a killed process, but a later power cut may still lose them. */
     @Test
     void aPowerCutAfterAKillMayLoseUnflushedRecords() {
         int lost = 0;

@@ -112,7 +112,7 @@ class LogCleanerTest {
             compacted.put("a=" + i + "x".repeat(100), "b=" + i);
         }
         int before = compacted.log.segmentCount();
-        // Their compacted size is only known after a second compaction.
+        // The segments' compacted sizes are not known until the second compaction.
         for (int i = 0; i < 2; i++) {
             compacted.roll();
             compacted.clean();
@@ -199,7 +199,7 @@ class LogCleanerTest {
         return new RecordBatch().wrap(header, 0);
     }
 
-    /** A snapshot has no trace of a transaction whose marker is written, but not committed (seed 1175). */
+    /** A producer snapshot omits a transaction whose marker is written but not yet replicated (seed 1175). */
     @Test
     void afterARestartNothingIsCompactedWhileAMarkerMayStillBeTruncated() {
         compacted.put("a=1");
@@ -262,7 +262,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void aSmallMapIsFilledSeveralTimes() {
+    void aSmallKeyMapCompactsTheLogInSeveralPasses() {
         compacted.settings = new CleanerConfig(true, CompactedLog.BACKOFF_MS, 20 * OffsetMap.SLOT_BYTES, 0.9,
                 Double.MAX_VALUE);
         compacted.startCleaner();
@@ -280,7 +280,7 @@ class LogCleanerTest {
 
     /** The second pass begins within the segment, after the abort marker. */
     @Test
-    void anAbortedTransactionDoesNotHideTheNextOneOfItsProducer() {
+    void anAbortedTransactionDoesNotHideTheProducersNextTransaction() {
         compacted.settings = new CleanerConfig(true, CompactedLog.BACKOFF_MS, 20 * OffsetMap.SLOT_BYTES, 0.9,
                 Double.MAX_VALUE);
         compacted.startCleaner();
@@ -477,7 +477,7 @@ class LogCleanerTest {
         assertEquals(compacted.log.logStartOffset(), LogInternals.segments(compacted.log).first().baseOffset());
     }
 
-    /** Each pass maps a few keys only, so the next one is due immediately. */
+    /** Each compaction pass maps only a few keys, so the next pass is due immediately. */
     @Test
     void segmentsBelowTheLogStartAreDeletedBeforeTheNextCompaction() {
         compacted.settings = new CleanerConfig(true, CompactedLog.BACKOFF_MS, 20 * OffsetMap.SLOT_BYTES, 0.9,
@@ -505,7 +505,7 @@ class LogCleanerTest {
 
     /** The age of a segment without records is unknown after a restart. */
     @Test
-    void aSegmentWithoutRecordsExpiresWithTheNextOne() {
+    void aSegmentWithoutRecordsExpiresWithTheNextSegment() {
         compacted.putBy(7, 0, false, "a=" + "x".repeat(300));
         compacted.roll();
         compacted.put("a=" + "x".repeat(300));
@@ -520,9 +520,9 @@ class LogCleanerTest {
         assertEquals(compacted.log.segmentCount(), compacted.log.applyRetention());
     }
 
-    /** Recovery would use them for the segment that was not replaced. */
+    /** Otherwise recovery would pair the compaction's indexes with the original segment. */
     @Test
-    void aKillDuringATruncationLeavesNoIndexesOfACompactionWithoutTheirBatches() {
+    void aKillDuringTruncationLeavesNoOrphanedCompactionIndexes() {
         for (int operations = 0; operations < 4; operations++) {
             compacted = CompactedLog.fresh();
             compacted.put("a=1");

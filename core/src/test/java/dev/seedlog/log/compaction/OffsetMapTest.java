@@ -46,7 +46,7 @@ class OffsetMapTest {
     }
 
     @Test
-    void theHashIsThatOfItsReference() {
+    void theHashMatchesTheReferenceTestVectors() {
         assertEquals("a3817f04ba25a8e66df67214c7550293", hex(hashOf(new byte[0], 1)));
         assertEquals("da87c1d86b99af44347659119b22fc45", hex(hashOf(new byte[1], 1)));
         assertEquals("5493e99933b0a8117e08ec0f97cfc3d9",
@@ -54,7 +54,7 @@ class OffsetMapTest {
     }
 
     @Test
-    void theHashDoesNotDependOnThePiecesOfTheKey() {
+    void theHashDoesNotDependOnHowTheKeyIsSplit() {
         byte[] key = "a key that is longer than a few words".getBytes(StandardCharsets.UTF_8);
         for (int pieceBytes = 1; pieceBytes < key.length; pieceBytes++) {
             assertEquals(hex(hashOf(key, key.length)), hex(hashOf(key, pieceBytes)), "pieces of " + pieceBytes);

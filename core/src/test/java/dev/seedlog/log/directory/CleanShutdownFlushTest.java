@@ -37,7 +37,7 @@ class CleanShutdownFlushTest {
     }
 
     @Test
-    void theFirstRecordsAfterACleanStopAreFlushedWithAllThatTheyNeed() {
+    void theFirstFlushedRecordsAfterACleanShutdownSurviveAPowerCut() {
         for (int seed = 0; seed < 20; seed++) {
             TopicPartition partition = new TopicPartition("later", seed);
             world.directory.create(partition, LogWorld.TOPIC_ID, world.config, world);

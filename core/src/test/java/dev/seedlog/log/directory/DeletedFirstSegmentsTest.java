@@ -59,7 +59,7 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
 
     @Test
     void retentionDeletesNoSegmentBeforeTheInventoryHasTheNewStart() {
-        // The next write of the inventory has to wait for this one.
+        // Start an inventory write, which delays the next inventory write.
         log.allowGapsBelow(1);
         log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         for (int turns = 0; turns < 20 && hasFirstSegment(); turns++) {
@@ -103,7 +103,7 @@ class DeletedFirstSegmentsTest extends RestartedDirectoryTest {
     }
 
     @Test
-    void aVanishedFirstSegmentDoesNotEndTheLogAfterAPowerFailure() {
+    void aMissingFirstSegmentDoesNotTruncateTheLogAfterAPowerFailure() {
         world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.cutPower(new SeededRandom(1));

@@ -163,7 +163,7 @@ class DurabilityMarkerTest extends RestartedDirectoryTest {
     }
 
     @Test
-    void aLossyDirectoryCannotReturnWithCountedReplicas() {
+    void aDirectoryThatLostDataCannotRejoinWithIsrOrElrReplicas() {
         world.start();
         register(FIRST, null, false);
         cutPower();

@@ -42,7 +42,7 @@ class LogDirectoryProxyTest {
     private final MemoryDisk disk = new MemoryDisk();
     private final LogWorld world = LogWorld.on(disk);
     private final List<LogDirectoryOffline> offline = new ArrayList<>();
-    private LogDirectoryProxy share;
+    private LogDirectoryProxy proxy;
     private boolean isOwnerListening = true;
 
     @BeforeEach
@@ -55,25 +55,25 @@ class LogDirectoryProxyTest {
         Clock clock = new FakeClock();
         ShardEnv env = new ShardEnv(clock, world.timers, new SeededRandom(2), null, disk, null, Faults.NONE,
                 Probes.NONE);
-        share = new LogDirectoryProxy(env, LogWorld.PATH, world.directory.directoryId(), logs,
+        proxy = new LogDirectoryProxy(env, LogWorld.PATH, world.directory.directoryId(), logs,
                 DirectoryLimits.ofOpenFiles(100), CheckpointIntervals.DEFAULT,
                 new AtOnce(), (which, reason) -> offline.add(reason));
     }
 
     private PartitionLog create() {
-        return share.create(THEIRS, new Uuid(1, 2), LogConfig.DEFAULT, world);
+        return proxy.create(THEIRS, new Uuid(1, 2), LogConfig.DEFAULT, world);
     }
 
     private PartitionLog withRecords() {
         PartitionLog log = create();
         LogWorld.append(log, Batches.at(1_000).records(3, 10), 0);
-        share.turnWrites().writeAll();
+        proxy.turnWrites().writeAll();
         return log;
     }
 
     private void closeShare() {
         boolean[] closed = new boolean[1];
-        share.closeCleanly(() -> closed[0] = true);
+        proxy.closeCleanly(() -> closed[0] = true);
         for (int i = 0; i < 50 && !closed[0]; i++) {
             world.turn();
         }
@@ -81,7 +81,7 @@ class LogDirectoryProxyTest {
     }
 
     @Test
-    void theOwnersMarkerCoversTheShareAfterACleanStop() {
+    void theOwnersCleanShutdownMarkerCoversProxyLogs() {
         withRecords();
         closeShare();
         world.stop();
@@ -89,16 +89,16 @@ class LogDirectoryProxyTest {
         assertTrue(world.directory.stoppedCleanly());
         RecoveryHints hints = world.directory.hintsFor(THEIRS);
         assertEquals(3, hints.recoveryPoint());
-        assertEquals(List.of(THEIRS), share.partitions());
+        assertEquals(List.of(THEIRS), proxy.partitions());
         assertEquals(3, load().logEndOffset());
     }
 
     private PartitionLog load() {
-        LogRecovery recovery = share.recover(THEIRS, LogConfig.DEFAULT, world, () -> {});
+        LogRecovery recovery = proxy.recover(THEIRS, LogConfig.DEFAULT, world, () -> {});
         while (recovery.advance() != LogRecovery.State.READY) {
             world.turn();
         }
-        share.add(recovery.loaded());
+        proxy.add(recovery.loaded());
         return recovery.loaded();
     }
 
@@ -115,7 +115,7 @@ class LogDirectoryProxyTest {
     }
 
     @Test
-    void theOwnersCheckpointCoversTheShare() {
+    void theOwnerCheckpointsTheOffsetsOfProxyLogs() {
         PartitionLog log = withRecords();
         log.highWatermark(3);
         log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
@@ -124,17 +124,17 @@ class LogDirectoryProxyTest {
     }
 
     @Test
-    void theOwnerKeepsTheCleanedOffsetsOfTheShare() {
+    void theOwnerKeepsTheCleanerOffsetsOfProxyLogs() {
         withRecords();
-        assertEquals(CleanerCheckpoints.NEVER, share.cleanedUpTo(THEIRS));
+        assertEquals(CleanerCheckpoints.NEVER, proxy.cleanedUpTo(THEIRS));
         boolean[] durable = new boolean[1];
-        share.cleaned(THEIRS, 2, failure -> durable[0] = failure == null);
+        proxy.cleaned(THEIRS, 2, failure -> durable[0] = failure == null);
         world.turns(10);
         assertTrue(durable[0]);
-        assertEquals(2, share.cleanedUpTo(THEIRS));
+        assertEquals(2, proxy.cleanedUpTo(THEIRS));
         disk.kill();
         start();
-        assertEquals(2, share.cleanedUpTo(THEIRS), "after a crash");
+        assertEquals(2, proxy.cleanedUpTo(THEIRS), "after a crash");
     }
 
     @Test
@@ -143,7 +143,7 @@ class LogDirectoryProxyTest {
         log.highWatermark(3);
         log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         world.turns(10);
-        share.delete(log);
+        proxy.delete(log);
         assertEquals(0, world.directory.hintsFor(THEIRS).logStartOffset());
         assertFalse(disk.exists(LogWorld.PATH + "/" + THEIRS));
         assertEquals(0, create().logEndOffset(), "a new topic of this name has an empty log");
@@ -151,7 +151,7 @@ class LogDirectoryProxyTest {
 
     @Test
     void reportsAFailureToTheOwner() {
-        share.health().goOffline("the disk is gone", null);
+        proxy.health().goOffline("the disk is gone", null);
         assertFalse(world.directory.health().isOnline());
         assertEquals(1, offline.size());
         assertThrows(LogDirectoryOffline.class, this::create);
@@ -162,16 +162,16 @@ class LogDirectoryProxyTest {
         String marker = LogWorld.PATH + "/" + LogFileNames.DURABILITY;
         disk.put(marker, new byte[1]);
         isOwnerListening = false;
-        share.health().fail("flushing", new DiskException(DiskException.Kind.FLUSH_FAILED, "log", "failed", null));
+        proxy.health().fail("flushing", new DiskException(DiskException.Kind.FLUSH_FAILED, "log", "failed", null));
         assertEquals(0, SmallFiles.read(disk, marker).length);
     }
 
     @Test
-    void closesTheShareOfAnOfflineDirectory() {
+    void closesTheProxyOfAnOfflineDirectory() {
         withRecords();
-        share.wentOffline(new LogDirectoryOffline(LogWorld.PATH, "elsewhere", null));
+        proxy.wentOffline(new LogDirectoryOffline(LogWorld.PATH, "elsewhere", null));
         boolean[] closed = new boolean[1];
-        share.closeCleanly(() -> closed[0] = true);
+        proxy.closeCleanly(() -> closed[0] = true);
         assertTrue(closed[0]);
     }
 

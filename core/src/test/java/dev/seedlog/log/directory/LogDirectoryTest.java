@@ -70,7 +70,7 @@ class LogDirectoryTest {
 
     /** Seed 20261226209528: the producer sent a rejected retry again in a new session, as a duplicate. */
     @Test
-    void recoversFiveBatchesOfAProducerBehindCorruptionInTheirSegment() {
+    void recoversAProducersLastFiveBatchesDespiteEarlierCorruptionInTheSegment() {
         written(8);
         world.stop();
         byte[] corrupted = disk.content(LOG);
@@ -127,7 +127,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void rebuildsTheProducersAroundCorruption() {
+    void rebuildsProducerStateDespiteCorruptBatches() {
         world.faults = "log.roll"::equals;
         written(8);
         world.stop();
@@ -195,7 +195,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void validBatchesThatDoNotFitOnAFullDiskAreNotCopiedAgainWithEachStart() {
+    void restartsOnAFullDiskDoNotAccumulateQuarantineCopies() {
         String directory = written(5).directory();
         disk.kill();
         String segment = LogFileNames.file(directory, 0, LogFileNames.LOG);
@@ -233,7 +233,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aFlushThatFailsIsFinal() {
+    void aFailedFlushTakesTheDirectoryOfflineAndIsNotRetried() {
         PartitionLog log = written(5);
         disk.failFlushes = true;
         log.requestFlush();
@@ -300,7 +300,7 @@ class LogDirectoryTest {
 
     /** Seed 20261227000656: recovery resumed inside the first batch, and truncated the rest of it as a torn end. */
     @Test
-    void aBatchInsideACorruptOneDoesNotEndTheCorruption() {
+    void recoveryDoesNotResumeAtABatchEmbeddedInACorruptBatch() {
         written(2, 500).requestFlush();
         world.turns(5);
         world.directory.checkpoint(failure -> {});
@@ -370,7 +370,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void quarantinesSegmentsBehindAGapAfterAPowerCut() {
+    void quarantinesSegmentsThatFollowAGapAfterAPowerCut() {
         world.start().beginRun();
         disk.cutPower(new SeededRandom(1));
         disk.put(LogWorld.PATH + "/orders-0/00000000000000000003.log",
@@ -405,7 +405,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void deletesAKilledProcessesRenamedPartitionOnceTheRenameIsDurable() {
+    void finishesAnInterruptedPartitionDeletionOnceTheRenameIsDurable() {
         PartitionLog log = written(3);
         world.directory.delete(log);
         disk.kill();
@@ -442,7 +442,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void leftoversOfCompactionAreResolved() {
+    void recoveryCleansUpLeftoverCompactionFiles() {
         written(10);
         world.stop();
         byte[] whole = disk.content(LOG);

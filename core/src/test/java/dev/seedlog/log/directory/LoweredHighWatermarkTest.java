@@ -93,7 +93,7 @@ class LoweredHighWatermarkTest {
     }
 
     @Test
-    void anOfflineDirectoryEndsTheLoading() {
+    void recoveryFailsIfTheDirectoryIsOffline() {
         theEndIsLost();
         world.directory.health().goOffline("another shard could not write to it", null);
         assertNull(world.load());

@@ -58,7 +58,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         assertFalse(hasAllData(FIRST), "the loss is remembered");
     }
 
-    /** Seed 189985733066 on commit a02ecf26: the replica was elected, although one in the ELR had the records. */
+    /** Seed 189985733066 on commit a02ecf26: the replica was elected, although an ELR member had the records. */
     @Test
     void aSegmentThatEndsInsideABatchIsADataLoss() {
         String first = LogFileNames.file(writtenAndFlushed().directory(), 0, LogFileNames.LOG);
@@ -70,10 +70,13 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         assertLacksFirstRecord(world.load());
     }
 
-    /** Seed 189985733314 on commit a02ecf26: the hole passed for deleted records, and the leader deleted them too. */
+    /**
+     * Seed 189985733314 on commit a02ecf26: the missing records were mistaken for deleted records, and the leader
+     * deleted them too.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aKnownHoleAtTheStartOutlastsTheCheckpoints(boolean isEmptied) {
+    void aKnownHoleAtTheLogStartIsRememberedAfterCheckpointsAreLost(boolean isEmptied) {
         String first = LogFileNames.file(writtenAndFlushed().directory(), 0, LogFileNames.LOG);
         world.directory.checkpoint(failure -> {});
         world.turns(5);
@@ -111,7 +114,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
     /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were corrupt. */
     @Test
-    void aCorruptSegmentExpiresWithTheNextOne() {
+    void aCorruptSegmentExpiresWithTheNextSegment() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(200).withSegmentMs(Long.MAX_VALUE);
         world.nowMs += world.config.retentionMs();
         world.start();
@@ -208,11 +211,11 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
     }
 
     @Test
-    void aLogStartIsNotForgottenWithTheRecoveryPoint() {
+    void theLogStartOffsetSurvivesLosingTheRecoveryPointCheckpoint() {
         loseBeforeALogIsLoaded(LogFileNames.RECOVERY_POINTS);
     }
 
-    /** A log of four segments without the second one, and without a checkpoint of its start offset. */
+    /** Loads a four-segment log that is missing its second segment and its log start offset checkpoint. */
     private PartitionLog loadedWithHoleAndWithoutStart(long compactedBelow) {
         String log = writtenAndFlushed().directory();
         world.directory.cleaned(LogWorld.PARTITION, compactedBelow, failure -> {});
@@ -220,7 +223,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         world.turns(5);
         disk.kill();
         disk.delete(LogFileNames.file(log, 1, LogFileNames.LOG));
-        // A compaction would have unlisted the segment.
+        // A compaction would have removed the segment from the inventory.
         disk.delete(log + "/" + LogFileNames.INVENTORY);
         disk.delete(log + "/" + LogFileNames.LEADER_EPOCHS);
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
@@ -230,7 +233,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
     /** Seed 709958601804: the second start treated the log as new, and quarantined all records after its gap. */
     @Test
-    void aCompactedLogOfKafkaWithoutARecoveryPointSurvivesAKillAfterItIsLoaded() {
+    void aCompactedKafkaLogWithoutARecoveryPointSurvivesAKillAfterLoading() {
         for (int turns = 0; turns < 6; turns++) {
             MemoryDisk ownDisk = new MemoryDisk();
             LogWorld node = LogWorld.on(ownDisk);
@@ -309,7 +312,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
     /** Seed 20261225308247: retention had deleted offsets 0 and 1, and the power cut restored the first segment. */
     @Test
-    void aRestoredSegmentDoesNotEndTheLogBeforeFlushedRecords() {
+    void aResurrectedSegmentDoesNotCauseTruncationOfFlushedRecords() {
         PartitionLog log = loadedWithHoleAndWithoutCheckpoints(false);
         assertEquals(2, log.logStartOffset());
         assertEquals(4, log.logEndOffset());

@@ -19,7 +19,7 @@ class CorruptMarkerTest {
     private final MemoryDisk disk = new MemoryDisk();
     private final LogWorld world = LogWorld.on(disk).start();
 
-    /** A flipped bit makes the commit an abort. */
+    /** A flipped bit turns the commit marker into an abort marker. */
     @Test
     void aTransactionIsUndecidedWhileItsMarkerIsCorrupt() {
         PartitionLog log = world.create();

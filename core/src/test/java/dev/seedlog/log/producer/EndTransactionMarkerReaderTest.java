@@ -13,7 +13,7 @@ class EndTransactionMarkerReaderTest {
 
     private final EndTransactionMarkerReader reader = new EndTransactionMarkerReader();
 
-    /** Each partition has a reader, and a marker may lie in a large buffer. */
+    /** Each partition has its own reader, so retaining a marker's large buffer would waste memory. */
     @Test
     void keepsTheOutcomeButNotTheBuffer() {
         WeakReference<DirectBuffer> buffer = readAbort();

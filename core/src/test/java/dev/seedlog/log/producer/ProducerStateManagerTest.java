@@ -27,7 +27,7 @@ class ProducerStateManagerTest {
     }
 
     @Test
-    void batchesOfOneTurnFollowEachOther() {
+    void validatesSequenceNumbersAgainstQueuedBatches() {
         assertEquals(AppendStatus.APPENDED, append(0, 0, 3).status());
         assertEquals(AppendStatus.APPENDED, append(0, 3, 2).status());
         assertEquals(AppendStatus.OUT_OF_ORDER_SEQUENCE_NUMBER, append(0, 6, 1).status());
@@ -36,7 +36,7 @@ class ProducerStateManagerTest {
     }
 
     @Test
-    void aDuplicateReturnsTheFirstOffsetWithinItsTurnToo() {
+    void aDuplicateReturnsTheOriginalOffsetEvenIfTheOriginalIsStillQueued() {
         append(0, 0, 3);
         assertEquals(new AppendResult(AppendStatus.DUPLICATE, 0, 2, 1_002), append(0, 0, 3));
         world.turn();
@@ -95,7 +95,7 @@ class ProducerStateManagerTest {
     }
 
     @Test
-    void aFailedWriteKeepsTheState() {
+    void aFailedWriteLeavesProducerStateUnchanged() {
         MemoryDisk disk = new MemoryDisk();
         LogWorld other = LogWorld.on(disk).start();
         PartitionLog failing = other.create();
@@ -110,7 +110,7 @@ class ProducerStateManagerTest {
     }
 
     @Test
-    void aTransactionAllowsNothingOutsideItAndOldCoordinatorsAreFenced() {
+    void rejectsNonTransactionalBatchesDuringATransactionAndFencesOldCoordinators() {
         LogWorld.append(log, Batches.at(1).producer(5, 0, 0).transactional().records(1, 1), 0);
         assertEquals(AppendStatus.INVALID_TXN_STATE, append(0, 1, 1).status());
         assertEquals(AppendStatus.APPENDED, log.appendAsLeader(Batches.at(2).producer(5, 0, -1).marker(true, 7), 0,

@@ -34,7 +34,7 @@ class TruncatedSnapshotTest {
      * that snapshot, it would forget the record that is at offset 2 now, and a retry would not be recognized.
      */
     @Test
-    void aTruncationDeletesTheSnapshotsBehindIt() {
+    void truncationDeletesSnapshotsBeyondTheNewLogEnd() {
         world.start();
         log = world.create();
         for (int sequence = 0; sequence < 3; sequence++) {

@@ -61,7 +61,7 @@ class QuarantinedFilesTest {
     }
 
     @Test
-    void aCopyIsDeletedWhenItsLastRecordIsCommittedAndFlushed() {
+    void deletesAQuarantinedFileOnceItsRecordsAreCommittedAndFlushed() {
         write(copy, batches);
         log.highWatermark(BATCHES - 1);
         assertFalse(isDeleted());
@@ -73,7 +73,7 @@ class QuarantinedFilesTest {
     }
 
     @Test
-    void aCopyStaysIfTheLogHasACorruptRecord() {
+    void keepsAQuarantinedFileIfTheLogHasACorruptRecord() {
         write(copy, batches);
         batches[batches.length - 1] ^= 1;
         write(segment, batches);
@@ -82,14 +82,14 @@ class QuarantinedFilesTest {
     }
 
     @Test
-    void aCopyWithMoreBytesStays() {
+    void keepsAQuarantinedFileWithTrailingBytes() {
         write(copy, Arrays.copyOf(batches, batches.length + 1));
         log.highWatermark(BATCHES);
         assertFalse(isDeleted());
     }
 
     @Test
-    void aCopyThatEndsWithinABatchStays() {
+    void keepsAQuarantinedFileThatEndsWithAPartialBatch() {
         write(copy, Arrays.copyOf(batches, batches.length - 1));
         log.highWatermark(BATCHES);
         assertFalse(isDeleted());

@@ -296,7 +296,7 @@ final class CrashRun {
     }
 
     /**
-     * Without durability markers, a gap from a power cut can look like one from compaction. Still, no batch may be
+     * Without durability markers, a gap from a power cut can look like a compaction gap. Still, no batch may be
      * deleted.
      */
     private void recoverWithoutMarkers() {
@@ -329,7 +329,7 @@ final class CrashRun {
         world.beginRun();
         if (log.topicId().isZero()) {
             // A broker sets the id when it has the metadata of the topic.
-            log.checkpointing().rememberTopicId(LogWorld.TOPIC_ID);
+            log.rememberTopicId(LogWorld.TOPIC_ID);
         }
         List<Read> found = LogWorld.readAll(log, log.logStartOffset(), 1 + random.nextInt(2_000));
         if (found.isEmpty() && log.logStartOffset() == log.logEndOffset() && log.logEndOffset() >= durableEnd) {

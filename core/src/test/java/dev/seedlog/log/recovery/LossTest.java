@@ -30,7 +30,7 @@ class LossTest {
             MISSING,     19,  UNEXPLAINED, UNEXPLAINED,  EXPLAINED,     NONE
             MISSING,     20,  UNEXPLAINED, SUSPECTED,    NONE,          NONE
             """)
-    void theEndOfTheLastProcessDecides(Finding finding, long offset, Loss withoutReboot, Loss afterCleanReboot,
+    void classifiesLossByCrashOrShutdownType(Finding finding, long offset, Loss withoutReboot, Loss afterCleanReboot,
             Loss afterPowerFailure, Loss inTruncation) {
         assertEquals(withoutReboot, Loss.of(finding, offset, after(KILL), false));
         assertEquals(withoutReboot, Loss.of(finding, offset, after(SHUTDOWN), false));

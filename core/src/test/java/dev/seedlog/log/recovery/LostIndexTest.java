@@ -56,7 +56,8 @@ class LostIndexTest {
     }
 
     /**
-     * After a power cut, nothing checks an index below the recovery point. With half of it, readers would skip records.
+     * After a power cut, nothing checks an index below the recovery point. A partly written index would make readers
+     * skip records.
      */
     @Test
     void theFormerIndexStaysUntilTheRebuiltOneIsDurable() {
@@ -76,7 +77,7 @@ class LostIndexTest {
 
     /** Otherwise the broker would wait forever for this log at startup. */
     @Test
-    void aFailedFlushWakesTheCaller() {
+    void aFailedFlushFailsRecoveryAndNotifiesTheCaller() {
         threeSegments();
         disk.put(index(), new byte[1]);
         world.start();

@@ -168,9 +168,9 @@ class LostSegmentTest {
         assertEquals(lost, compacted.log.logEndOffset());
     }
 
-    /** Without recovery points, a lost segment looks like compacted offsets. */
+    /** Without recovery points, a lost segment looks like a compaction gap. */
     @Test
-    void aCopyEndsAtItsFirstGapAfterAPowerCut() {
+    void aFutureLogIsTruncatedAtItsFirstGapAfterAPowerCut() {
         fourSegments();
         long lost = baseOffset(1);
         cutPower();

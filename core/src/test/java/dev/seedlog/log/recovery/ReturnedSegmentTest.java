@@ -42,7 +42,7 @@ class ReturnedSegmentTest {
         log.highWatermark(end);
         log.deleteRecordsBefore(start, DeletionCause.DELETE_RECORDS);
         boolean[] durable = new boolean[1];
-        world.directory.checkpoint(log.partition(), log.checkpointing().offsets(), failure -> durable[0] = true);
+        world.directory.checkpoint(log.partition(), log.checkpointedOffsets(), failure -> durable[0] = true);
         world.turns(10);
         assertEquals(true, durable[0]);
         disk.cutPower(new SeededRandom(1));
@@ -61,7 +61,7 @@ class ReturnedSegmentTest {
 
     /** The second process writes the lost checkpoint without the log's start, and dies before it loads the log. */
     @Test
-    void aRestoredSegmentDoesNotEndALogWhoseStartIsUnknown() {
+    void aResurrectedSegmentDoesNotTruncateALogWithAnUnknownStartOffset() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(100);
         world.start();
         world.directory.beginRun(new Uuid(1, 1), null, false, () -> {});
@@ -114,7 +114,7 @@ class ReturnedSegmentTest {
 
     /** A truncation had replaced the first segment by the second one. */
     @Test
-    void aSegmentThatBeginsWithinAnotherOneIsRemoved() {
+    void removesASegmentThatOverlapsThePreviousSegment() {
         world.start();
         PartitionLog log = world.create();
         for (int i = 0; i < 2; i++) {

@@ -44,7 +44,7 @@ final class StoredBatches {
 
     /**
      * Searches at each byte, because a corrupt batch does not show where the next one begins. The checksum does not
-     * cover the base offset, which may be torn alone.
+     * cover the base offset, so a torn write may corrupt only that field.
      */
     private void read(String path, long firstOffset, Set<Stored> found) {
         DiskFile file = disk.open(path, OpenMode.READ);

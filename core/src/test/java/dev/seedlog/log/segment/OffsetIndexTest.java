@@ -52,7 +52,7 @@ class OffsetIndexTest {
     }
 
     @Test
-    void aTruncationRemovesTheBatchesFromItsOffsetOn() {
+    void truncationRemovesEntriesAtOrAboveTheOffset() {
         for (int kept : new int[] {ENTRIES - 1, ENTRIES - 30, 100, 1}) {
             append(index.entries(), ENTRIES);
             index.truncateTo(lastOffset(kept));

@@ -49,7 +49,7 @@ class SegmentBudgetTest {
     }
 
     @Test
-    void atTheLimitDeletedSegmentsDoNotWaitForTheirDelay() {
+    void skipsTheFileDeleteDelayAtTheSegmentLimit() {
         appendWithRolls(5);
         world.turns(10);
         LogInternals.context(log).segments().addSegments(20_000);

@@ -22,7 +22,7 @@ class TimeIndexTest {
         return new TimeIndex(context, LogWorld.PATH + "/1000.timeindex", BASE, 4_096);
     }
 
-    /** Adds these entries: one each ten offsets and 100 ms. */
+    /** Adds these entries, spaced ten offsets and 100 ms apart. */
     private void append(int from, int to) {
         for (int i = from; i < to; i++) {
             index.maybeAppend(timestampMs(i), offset(i));

@@ -39,7 +39,7 @@ class FetchSessionsTest {
             new MemoryBudget(1_000_000, timers, Probes.NONE));
 
     @Test
-    void aFetchThatWantsNoSessionGetsNone() {
+    void aSessionlessFetchCreatesNoSession() {
         FetchSession plan = open(request(0, -1, 0, 1));
         assertEquals(0, plan.id());
         assertEquals(2, plan.part().active().size());
@@ -72,7 +72,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void returnsAnErrorAndItsRecovery() {
+    void includesAPartitionWhenItFailsAndWhenItRecovers() {
         FetchSession first = open(request(0, 0, 0));
         tells(first, found(first.part().active().get(0), 0, 10));
         FetchSession failing = open(request(first.id(), 1));
@@ -83,7 +83,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void forgottenPartitionsLeaveTheSessionAndAnEmptyOneEnds() {
+    void removesForgottenPartitionsAndClosesAnEmptySession() {
         FetchSession first = open(request(0, 0, 0, 1));
         FetchSession fewer = open(forgetting(first.id(), 1, 1));
         assertEquals(1, fewer.part().active().size());
@@ -93,7 +93,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void anUnknownSessionAWrongEpochAndAnotherNamingAreRejected() {
+    void rejectsAnUnknownSessionAWrongEpochAndASwitchToTopicIds() {
         assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
                 sessions.check(request(77, 1), VERSION, ALICE));
         int id = open(request(0, 0, 0)).id();
@@ -105,7 +105,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void aSlotIsTakenOnlyFromASessionThatIsNotUsed() {
+    void aFullCacheEvictsAnIdleSessionButNotAnActiveSession() {
         int oldest = open(request(0, 0, 0)).id();
         open(request(0, 0, 1));
         assertEquals(0, open(request(0, 0, 2)).id(), "both slots are taken and in use");

@@ -43,7 +43,7 @@ class PartitionReaderTest {
 
     /** Another shard may have read the records before the deletion. */
     @Test
-    void aResponseDoesNotCountForATopicThatWasDeletedMeanwhile() {
+    void aResponseDoesNotRecreateTheMetricsOfADeletedTopic() {
         FetchedPartition found = new FetchedPartition(null, ErrorCode.NONE);
         found.servedBy(topic.replicas().find(LedTopic.ID, 0).leader());
         found.found(new LogRead(false, false, new CountedRegion(new byte[10]), true), null);

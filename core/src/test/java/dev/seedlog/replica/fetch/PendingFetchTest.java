@@ -74,7 +74,7 @@ class PendingFetchTest {
     }
 
     @Test
-    void oneRecordInASessionOfThousandsOfPartitionsCostsOneLook() {
+    void oneAppendInASessionWithThousandsOfPartitionsReadsOnePartition() {
         lead(MANY, 1);
         assertEquals(MANY, fetch(all(0)).size());
         assertEquals(MANY, reads);
@@ -107,7 +107,7 @@ class PendingFetchTest {
     }
 
     @Test
-    void anExceptionOfAWaitingFetchDoesNotReachTheAppend() {
+    void anExceptionInADelayedFetchDoesNotPropagateToTheAppend() {
         lead(1, 1);
         fetch(all(0));
         minBytes = 1;
@@ -122,7 +122,7 @@ class PendingFetchTest {
     }
 
     @Test
-    void aFetchGetsAResponseAsSoonAsThereIsEnough() {
+    void aFetchCompletesAsSoonAsMinBytesIsReached() {
         lead(2, 1);
         fetch(all(0));
         minBytes = 1;

@@ -19,7 +19,7 @@ class AppendableBatchesTest {
     private long leaderGapsBelow;
 
     @Test
-    void acceptsBatchesThatContinueEachOther() {
+    void acceptsContiguousBatches() {
         assertEquals(accepted(0), check());
         assertEquals(accepted(2), check(batch(10, 4), batch(12, 4)));
     }
@@ -31,7 +31,7 @@ class AppendableBatchesTest {
     }
 
     @Test
-    void endsBeforeAnotherEpoch() {
+    void stopsAtALeaderEpochChange() {
         assertEquals(accepted(1), check(batch(10, 4), batch(12, 5)));
     }
 
@@ -46,13 +46,13 @@ class AppendableBatchesTest {
     }
 
     @Test
-    void aGapWithoutAReasonEndsThePrefixOrRejectsTheResponse() {
+    void stopsAtAnUnexpectedOffsetGapOrRejectsTheResponse() {
         assertEquals(accepted(2), check(batch(10, 5), batch(12, 5), batch(30, 5)));
         assertEquals(rejected("the leader's log is missing offsets from 10 to before 30"), check(batch(30, 5)));
     }
 
     @Test
-    void acceptsGapsAsFarAsTheLeaderHasAReason() {
+    void acceptsOffsetGapsOnlyWhereTheLeaderDeclaresThem() {
         leaderGapsBelow = 30;
         assertEquals(new AppendableBatches(3 * BATCH_BYTES, 30, null),
                 check(batch(20, 5), batch(30, 5), batch(32, 5), batch(35, 5)));
@@ -73,7 +73,7 @@ class AppendableBatchesTest {
     }
 
     @Test
-    void namesAnOldMessageFormat() {
+    void reportsALegacyMessageFormatInTheError() {
         assertTrue(check(Batches.oldMessage(10, 1)).problem().contains("at offset 10 have message format 0 or 1"));
     }
 

@@ -33,7 +33,7 @@ class FollowedPartitionTest {
     }
 
     @Test
-    void theHighWatermarkFollowsTheLeadersAsFarAsThereAreRecords() {
+    void adoptsTheLeadersHighWatermarkUpToTheLocalLogEnd() {
         one.lead(0).append(2, 3);
         one.log.highWatermark(4);
         other.follow(0).fetch(one, 1);
@@ -165,7 +165,7 @@ class FollowedPartitionTest {
 
     /** Seed 272: the leader no longer has the epochs of deleted records, so it cannot find where the logs diverge. */
     @Test
-    void aLogThatDivergesFromDeletedRecordsKeepsNoneOfThem() {
+    void discardsALogThatDivergesBelowTheLeadersLogStart() {
         one.lead(0).append(2);
         other.follow(0).catchUp(one);
         one.append(1, 2);
@@ -179,11 +179,11 @@ class FollowedPartitionTest {
     }
 
     /**
-     * Seed 18009910: a log that starts within a batch has its start as the start of the epoch. Then the epochs show no
-     * difference.
+     * Seed 18009910: if a log starts within a batch, its first leader epoch starts at the log start offset, so
+     * comparing epochs does not reveal the divergence.
      */
     @Test
-    void aLogThatEndsWithinTheLeadersFirstBatchKeepsNoneOfIt() {
+    void discardsALogThatEndsWithinTheLeadersFirstBatch() {
         one.lead(0).append(2);
         other.follow(0).catchUp(one);
         one.append(2);
@@ -197,7 +197,10 @@ class FollowedPartitionTest {
         assertEquals(7, one.log.logEndOffset());
     }
 
-    /** Seed 24041782: after a power cut, the follower had only its log start offset, and the leader not even that. */
+    /**
+     * Seed 24041782: after a power cut, the follower kept only its log start offset, and the leader had lost that log
+     * start offset.
+     */
     @Test
     void aLogStartWithinALeadersBatchMovesToTheStartOfThatBatch() {
         one.lead(0).append(2, 3);
@@ -208,7 +211,7 @@ class FollowedPartitionTest {
     }
 
     @Test
-    void theStartFollowsTheLeaders() {
+    void adoptsTheLeadersLogStartOffset() {
         one.lead(0).append(2, 2);
         one.log.highWatermark(4);
         other.follow(0).catchUp(one);
@@ -292,7 +295,7 @@ class FollowedPartitionTest {
     }
 
     @Test
-    void rejectsAGapWithoutAReason() {
+    void rejectsAnUnexpectedOffsetGap() {
         one.lead(0).append(2, 2, 2);
         other.follow(0).fetch(one, 1);
         assertNotNull(other.take(FollowedLog.bytes(one.log.read(4, 1, true, 6)), 6, 0));
@@ -300,7 +303,7 @@ class FollowedPartitionTest {
     }
 
     @Test
-    void takesTheBatchesBeforeAGapOrAnotherEpoch() {
+    void appendsTheBatchesBeforeAGapOrLeaderEpochChange() {
         one.lead(0).append(2, 2, 2);
         byte[] records = FollowedLog.bytes(one.log.read(0, 1_000, true, 6));
         int batchBytes = records.length / 3;
@@ -318,7 +321,7 @@ class FollowedPartitionTest {
 
     /** The topic may have been compacted before its policy changed. */
     @Test
-    void takesAGapOfItsLeaderOnceThatIsDurable() {
+    void acceptsALeadersOffsetGapOnceTheGapLimitIsDurable() {
         one.lead(0).append(2, 2, 2);
         other.follow(0).fetch(one, 1);
         byte[] last = FollowedLog.bytes(one.log.read(4, 1, true, 6));
@@ -331,7 +334,7 @@ class FollowedPartitionTest {
     }
 
     @Test
-    void takesAnyGapOfKafkaAndAllowsNoneAboveItsHighWatermark() {
+    void acceptsGapsFromAKafkaLeaderAndUsesItsHighWatermarkAsTheGapLimit() {
         one.lead(0).append(2, 2, 2);
         other.follow(0).fetch(one, 1);
         byte[] last = FollowedLog.bytes(one.log.read(4, 1, true, 6));

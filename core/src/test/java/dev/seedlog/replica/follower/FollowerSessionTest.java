@@ -34,7 +34,7 @@ class FollowerSessionTest {
         return request;
     }
 
-    /** Otherwise the partition would wait until the leader has new records in another one. */
+    /** Otherwise the partition would wait until the leader has new records in another partition. */
     @Test
     void limitsTheFetchWaitDuringATruncation() {
         FollowedLog one = new FollowedLog().lead(0).append(2, 2);

@@ -33,7 +33,7 @@ class ProducerBudgetTest {
     }
 
     @Test
-    void smallPartitionsCountOnlyWithTheirOwnProducers() {
+    void smallPartitionsUseOnlyTheBudgetForTheirActualProducers() {
         long[] logs = new long[1_001];
         logs[0] = MAX;
         assertEquals(allowance(MAX), allowance(logs));

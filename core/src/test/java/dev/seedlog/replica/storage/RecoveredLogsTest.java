@@ -54,7 +54,7 @@ class RecoveredLogsTest {
         assertEquals(List.of(leftover), recovered.takeStrays());
     }
 
-    /** The process died before it reported the directory, and the creation of the log had failed in another one. */
+    /** Log creation failed in one directory, and the process died before it reported the second directory. */
     @Test
     void prefersTheMostCompleteLogOfAnUnassignedReplica() {
         found(HERE, TOPIC);

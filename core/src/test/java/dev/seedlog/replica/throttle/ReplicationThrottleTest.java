@@ -24,7 +24,7 @@ class ReplicationThrottleTest {
     }
 
     @Test
-    void anExceededRateDelaysUntilItIsMet() {
+    void throttlesUntilTheRateIsBackWithinTheQuota() {
         limit(1_000);
         throttle.took(MOVED, 1_000, false);
         assertFalse(throttle.isExceeded(), "the quota of one window is available at the start");
@@ -38,7 +38,7 @@ class ReplicationThrottleTest {
         assertFalse(throttle.isExceeded());
     }
 
-    /** replication.quota.window.num and replication.quota.window.size.seconds */
+    /** The quota windows are set by replication.quota.window.num and replication.quota.window.size.seconds. */
     @Test
     void savedQuotaDependsOnTheWindows() {
         assertEquals(1_000, savedBy(new ReplicationThrottle(clock, 1, 1, () -> {})));
@@ -112,7 +112,7 @@ class ReplicationThrottleTest {
     }
 
     @Test
-    void aShardHasItsShareOfTheRate() {
+    void aShardIsLimitedToItsFractionOfTheRate() {
         limit(1_000);
         throttle.share(0.25);
         throttle.took(MOVED, 1_500, false);

@@ -221,7 +221,7 @@ class CorruptCompactedLogsTest {
     }
 
     @Test
-    void bytesThatProveNothingAreRepairedWithTheWholeLog() {
+    void unidentifiableCorruptBytesAreRepairedByRefetchingTheEntireLog() {
         startWithADeletedKey(List.of(3));
         replica(3).zero(3);
 
