@@ -18,7 +18,7 @@ run_sim_program() {
     local limit=(env)
     # macOS has no timeout command.
     if command -v timeout >/dev/null; then limit=(timeout --foreground "$1m"); fi
-    (cd "$test_module" && exec "${limit[@]}" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
+    (cd "$test_module" && exec "${limit[@]}" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -ea -Xmx1g -XX:+UseSerialGC \
         --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Dseedlog.log.level=off \
         -cp "${class_overlay:+$class_overlay:}target/test-classes:target/classes:$(<target/test.classpath)" "${@:2}")
 }

@@ -343,6 +343,7 @@ public final class FlushTracker {
     }
 
     private void begin() {
+        assert state == State.IDLE : "only one flush round may run";
         flushTimer.stop();
         isRequested = false;
         unflushedRecords = 0;
@@ -417,6 +418,7 @@ public final class FlushTracker {
         if (failure != null) {
             fail(failure);
         }
+        assert roundOperations > 0 : "a flush completed twice";
         if (--roundOperations == 0 && state == State.FLUSHING) {
             onFlushed();
         }
@@ -514,6 +516,7 @@ public final class FlushTracker {
         if (failure != null) {
             log.context.health().fail("writing an auxiliary file in " + log.directory(), failure);
         }
+        assert metadataOperations > 0 : "a metadata write completed twice";
         if (--metadataOperations > 0 || !log.context.health().isOnline()) {
             return;
         }
@@ -557,6 +560,7 @@ public final class FlushTracker {
                 begin();
                 return;
             }
+            assert log.offsets.recoveryPoint() == log.offsets.end() : "a clean shutdown must flush the entire log";
             Runnable closed = onClosed;
             onClosed = null;
             closed.run();

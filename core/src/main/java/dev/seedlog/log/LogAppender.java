@@ -142,6 +142,7 @@ final class LogAppender {
     }
 
     private void enqueue(BufferSlice batches, long endOffset, int epoch) {
+        assert endOffset > queuedEndOffset : "an append must add an offset";
         if (queue.isEmpty()) {
             turnWrites.add(write);
         }
@@ -170,6 +171,7 @@ final class LogAppender {
 
     /** Rolls at the log end offset, or first moves the log end to a higher offset. The queue must be empty. */
     void rollAt(long offset) {
+        assert queue.isEmpty() : "queued batches belong in the old segment";
         if (offset != log.offsets.end()) {
             log.offsets.advanceEnd(offset);
             log.reportOffsets();
@@ -214,6 +216,7 @@ final class LogAppender {
             for (int i = 0; i < queue.count(); i++) {
                 position = index(active, queue.slices()[i], position);
             }
+            assert position == active.sizeBytes() : "every written batch must be indexed";
             log.producers().commit(active::noteAborted);
         } catch (DiskException e) {
             dropQueued();

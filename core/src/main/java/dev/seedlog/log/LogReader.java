@@ -120,6 +120,7 @@ public final class LogReader {
         if (length <= 0) {
             return LogRead.NOTHING;
         }
+        assert length <= maxBytes || minOneBatch && length <= firstBytes : "the read exceeds its size limit";
         // Only the last segment can grow.
         return LogRead.found(log.segments.get(number).region(position, length), number == log.segments.size() - 1);
     }

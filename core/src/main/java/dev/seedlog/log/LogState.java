@@ -98,6 +98,7 @@ public final class LogState implements LogView {
 
     /** Switches to a producer state that was rebuilt from the batches up to the log end offset. */
     public void replaceProducers(ProducerStateManager rebuilt) {
+        assert rewrites.isRunning(SegmentRewrites.Kind.REPAIR) : "only a repair rebuilds the producer state";
         rebuilt.onHighWatermark(offsets.highWatermark());
         producers = rebuilt;
     }
@@ -181,6 +182,7 @@ public final class LogState implements LogView {
      * producer's records may have been deleted.
      */
     void continueFrom(LogState other) {
+        assert partition.equals(other.partition) : "a future log replaces a log of the same partition";
         LeaderEpochCache ownEpochs = epochs;
         ProducerStateManager ownProducers = producers;
         epochs = other.epochs;

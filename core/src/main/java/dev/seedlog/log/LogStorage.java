@@ -98,8 +98,10 @@ public final class LogStorage {
 
     /** Adds a flushed segment that fills a hole. It replaces an empty segment with the same base offset. */
     public void insertSegment(Segment segment) {
+        assert state.rewrites.isRunning(SegmentRewrites.Kind.REPAIR) : "only a repair inserts segments";
         Segment empty = state.segments.put(segment);
         if (empty != null) {
+            assert empty.sizeBytes() == 0 : "a repair must not replace records";
             flushes.onRemoved(empty);
             empty.close();
         }
@@ -111,6 +113,7 @@ public final class LogStorage {
      * @param compactedBelow the end of the compacted range
      */
     public void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow) {
+        assert state.rewrites.isRunning(SegmentRewrites.Kind.COMPACTION) : "only a compaction replaces segments";
         int number = state.segments.floor(replaced.get(0).baseOffset());
         Invariant.check(number >= 0 && number + replaced.size() < state.segments.size()
                 && state.segments.all().subList(number, number + replaced.size()).equals(replaced),

@@ -226,6 +226,7 @@ final class LogTruncation {
     }
 
     private void truncateOnDisk() {
+        assert log.offsets.hasStaleTail() : "the files were already truncated";
         TruncationMarker.put(log.context.disk(), log.directory());
         truncated.renameSegments(continuedSegment(), retention::remove).forEach(flushes::onRemoved);
         if (full) {
@@ -233,6 +234,8 @@ final class LogTruncation {
         } else {
             truncateFiles();
         }
+        assert log.segments.active().baseOffset() <= log.offsets.end() : "a segment remains beyond the log end";
+        assert log.snapshots.latest(Long.MAX_VALUE) <= log.offsets.end() : "a snapshot describes truncated records";
         log.offsets.onFilesTruncated();
         fileFlushes = new PendingFlushes(log, "truncating", unlessSuperseded(this::finishIfFlushed));
         fileFlushes.flush(log.segments.active().file());
@@ -288,6 +291,7 @@ final class LogTruncation {
 
     /** Returns false if the cleaner checkpoint must be lowered first. The step is then repeated. */
     private boolean tryRemoveMarker() {
+        assert !log.offsets.hasStaleTail() && fileFlushes.isEmpty() : "the truncation is not durable";
         if (log.lowerCleanedOffset(afterDisk(Step.FINISHING))) {
             return false;
         }

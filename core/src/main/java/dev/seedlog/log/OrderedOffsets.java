@@ -47,6 +47,8 @@ public final class OrderedOffsets {
         this.compactedBelow = recovered.compactedBelow();
         this.gapsBelow = recovered.gapsBelow();
         this.end = recovered.logEndOffset();
+        assert start <= highWatermark && highWatermark <= end : "recovery left the high watermark outside the log";
+        assert recoveryPoint <= end : "recovery left the recovery point beyond the log end";
     }
 
     /** The first offset that may be read. */
@@ -106,6 +108,7 @@ public final class OrderedOffsets {
     }
 
     void advanceEnd(long offset) {
+        assert !hasStaleTail : "new records must not follow truncated records";
         Invariant.check(offset >= end, "log-end", partition, "the log end offset moved back from %d to %d",
                 end, offset);
         end = offset;
@@ -167,6 +170,7 @@ public final class OrderedOffsets {
      * gaps.
      */
     void forbidGapsAfterEnd() {
+        assert !hasStaleTail : "the files may still have later gaps";
         gapsBelow = Math.min(gapsBelow, end);
     }
 

@@ -235,6 +235,7 @@ final class Retention {
             log.epochs().truncateFromStart(start);
             for (int count = countBelow(start); count > 0; count--) {
                 remove(log.segments.removeFirst());
+                assert log.segments.first().baseOffset() <= start : "retention deleted readable records";
             }
         } catch (DiskException e) {
             log.context.health().fail("deleting segments of " + log.directory(), e);
@@ -262,6 +263,7 @@ final class Retention {
      * is kept if a compacted segment now starts at that offset.
      */
     void remove(Segment segment) {
+        assert !log.segments.contains(segment) : "a segment must leave the log before it is deleted";
         flushes.onRemoved(segment);
         flushes.onDirectoryChanged();
         List<String> renamed = segment.renameDeleted();

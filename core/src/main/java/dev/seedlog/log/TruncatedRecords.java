@@ -132,6 +132,7 @@ final class TruncatedRecords {
      * @return the renamed segments
      */
     List<Segment> renameSegments(@Nullable Segment continued, Consumer<Segment> delete) {
+        assert flush == null : "the quarantined records are not durable yet";
         List<Segment> renamed = new ArrayList<>();
         int first = Math.max(0, log.segments.floor(fromOffset));
         for (int number = log.segments.size() - 1; isPending() && number >= first; number--) {

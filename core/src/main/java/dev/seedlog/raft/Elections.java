@@ -141,6 +141,7 @@ final class Elections {
     }
 
     long pollCandidate(NomineeState nominee) {
+        assert state.quorum.state().voted().id() == state.localId() : "a candidate votes for itself";
         if (!state.quorum.isFlushed()) {
             // Waits until this replica's own vote, or the won election, is durable.
             return RaftOutput.NO_DEADLINE;

@@ -156,6 +156,7 @@ final class LeaderState implements RoleState {
 
     /** The offset that a majority has made durable; -1 if unknown. */
     long majorityEndOffset() {
+        assert voters.size() == voterSet.voters().size() : "each voter must be counted exactly once";
         List<ReplicaProgress> byEnd = byDescendingEnd();
         return byEnd.get(byEnd.size() / 2).endOffset;
     }

@@ -44,6 +44,7 @@ final class LogTracker {
     }
 
     boolean isFlushed() {
+        assert flushedEndOffset <= endOffset : "the flushed end offset is beyond the log end";
         return flushedEndOffset == endOffset;
     }
 

@@ -54,6 +54,8 @@ final class QuorumStateTracker {
         if (next.hasLeader() && next.leaderId() != localId || next.hasVoted() && next.voted().id() != localId) {
             forgetSoleVoter();
         }
+        assert next.epoch() != state.epoch() || !state.hasVoted() || next.voted().id() == state.voted().id()
+                : "a voter votes only once per epoch";
         boolean needed = next.epoch() != state.epoch() || !next.voted().equals(state.voted())
                 || (next.hasLeader() && next.leaderId() == localId);
         state = next;

@@ -63,6 +63,7 @@ final class RoleChanges {
 
     /** Records a vote. The election timeout restarts, to give the candidate time to win. */
     void voteFor(ReplicaKey candidate) {
+        assert state.mayVote() : "a replica that may have forgotten a vote must abstain";
         QuorumState old = state.quorum.state();
         state.quorum.update(new QuorumState(old.epoch(), old.leaderId(), candidate));
         if (state.role instanceof UnattachedState unattached) {
@@ -91,6 +92,9 @@ final class RoleChanges {
     void toLeader(List<Integer> grantingVoters) {
         Invariant.check(state.quorum.isFlushed() && state.quorum.state().leaderId() == state.localId(),
                 "raft-lead-flushed", "became leader before quorum-state was durable");
+        assert !state.log.isRewriting() : "a leader cannot start during a truncation";
+        assert grantingVoters.contains(state.localId()) || !state.voters().isVoter(state.identity.local())
+                : "a candidate votes for itself";
         long startOffset = state.log.endOffset();
         LeaderState leader = new LeaderState(state.identity.local(), state.voters(), startOffset);
         leader.checkQuorumDeadline = state.now + state.timeouts.checkQuorumNanos();

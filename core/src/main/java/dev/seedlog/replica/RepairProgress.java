@@ -114,11 +114,13 @@ public final class RepairProgress {
     }
 
     public void onResignationSent() {
+        assert !isResigning() : "only one resignation may be in flight";
         resignation = isResignationUnsupported() ? Resignation.RETRIED : Resignation.SENT;
     }
 
     /** A Kafka controller responds with INVALID_REQUEST. Other errors say nothing about the controller's software. */
     public void onResignationResponse(ErrorCode error) {
+        assert isResigning() : "no resignation was sent";
         if (error == ErrorCode.INVALID_REQUEST) {
             resignation = Resignation.UNSUPPORTED;
             backoffChecks = CHECKS_PER_RETRY;

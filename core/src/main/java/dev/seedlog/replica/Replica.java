@@ -229,15 +229,18 @@ public final class Replica {
     }
 
     void opened(PartitionLog newLog) {
+        assert log == null : "a replica keeps its log";
         log = newLog;
         isNew = false;
     }
 
     void follow(FollowerReadView newFollower) {
+        assert log != null && leader == null : "the leadership must end before the replica follows";
         follower = newFollower;
     }
 
     void lead(PartitionLeader newLeader) {
+        assert log != null && leader == null && follower == null : "the previous role must end first";
         leader = newLeader;
     }
 

@@ -133,6 +133,7 @@ public final class ReplicaRoles {
     }
 
     private void follow(Replica replica, PartitionImage partition) {
+        assert partition.leader() != brokerId : "a replica cannot follow itself";
         if (replica.follower() == null || replica.follower().leaderEpoch() != partition.leaderEpoch()) {
             end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
             replica.follow(new FollowerReadView(replica.requireLog(), partition.leaderEpoch(), followerReads::awaited));
@@ -160,6 +161,7 @@ public final class ReplicaRoles {
         }
         replica.requireLog().probes().report(LOG, new ReplicaEvent.BecameLeader(replica.name(), brokerId,
                 partition.leaderEpoch(), replica.requireLog().extent()));
+        assert !replica.requireLog().corruption().isEndMissing() : "the controller does not know about the loss";
         replica.lead(new PartitionLeader(replica.requireLog(), partition, configs.settings(replica.topic()), context));
         for (LeadershipListener listener : listeners) {
             // A listener's append can take the log directory offline.

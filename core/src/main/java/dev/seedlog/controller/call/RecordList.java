@@ -45,6 +45,7 @@ public final class RecordList {
     }
 
     private static void requireWithinLimit(int used, int more) {
+        assert used <= MAX_RECORDS : "the limit was bypassed";
         if (more > MAX_RECORDS - used) {
             throw new RejectedException(ErrorCode.POLICY_VIOLATION, "The request needs more than " + MAX_RECORDS
                     + " metadata records, which is more than one operation may write.");

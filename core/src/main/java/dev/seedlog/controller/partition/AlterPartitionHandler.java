@@ -121,6 +121,7 @@ public final class AlterPartitionHandler {
         } else {
             records.add(record);
             after = partition.changedBy((PartitionChangeRecord) record.value());
+            assert after.partitionEpoch() > asked.partitionEpoch() : "a change must fence copies of its request";
         }
         if (after.leader() != broker) {
             // A reassignment is about to remove this replica, so a remaining replica has taken over.

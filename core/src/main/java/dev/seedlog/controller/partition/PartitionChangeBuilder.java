@@ -11,6 +11,7 @@ import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -191,6 +192,10 @@ public final class PartitionChangeBuilder {
         changed |= eligible(record);
         changed |= assignment(record);
         changed |= recovery(record);
+        assert leader == PartitionImage.NO_LEADER || leader == partition.leader() || isr.contains(leader)
+                : "a new leader must be in the ISR";
+        assert !rules.elrEnabled() || Collections.disjoint(isr, elr) : "a replica is in both the ISR and the ELR";
+        assert !rules.elrEnabled() || elr.isEmpty() || !isAtMinimum() : "the ISR can commit without the ELR";
         return changed ? MetadataRecord.of(record.build(), rules.version().partitionRecordVersion()) : null;
     }
 
@@ -265,6 +270,8 @@ public final class PartitionChangeBuilder {
             return;
         }
         leader = chosen;
+        assert chosen == PartitionImage.NO_LEADER || electedUncleanly || isr.contains(chosen) || elr.contains(chosen)
+                : "a clean election must choose a replica with every acknowledged record";
         if (partition.isIncomplete(chosen)) {
             // The incomplete replica's log is now authoritative. Its broker will report the log directory again.
             directory(chosen, DirectoryIds.UNASSIGNED);

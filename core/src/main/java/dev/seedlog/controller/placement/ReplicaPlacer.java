@@ -50,6 +50,7 @@ public final class ReplicaPlacer {
             boolean isRemainder = (long) (left - 1) * replicationFactor < brokers.size();
             IntList next = next(brokers, replicationFactor,
                     isRemainder ? byLoad.thenComparingLong(broker -> headroom.replicasOf(broker.id())) : byLoad);
+            assert next.stream().distinct().count() == replicationFactor : "each replica needs its own broker";
             count(next);
             headroom.take(next);
             placed.add(next);

@@ -252,6 +252,8 @@ public final class ProducerStateManager {
 
     /** Applies the prepared changes after the write. {@code aborted} receives the aborted transactions. */
     public void commit(Consumer<AbortedTransaction> aborted) {
+        assert prepared.size() == preparedInOrder.size() && newProducers <= prepared.size()
+                : "the prepared producers were miscounted";
         for (int i = 0; i < preparedInOrder.size(); i++) {
             ProducerEntry entry = preparedInOrder.get(i);
             producers.put(entry.producerId, entry);

@@ -125,6 +125,7 @@ final class QuarantinedFiles {
     }
 
     private void applyLimit(String name) {
+        assert log.corruption.isEmpty() && storage.isAppendable() : "the log may be missing the quarantined records";
         String path = log.directory() + "/" + name;
         long sizeBytes = sizeOf(name);
         log.context.probes().refetched(log.topicId(), log.directory(), name);

@@ -305,6 +305,7 @@ public final class RangeRepair implements SegmentRewrites.Rewrite {
     }
 
     private void begin(State first) {
+        assert state == State.PLANNED : "a repair runs only once";
         if (log.rewrites.get(Kind.REPAIR) instanceof RangeRepair running) {
             running.stopFetching();
         }
@@ -352,6 +353,7 @@ public final class RangeRepair implements SegmentRewrites.Rewrite {
     }
 
     private void step() {
+        assert pendingFlushes.isEmpty() : "the previous step is not durable";
         switch (state) {
             case QUARANTINING -> quarantine();
             case OVERWRITING -> {

@@ -137,6 +137,7 @@ final class IndexRebuild implements ProducerReplay.Observer, SegmentRewrites.Rew
     }
 
     private void complete() {
+        assert pendingFlushes.isEmpty() && !hasEnded() : "only durable indexes may replace the old indexes";
         log.rewrites.end(Kind.INDEX_REBUILD);
         segment.use(indexes);
         indexes.replaceOld();

@@ -191,6 +191,8 @@ public final class Segment {
      * @throws DiskException if that fails; the file is truncated to its former size if the disk allows it
      */
     public void write(BufferSlice[] parts, int count, int lengthBytes) {
+        assert !closed : "cannot write to a closed segment";
+        assert lengthBytes <= Integer.MAX_VALUE - sizeBytes : "the segment should have been rolled";
         try {
             file.write(sizeBytes, parts, count);
         } catch (DiskException e) {
@@ -355,6 +357,7 @@ public final class Segment {
 
     /** Truncates the file to {@code position}, which is the end of the batch before {@code endOffset}. */
     public void truncateAtPosition(int position, long endOffset) {
+        assert position >= 0 && position <= sizeBytes : "a truncation cannot extend a segment";
         indexes.truncateTo(endOffset);
         file.truncate(position);
         corruption.truncateTo(position, endOffset);

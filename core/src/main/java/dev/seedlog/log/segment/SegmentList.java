@@ -37,11 +37,13 @@ public final class SegmentList {
 
     /** Adds the new active segment. */
     public void add(Segment segment) {
+        assert isEmpty() || segment.baseOffset() > active().baseOffset() : "segments are out of order";
         segments.add(segment);
     }
 
     /** Adds a segment before all others. */
     public void addFirst(Segment segment) {
+        assert isEmpty() || segment.baseOffset() < first().baseOffset() : "segments are out of order";
         segments.add(0, segment);
     }
 
@@ -70,12 +72,17 @@ public final class SegmentList {
         segments.remove(number);
     }
 
+    public boolean contains(Segment segment) {
+        return hasBase(segment.baseOffset()) && get(floor(segment.baseOffset())) == segment;
+    }
+
     public Segment removeFirst() {
         return segments.remove(0);
     }
 
     /** Replaces {@code count} segments, starting at index {@code number}, with a single segment. */
     public void replace(int number, int count, Segment by) {
+        assert by.baseOffset() == get(number).baseOffset() : "a replacement must keep the base offset";
         segments.subList(number, number + count).clear();
         segments.add(number, by);
     }
@@ -98,6 +105,8 @@ public final class SegmentList {
                 high = middle - 1;
             }
         }
+        assert high < 0 || get(high).baseOffset() <= offset : "the segment starts after the offset";
+        assert high + 1 == size() || get(high + 1).baseOffset() > offset : "a later segment contains the offset";
         return high;
     }
 

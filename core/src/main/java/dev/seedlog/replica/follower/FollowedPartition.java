@@ -264,6 +264,7 @@ public final class FollowedPartition {
     }
 
     private @Nullable String appendWhole(BufferSlice batches) {
+        assert !repair.isActive() : "a corrupt log must be repaired before it grows";
         RecordBatch first = new RecordBatch().wrap(batches.buffer(), batches.offset());
         boolean nothingInFront = first.baseOffset() <= Math.max(leaderStartOffset, log.logStartOffset());
         if (isWithin(first, log.logEndOffset()) && nothingInFront) {
@@ -397,6 +398,7 @@ public final class FollowedPartition {
     }
 
     private void resumeFetching(BufferSlice firstBatches) {
+        assert log.isAppendable() : "the truncation is not durable";
         become(PartitionFetchState.FETCHING);
         // A truncation may have removed a corrupt range.
         repair.restart();

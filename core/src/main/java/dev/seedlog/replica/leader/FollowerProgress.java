@@ -141,6 +141,7 @@ final class FollowerProgress {
      * @param leaderEndOffset the leader's log end offset when the fetch arrived
      */
     void fetched(long epoch, long offset, long logStartOffset, long leaderEndOffset, long nowNanos) {
+        assert offset <= leaderEndOffset : "the leader must reject a fetch beyond its log end";
         wake();
         if (offset >= leaderEndOffset) {
             lag = Lag.BOUNDED;

@@ -116,6 +116,7 @@ final class InSyncReplicas {
     }
 
     private void become(IntList isr, int epoch) {
+        assert epoch >= partitionEpoch : "the partition epoch must not decrease";
         changes.changed(committed.size(), isr.size());
         for (FollowerProgress follower : followers.values()) {
             if (committed.containsInt(follower.brokerId()) && !isr.containsInt(follower.brokerId())) {
@@ -135,6 +136,7 @@ final class InSyncReplicas {
 
     /** Drops the proposal, because the controller did not attempt it. */
     void withdraw() {
+        assert proposed != null : "there is no proposal to withdraw";
         proposed = null;
     }
 
@@ -289,6 +291,7 @@ final class InSyncReplicas {
 
     /** Proposes the ISR with one more member. */
     List<BrokerState> expandBy(FollowerProgress follower) {
+        assert !isCommitted(follower.brokerId()) && follower.hasFetched() : "only a fetching follower can join";
         List<Integer> ids = new ArrayList<>(committed);
         ids.add(follower.brokerId());
         return propose(ids);
@@ -325,6 +328,7 @@ final class InSyncReplicas {
     }
 
     private List<BrokerState> propose(List<Integer> ids) {
+        assert proposed == null : "only one ISR change may be in flight";
         proposed = IntList.copyOf(ids);
         return members(ids);
     }

@@ -93,6 +93,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     private void begin(PartitionImage image) {
+        assert image.leader() == context.brokerId() : "another broker was elected";
+        assert log.isAppendable() : "a leader epoch cannot start during a truncation";
         replicas = new InSyncReplicas(context, image, context.isrChanges());
         epochStartOffset = log.logEndOffset();
         log.beginEpoch(image.leaderEpoch());
@@ -462,6 +464,7 @@ public final class PartitionLeader extends ServedPartition {
      * @return true if a new leader epoch has begun
      */
     public boolean update(PartitionImage image, TopicSettings newSettings) {
+        assert !isEpochEnded() : "a former leader must not be updated";
         settings = newSettings;
         boolean isNewEpoch = image.leaderEpoch() > leaderEpoch();
         if (isNewEpoch) {

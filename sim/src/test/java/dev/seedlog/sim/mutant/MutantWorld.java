@@ -27,6 +27,8 @@ final class MutantWorld extends ClassLoader {
 
     private MutantWorld(List<Bug> bugs) {
         super(MutantWorld.class.getClassLoader());
+        // Planted bugs test the simulator's checks, so an assertion must not stop the node first.
+        clearAssertionStatus();
         this.bugs = bugs;
         this.classFiles = ClassFileLocator.ForClassLoader.of(getParent());
     }

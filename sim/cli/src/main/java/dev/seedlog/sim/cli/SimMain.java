@@ -21,6 +21,7 @@ public final class SimMain {
         if (arguments.length > 0 && (arguments[0].equals(SIM) || arguments[0].equals(REPLAY))) {
             // Simulated nodes log each injected fault as an error, which would hide the results.
             LogOutput.offByDefault();
+            SimMain.class.getClassLoader().setPackageAssertionStatus("dev.seedlog", true);
         }
         System.exit(SeedlogCommand.execute(commandLine(arguments), arguments));
     }
