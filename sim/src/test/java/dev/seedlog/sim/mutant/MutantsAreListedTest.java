@@ -42,7 +42,7 @@ class MutantsAreListedTest {
             Pattern.compile(
                     "(?:broken|aborted|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");
     private static final Pattern COUNTEREXAMPLE =
-            Pattern.compile("^\\| `([A-Z_]+)` \\| .*\\(tla/plans/(\\w+)\\.edn\\) \\|$");
+            Pattern.compile("^\\| `([A-Z_]+)` \\| .*\\(\\.\\./tla/plans/(\\w+)\\.edn\\) \\|$");
     private static final Pattern STORY = Pattern.compile("^\\| `([A-Z_]+)` \\| .* \\| `([a-z]+[A-Z][a-zA-Z]+)` \\|$");
 
     private static List<String> found(Pattern row) throws IOException {

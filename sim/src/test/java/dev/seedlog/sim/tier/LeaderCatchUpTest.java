@@ -16,7 +16,10 @@ import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.engine.StoreFault;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elected replicas whose logs end before the uploads. */
 class LeaderCatchUpTest {
@@ -56,8 +59,9 @@ class LeaderCatchUpTest {
     }
 
     /** Seed 6561093787: the transaction looked open, and the leader ended it a second time, always as committed. */
-    @Test
-    void aCorruptLocalCopyOfAnUploadedAbortMarkerDoesNotCommitItsTransaction() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCorruptLocalCopyOfAnUploadedAbortMarkerDoesNotCommitItsTransaction(boolean isUploadLost) {
         try (var t = TieredTopic.cluster(1, "transaction.partition.verification.enable", "false")
                 .create("local.retention.bytes", "-2", "local.retention.ms", "-2")) {
             t.produce(7).produce(Batches.at(t.nowMs()).producer(7, 0, 0).transactional());
@@ -78,11 +82,20 @@ class LeaderCatchUpTest {
             broker.disk().media().rot(segment, markerEnd - 1, 1);
             t.cluster.allowDataLoss();
             t.acknowledged.tailMap(end).clear();
+            Map<String, byte[]> uploads = t.backUp("");
+            if (isUploadLost) {
+                t.urls(".log").forEach(t.store::delete);
+            }
 
             broker.start().awaitServing();
 
-            assertEquals(end, t.produce(Batches.at(t.nowMs())));
-            assertEquals(end + 1, t.fetch(broker, end).lastStableOffset());
+            assertEquals(end, t.produce(Batches.at(t.nowMs())), "no marker is appended");
+            if (isUploadLost) {
+                assertEquals(0, t.localSegments(broker).get(0), "the only copy stays in the log");
+                t.copyMissing(uploads);
+            } else {
+                assertEquals(end + 1, t.fetch(broker, end).lastStableOffset());
+            }
         }
     }
 

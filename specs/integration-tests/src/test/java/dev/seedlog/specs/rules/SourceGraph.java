@@ -50,7 +50,9 @@ final class SourceGraph {
 
     private static String componentOf(String file) {
         Matcher component = COMPONENT.matcher(file);
-        return component.lookingAt() ? component.group() : packageOf(file);
+        // Unlike the leader and the follower, these two subpackages are parts of the replica manager.
+        return component.lookingAt() ? component.group()
+                : packageOf(file).replaceFirst("replica\\.(report|storage)$", "replica");
     }
 
     /** The files that a file uses outside its own package or component. */
