@@ -96,7 +96,9 @@ final class SegmentRecovery {
         Segment active = log.segments.active();
         long maxTimestampMs = active.maxTimestampMs();
         long endOffset = active.readNextOffset();
-        if (endOffset < 0 || hints.pointsKnown() && endOffset != hints.recoveryPoint()
+        // Without the checkpoints, the clean shutdown's producer snapshot shows the log end offset.
+        long expectedOffset = hints.pointsKnown() ? hints.recoveryPoint() : log.snapshots.latest(Long.MAX_VALUE);
+        if (endOffset < active.baseOffset() || endOffset != expectedOffset
                 || active.indexes().isChecked() && active.maxTimestampMs() != maxTimestampMs) {
             distrusted.add(active);
         } else {

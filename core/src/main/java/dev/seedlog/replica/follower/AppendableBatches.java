@@ -85,6 +85,7 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
 
     private static boolean isCorrupt(RecordBatch batch, long minBaseOffset) {
         return !batch.isCrcValid() || batch.baseOffset() < minBaseOffset || batch.lastOffsetDelta() < 0
+                || batch.baseOffset() >= Long.MAX_VALUE - batch.lastOffsetDelta()
                 || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < NO_EPOCH;
     }
 

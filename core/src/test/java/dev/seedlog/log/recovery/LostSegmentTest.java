@@ -1,6 +1,7 @@
 package dev.seedlog.log.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
@@ -14,12 +15,16 @@ import dev.seedlog.log.compaction.CompactedLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.log.integrity.LogKind;
+import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
+import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery distinguishes the gaps of compaction from a segment that a power cut has removed. */
 class LostSegmentTest {
@@ -74,6 +79,25 @@ class LostSegmentTest {
         compacted.restart();
 
         assertEquals(start, compacted.log.logStartOffset());
+    }
+
+    /** The CRC does not cover a base offset, and a clean startup reads only the last batch headers. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1_000})
+    void aCorruptLastBaseOffsetIsDetectedWithoutCheckpoints(long wrongOffset) {
+        fourSegments();
+        compacted.put("last=v");
+        long end = compacted.log.logEndOffset();
+        Segment active = LogInternals.segments(compacted.log).active();
+        int position = active.positionOf(end - 1);
+        String path = active.file().path();
+        compacted.world.stop();
+        disk.put(path, ByteBuffer.wrap(disk.content(path)).putLong(position, wrongOffset).array());
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
+
+        compacted.restart();
+
+        assertFalse(compacted.log.corruption().isEmpty(), "the log ends at " + compacted.log.logEndOffset());
     }
 
     /** Empties the checkpoints. The log keeps its topic id, and files with these suffixes after its first segment. */

@@ -31,6 +31,12 @@ class AppendableBatchesTest {
     }
 
     @Test
+    void rejectsABatchWhoseOffsetsOverflow() {
+        leaderGapsBelow = FollowedPartition.GAPS_UNKNOWN;
+        assertNotNull(check(batch(Long.MAX_VALUE - 1, 5)).problem());
+    }
+
+    @Test
     void stopsAtALeaderEpochChange() {
         assertEquals(accepted(1), check(batch(10, 4), batch(12, 5)));
     }
