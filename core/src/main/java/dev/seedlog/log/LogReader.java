@@ -216,7 +216,8 @@ public final class LogReader {
     /** The position in a segment where the batches below {@code bound} end. */
     private int endPosition(int number, int from, long bound) {
         Segment segment = log.segments.get(number);
-        boolean wholly = bound >= log.segments.endOffset(number, log.offsets.end()) && !log.offsets.hasStaleTail();
+        boolean wholly =
+                bound >= log.segments.endOffset(number, log.offsets.end()) && !log.offsets.isFileTruncationPending();
         if (wholly || !locateIn(segment, bound, from)) {
             return segment.sizeBytes();
         }

@@ -162,7 +162,7 @@ public final class LogState implements LogView {
     @Override
     public int certainEpochOf(long offset) {
         boolean isUncertain =
-                offset < Math.max(offsets.gapsBelow(), offsets.start()) || offsets.hasStaleTail()
+                offset < Math.max(offsets.gapsBelow(), offsets.start()) || offsets.isFileTruncationPending()
                         || corruption.has(offset);
         return isUncertain ? -1 : epochs.epochOf(offset);
     }

@@ -152,7 +152,7 @@ final class LogTruncation {
         long checkpointedEnd = Math.max(log.offsets.recoveryPoint(), log.offsets.highWatermark());
         boolean lowersCheckpoints = isPending() || endOffset < checkpointedEnd || startOffset != log.offsets.start();
         // The files of a pending full truncation are still there, and do not belong to the log.
-        full = removesAll || full && log.offsets.hasStaleTail();
+        full = removesAll || full && log.offsets.isFileTruncationPending();
         log.context.probes().report(LOGGER, endOffset > log.offsets.end()
                 ? new LogEvent.SkippedAhead(log.partition, log.offsets.end(), endOffset)
                 : new LogEvent.Truncated(log.partition, log.offsets.end(), endOffset, log.offsets.highWatermark()));
@@ -172,6 +172,7 @@ final class LogTruncation {
         log.rewrites.forEach(rewrite -> rewrite.onTruncated(log.offsets.start(), endOffset));
         advance(step);
         if (step == Step.LOWERING_CHECKPOINTS) {
+            // advance() only records a disk failure, but the caller expects LogDirectoryOffline.
             log.context.health().check();
         }
     }
@@ -204,6 +205,7 @@ final class LogTruncation {
         } catch (LogDirectoryOffline e) {
             // The log directory's failure listener has already been notified.
         }
+        // Outside of the try block, because the listener's exceptions are not failures of the truncation.
         if (isFinished) {
             step = Step.DONE;
             flushes.inventory().onTruncated();
@@ -226,7 +228,7 @@ final class LogTruncation {
     }
 
     private void truncateOnDisk() {
-        assert log.offsets.hasStaleTail() : "the files were already truncated";
+        assert log.offsets.isFileTruncationPending() : "the files were already truncated";
         TruncationMarker.put(log.context.disk(), log.directory());
         truncated.renameSegments(continuedSegment(), retention::remove).forEach(flushes::onRemoved);
         if (full) {
@@ -291,7 +293,7 @@ final class LogTruncation {
 
     /** Returns false if the cleaner checkpoint must be lowered first. The step is then repeated. */
     private boolean tryRemoveMarker() {
-        assert !log.offsets.hasStaleTail() && fileFlushes.isEmpty() : "the truncation is not durable";
+        assert !log.offsets.isFileTruncationPending() && fileFlushes.isEmpty() : "the truncation is not durable";
         if (log.lowerCleanedOffset(afterDisk(Step.FINISHING))) {
             return false;
         }
@@ -308,6 +310,7 @@ final class LogTruncation {
         log.corruption.suspect(corruption);
         obstacle = corruption;
         if (step == Step.REPLAYING) {
+            // The failed replay has left a partial producer state.
             step = Step.LOADING_SNAPSHOT;
         }
         stepTimer.startIn(RETRY_NANOS);

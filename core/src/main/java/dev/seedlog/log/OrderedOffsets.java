@@ -35,7 +35,7 @@ public final class OrderedOffsets {
     private long gapsBelow;
     private long end;
     private long truncations;
-    private boolean hasStaleTail;
+    private boolean isFileTruncationPending;
 
     /** Initializes the offsets with values that recovery has already reconciled with the records on disk. */
     OrderedOffsets(TopicPartition partition, RecoveredState.Offsets recovered) {
@@ -99,16 +99,16 @@ public final class OrderedOffsets {
     }
 
     /** Whether the files still contain the records that the latest truncation has removed from the log. */
-    public boolean hasStaleTail() {
-        return hasStaleTail;
+    public boolean isFileTruncationPending() {
+        return isFileTruncationPending;
     }
 
     void onFilesTruncated() {
-        hasStaleTail = false;
+        isFileTruncationPending = false;
     }
 
     void advanceEnd(long offset) {
-        assert !hasStaleTail : "new records must not follow truncated records";
+        assert !isFileTruncationPending : "new records must not follow truncated records";
         Invariant.check(offset >= end, "log-end", partition, "the log end offset moved back from %d to %d",
                 end, offset);
         end = offset;
@@ -170,7 +170,7 @@ public final class OrderedOffsets {
      * gaps.
      */
     void forbidGapsAfterEnd() {
-        assert !hasStaleTail : "the files may still have later gaps";
+        assert !isFileTruncationPending : "the files may still have later gaps";
         gapsBelow = Math.min(gapsBelow, end);
     }
 
@@ -180,7 +180,7 @@ public final class OrderedOffsets {
      */
     void truncate(long newStart, long newEnd) {
         truncations++;
-        hasStaleTail = true;
+        isFileTruncationPending = true;
         end = newEnd;
         start = Math.min(newStart, end);
         setHighWatermark(highWatermark);

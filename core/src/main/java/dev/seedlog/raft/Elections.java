@@ -36,9 +36,9 @@ final class Elections {
                     new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)));
             return;
         }
-        boolean contradicts = request.lastOffset() < 0 || request.lastEpoch() < 0
+        boolean isMalformed = request.lastOffset() < 0 || request.lastEpoch() < 0
                 || (request.preVote() ? request.lastEpoch() > request.epoch() : request.lastEpoch() >= request.epoch());
-        ErrorCode error = contradicts ? ErrorCode.INVALID_REQUEST
+        ErrorCode error = isMalformed ? ErrorCode.INVALID_REQUEST
                 : fencing.checkVoterRequest(request.candidate().id(), request.epoch());
         boolean granted = false;
         if (error == ErrorCode.NONE) {
@@ -83,10 +83,11 @@ final class Elections {
 
     void onVoteResponse(int peerId, RaftRequest.Vote request, RaftResponse.Vote response) {
         boolean abstains = response.error() == ABSTENTION;
-        if (peerId < 0) {
+        boolean isBootstrapServer = peerId < 0;
+        if (isBootstrapServer) {
             state.search.onResponse(peerId, request.voter(), abstains || response.error() == ErrorCode.NONE);
         }
-        Outcome outcome = fencing.takeLeader(abstains ? ErrorCode.NONE : response.error(), response.leader());
+        Outcome outcome = fencing.learnLeader(abstains ? ErrorCode.NONE : response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
         }
@@ -108,6 +109,7 @@ final class Elections {
         }
     }
 
+    /** Like all poll methods, performs the work that is due, and returns the time of the next poll in nanoseconds. */
     long pollUnattached(UnattachedState unattached) {
         if (!state.isVoter()) {
             return RaftOutput.NO_DEADLINE;
@@ -160,8 +162,8 @@ final class Elections {
             changes.toProspective();
             return state.now;
         }
-        long asked = nominee.isLost() ? RaftOutput.NO_DEADLINE : askForVotes(nominee, false);
-        return Math.min(asked, state.shuttingDown ? RaftOutput.NO_DEADLINE : nominee.electionDeadline);
+        long nextRequestNanos = nominee.isLost() ? RaftOutput.NO_DEADLINE : askForVotes(nominee, false);
+        return Math.min(nextRequestNanos, state.shuttingDown ? RaftOutput.NO_DEADLINE : nominee.electionDeadline);
     }
 
     private long askForVotes(NomineeState nominee, boolean preVote) {

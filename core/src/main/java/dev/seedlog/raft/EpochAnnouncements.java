@@ -89,7 +89,7 @@ final class EpochAnnouncements {
     }
 
     void onBeginResponse(int peerId, RaftResponse.BeginQuorumEpoch response) {
-        Outcome outcome = fencing.takeLeader(response.error(), response.leader());
+        Outcome outcome = fencing.learnLeader(response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
         } else if (outcome == Outcome.CONTINUE && state.role instanceof LeaderState leader) {
@@ -100,7 +100,7 @@ final class EpochAnnouncements {
     }
 
     void onEndResponse(int peerId, RaftResponse.EndQuorumEpoch response) {
-        Outcome outcome = fencing.takeLeader(response.error(), response.leader());
+        Outcome outcome = fencing.learnLeader(response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
         } else if (outcome == Outcome.CONTINUE && state.role instanceof ResignedState resigned) {

@@ -103,7 +103,7 @@ final class Fencing {
     }
 
     /** Applies the epoch and leader in a response. */
-    Outcome takeLeader(ErrorCode error, LeaderInfo leader) {
+    Outcome learnLeader(ErrorCode error, LeaderInfo leader) {
         QuorumState known = state.quorum.state();
         boolean namesLeader = leader.leaderId() >= 0 && leader.leaderId() != state.localId();
         if (leader.epoch() < known.epoch() || error == ErrorCode.UNKNOWN_LEADER_EPOCH) {

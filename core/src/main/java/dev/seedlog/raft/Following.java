@@ -53,7 +53,7 @@ final class Following {
 
     /** Whether the response came from the current leader, or from one that this replica starts to follow. */
     private boolean accepts(int peerId, ErrorCode error, LeaderInfo leader) {
-        Outcome outcome = fencing.takeLeader(error, leader);
+        Outcome outcome = fencing.learnLeader(error, leader);
         if (outcome == Outcome.CONTINUE && state.role instanceof FollowerState follower
                 && follower.leaderId == leader.leaderId()) {
             fencing.heardFromLeader(leader.leaderId(), leader.epoch(), leader.endpoints());

@@ -49,11 +49,11 @@ final class IncompleteReplicas {
     }
 
     /**
-     * Whether an empty log may be created for a replica. If the controller relies on the log that the replica had
-     * before the restart, the loss must be reported first. Otherwise a crash could leave an empty log that appears to
-     * be complete.
+     * Returns whether an empty log may be created for a replica. If the controller relies on the log that the replica
+     * had before the restart, the loss must be reported first. Otherwise a crash could leave an empty log that appears
+     * to be complete.
      */
-    boolean mayCreateLog(Replica replica, PartitionImage partition, boolean isDirectoryGone) {
+    boolean prepareEmptyLog(Replica replica, PartitionImage partition, boolean isDirectoryGone) {
         if (!replica.isOlderThanProcess() || !mustReport(partition)) {
             return true;
         } else if (partition.mayBeElected(brokerId) || isDirectoryGone && !partition.hasLeader()) {
@@ -73,6 +73,10 @@ final class IncompleteReplicas {
         }
     }
 
+    /**
+     * Ends the deferral of a directory report. The empty log is accepted if the controller may elect the replica or no
+     * longer lists its old directory. If the partition has lost its leader first, the replica is incomplete.
+     */
     private void updateDeferred(Replica replica, PartitionImage partition) {
         if (partition.mayBeElected(brokerId) || DirectoryIds.isReserved(replica.assignedDirectory())) {
             replica.setLossReport(LossReport.NONE);
@@ -121,21 +125,28 @@ final class IncompleteReplicas {
             return;
         }
         log.corruption().removeMissingEnd();
-        boolean isIncomplete = partition.isIncomplete(brokerId);
-        if (partition.needsLogEnds() && log.isOnline()) {
-            reports.repeatLogEnd(replica.id(), isIncomplete ? replica.assignedDirectory() : directoryToReport(replica),
-                    LogEndReports.endOf(log, partition, brokerId));
+        reportLogEnd(replica, partition);
+        if (mayReportDirectory(replica, partition)) {
+            reportDirectory(replica);
+        }
+    }
+
+    private void reportLogEnd(Replica replica, PartitionImage partition) {
+        if (partition.needsLogEnds() && replica.requireLog().isOnline()) {
+            reports.repeatLogEnd(replica.id(),
+                    partition.isIncomplete(brokerId) ? replica.assignedDirectory() : directoryToReport(replica),
+                    LogEndReports.endOf(replica.requireLog(), partition, brokerId));
         } else {
             reports.stopLogEnd(replica.id());
         }
-        if (isIncomplete && partition.elr().containsInt(brokerId)) {
-            // A Kafka controller leaves the replica in the ELR, so only the INCOMPLETE directory prevents a premature
-            // election.
-            return;
+    }
+
+    private boolean mayReportDirectory(Replica replica, PartitionImage partition) {
+        if (!partition.isIncomplete(brokerId)) {
+            return replica.lossReport() != LossReport.DEFERRED;
         }
-        if (isIncomplete ? partition.hasLeader() : replica.lossReport() != LossReport.DEFERRED) {
-            reportDirectory(replica);
-        }
+        // A Kafka controller leaves the replica in the ELR, so only the INCOMPLETE directory prevents its election.
+        return partition.hasLeader() && !partition.elr().containsInt(brokerId);
     }
 
     private void reportDirectory(Replica replica) {

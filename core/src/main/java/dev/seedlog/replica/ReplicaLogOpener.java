@@ -168,7 +168,7 @@ final class ReplicaLogOpener {
             recovered.failed(name);
             return new Blocked(Fact.LOAD_FAILED, copy.directory());
         }
-        if (!incomplete.mayCreateLog(replica, partition, directories.isGone(replica.assignedDirectory()))) {
+        if (!incomplete.prepareEmptyLog(replica, partition, directories.isGone(replica.assignedDirectory()))) {
             return new Blocked(Fact.LOG_MISSING, "");
         }
         LogStore directory = moves.takePreferred(name, assigned);

@@ -91,27 +91,28 @@ final class Reassignments {
 
     /** Stops tracking finished reassignments, and cancels reassignments that are unwanted or cannot finish. */
     void review(ReassignmentProgress progress) {
-        state.moves().forEach((id, move) -> {
-            touched.add(id);
-            TopicImage topic = survey.image().topics().topic(id.topicId());
-            PartitionImage partition = topic == null ? null : topic.partition(id.partitionId());
-            if (topic == null || partition == null || !partition.assignment().target().equals(move.to())) {
-                // The topic was deleted, or an operator has cancelled or replaced the reassignment.
-                state = move.to().equals(survey.goals().assignments().get(id)) ? state.withAssignment(id, null) : state;
-            } else if (!partition.assignment().isChanging()) {
-                add(changes.changer(topic, partition, survey.image().cluster()::isActive).election(Election.PREFERRED)
-                        .change(id.topicId(), id.partitionId()));
-            } else if (move.isCancelled() || !isObsolete(id, move, partition, progress)
-                    || !canCancel(partition, move)) {
-                continuing.put(id, move);
-                count(id, move, partition);
-                return;
-            } else {
-                cancel(topic, id, partition, move);
-                return;
-            }
+        state.moves().forEach((id, move) -> review(id, move, progress));
+    }
+
+    private void review(TopicPartitionId id, ReplicaChange move, ReassignmentProgress progress) {
+        touched.add(id);
+        TopicImage topic = survey.image().topics().topic(id.topicId());
+        PartitionImage partition = topic == null ? null : topic.partition(id.partitionId());
+        if (topic == null || partition == null || !partition.assignment().target().equals(move.to())) {
+            // The topic was deleted, or an operator has cancelled or replaced the reassignment.
+            state = move.to().equals(survey.goals().assignments().get(id)) ? state.withAssignment(id, null) : state;
             state = state.withMove(id, null);
-        });
+        } else if (!partition.assignment().isChanging()) {
+            // The reassignment has finished.
+            add(changes.changer(topic, partition, survey.image().cluster()::isActive).election(Election.PREFERRED)
+                    .change(id.topicId(), id.partitionId()));
+            state = state.withMove(id, null);
+        } else if (!move.isCancelled() && isObsolete(id, move, partition, progress) && canCancel(partition, move)) {
+            cancel(topic, id, partition, move);
+        } else {
+            continuing.put(id, move);
+            count(id, move, partition);
+        }
     }
 
     /**
@@ -122,9 +123,12 @@ final class Reassignments {
             ReassignmentProgress progress) {
         return !survey.wants(id, move) || move.reason() != ReassignmentReason.REQUESTED
                 && progress.isStalled(id, survey.nowNanos())
-                && move.added().stream().anyMatch(broker -> !partition.isr().containsInt(broker)
-                        && (!survey.image().cluster().isActive(broker) || survey.isFull(partition, broker)
-                                || survey.isOffline(partition, broker)));
+                && move.added().stream().anyMatch(broker -> cannotCatchUp(partition, broker));
+    }
+
+    private boolean cannotCatchUp(PartitionImage partition, int broker) {
+        return !partition.isr().containsInt(broker) && (!survey.image().cluster().isActive(broker)
+                || survey.isFull(partition, broker) || survey.isOffline(partition, broker));
     }
 
     /**
@@ -162,8 +166,8 @@ final class Reassignments {
                 waitsForSlot = true;
                 waiting.add(move);
             } else if (isCurrent(move)) {
-                if ((continuing.containsKey(move.id()) || !touched.contains(move.id()))
-                        && move.change().added().stream().allMatch(to -> hasSpace(to, move))) {
+                boolean hasNoRecordYet = continuing.containsKey(move.id()) || !touched.contains(move.id());
+                if (hasNoRecordYet && move.change().added().stream().allMatch(to -> hasSpace(to, move))) {
                     start(move);
                 } else {
                     waiting.add(move);

@@ -186,12 +186,19 @@ public final class PartitionChangeBuilder {
         completeReassignment();
         chooseEligible();
         elect();
+        if (electedUncleanly) {
+            isr = List.of(leader);
+            elr = List.of();
+        }
+        if (!rules.elrEnabled() && leader != PartitionImage.NO_LEADER) {
+            elr = List.of();
+        }
         PartitionChangeRecord.Builder record =
                 PartitionChangeRecord.builder().topicId(topicId).partitionId(partitionId);
-        boolean changed = leaderAndIsr(record);
-        changed |= eligible(record);
-        changed |= assignment(record);
-        changed |= recovery(record);
+        boolean changed = writeLeaderAndIsr(record);
+        changed |= writeEligible(record);
+        changed |= writeAssignment(record);
+        changed |= writeRecovery(record);
         assert leader == PartitionImage.NO_LEADER || leader == partition.leader() || isr.contains(leader)
                 : "a new leader must be in the ISR";
         assert !rules.elrEnabled() || Collections.disjoint(isr, elr) : "a replica is in both the ISR and the ELR";
@@ -220,6 +227,7 @@ public final class PartitionChangeBuilder {
             if (remainingIsr.stream().noneMatch(mayLead::test)) {
                 return;
             }
+            // This also restricts the election that follows, even if the removal must wait for a confirmation.
             mayLead = mayLead.and(remainingIsr::contains);
             int nextLeader = cleanLeader();
             if (nextLeader != confirmedBy && canConfirm.test(nextLeader)) {
@@ -266,6 +274,7 @@ public final class PartitionChangeBuilder {
     private void elect() {
         int chosen = electLeader();
         if (chosen == partition.leader()) {
+            // Keeping the current leader loses no records, even if only an unclean election would choose it.
             electedUncleanly = false;
             return;
         }
@@ -350,12 +359,8 @@ public final class PartitionChangeBuilder {
         return replicas.contains(last) && mayLead.test(last);
     }
 
-    private boolean leaderAndIsr(PartitionChangeRecord.Builder record) {
+    private boolean writeLeaderAndIsr(PartitionChangeRecord.Builder record) {
         boolean newLeader = leader != partition.leader();
-        if (electedUncleanly) {
-            isr = List.of(leader);
-            elr = List.of();
-        }
         // Without eligible leader replicas, an ISR never becomes empty: the last member stays.
         boolean newIsr = (!isr.isEmpty() || rules.elrEnabled()) && !isr.equals(partition.isr());
         boolean shrunk = newIsr && !isr.containsAll(partition.isr());
@@ -370,11 +375,8 @@ public final class PartitionChangeBuilder {
         return newLeader || newIsr || bump;
     }
 
-    private boolean eligible(PartitionChangeRecord.Builder record) {
+    private boolean writeEligible(PartitionChangeRecord.Builder record) {
         boolean changed = false;
-        if (!rules.elrEnabled() && leader != PartitionImage.NO_LEADER) {
-            elr = List.of();
-        }
         if (!elr.equals(partition.elr())) {
             record.eligibleLeaderReplicas(IntList.copyOf(elr));
             changed = true;
@@ -393,7 +395,7 @@ public final class PartitionChangeBuilder {
         return changed;
     }
 
-    private boolean assignment(PartitionChangeRecord.Builder record) {
+    private boolean writeAssignment(PartitionChangeRecord.Builder record) {
         boolean changed = false;
         if (!replicas.equals(partition.replicas())) {
             record.replicas(IntList.copyOf(replicas));
@@ -425,7 +427,7 @@ public final class PartitionChangeBuilder {
         return directories;
     }
 
-    private boolean recovery(PartitionChangeRecord.Builder record) {
+    private boolean writeRecovery(PartitionChangeRecord.Builder record) {
         LeaderRecoveryState next = electedUncleanly ? LeaderRecoveryState.RECOVERING : targetRecovery;
         if (next == partition.recovery()) {
             return false;

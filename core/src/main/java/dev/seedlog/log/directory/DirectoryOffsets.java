@@ -143,17 +143,17 @@ final class DirectoryOffsets {
         return wereCheckpointsRead;
     }
 
-    RecoveryHints hintsFor(TopicPartition partition, boolean clean, boolean machineWasBooted) {
+    RecoveryHints hintsFor(TopicPartition partition, boolean clean, boolean hasHostRebooted) {
         LogOffsets offsets = reported.getOrDefault(partition, new LogOffsets(0, 0, 0));
         boolean known = compactionKnown || !LogKind.of(partition, directory).mayBeCompacted();
-        long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
+        long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.COMPACTED_ANYWHERE);
         boolean wasKafka = usedByKafka.contains(partition);
         // Kafka writes no inventory. Together with a recovery point of 0, that would imply a new log with no offset
         // gaps.
         long recoveryPoint = wasKafka && offsets.recoveryPoint() == 0 ? LogOffsets.NOT_KNOWN : offsets.recoveryPoint();
         return new RecoveryHints(recoveryPoint, offsets.logStartOffset(), offsets.highWatermark(),
                 isStartKnown(partition), compactedBelow, wereCheckpointsRead,
-                new RecoveryHints.LastRun(clean, machineWasBooted, wasKafka));
+                new RecoveryHints.LastRun(clean, hasHostRebooted, wasKafka));
     }
 
     /**

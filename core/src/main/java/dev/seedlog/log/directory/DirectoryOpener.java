@@ -176,7 +176,7 @@ final class DirectoryOpener {
     /** The checkpointed offsets of a log that is about to be loaded. */
     RecoveryHints hintsFor(TopicPartition partition) {
         return hasOnlyKafkasMetadata && partition.isMetadata() ? RecoveryHints.ofKafkasMetadata()
-                : offsets.hintsFor(partition, stoppedCleanly, run.machineWasBooted());
+                : offsets.hintsFor(partition, stoppedCleanly, run.hasHostRebooted());
     }
 
     PartitionDirectories found() {

@@ -57,7 +57,7 @@ public final class DurabilityMarker {
     /** Set after a failed flush. This process then never writes the marker again. */
     private boolean withdrawn;
     private boolean ours;
-    private boolean machineWasBooted;
+    private boolean hasHostRebooted;
 
     DurabilityMarker(Disk disk, String directory) {
         this.disk = disk;
@@ -73,7 +73,7 @@ public final class DurabilityMarker {
         ours = bytes != null;
         earlierProcesses = found.history();
         history.addAll(earlierProcesses);
-        machineWasBooted = ours && !sameBoot;
+        hasHostRebooted = ours && !sameBoot;
         wasRegistered = !found.incarnations().isEmpty();
         kept = new DurabilityRecord(disk.bootId(), stoppedCleanly || trusted && found.durable(),
                 stoppedCleanly ? stoppedAtBrokerEpoch
@@ -105,8 +105,8 @@ public final class DurabilityMarker {
      * Whether the host may have rebooted since Seedlog last registered with this directory. Returns false for a
      * directory that only Kafka has used, because there is no boot id to compare.
      */
-    boolean machineWasBooted() {
-        return machineWasBooted;
+    boolean hasHostRebooted() {
+        return hasHostRebooted;
     }
 
     /**

@@ -153,7 +153,7 @@ final class LogListing {
      * after a flush. Retention waits for those files, so it cannot explain a missing segment.
      */
     private boolean hasLostPowerBeforeFirstFlush() {
-        return log.kind.isRepairable() && hints.machineWasBooted() && !hints.clean() && !hints.lastRun().wasKafka()
+        return log.kind.isRepairable() && hints.hasHostRebooted() && !hints.clean() && !hints.lastRun().wasKafka()
                 && log.snapshots.isEmpty() && (log.inventory == null || log.inventory.segments().isEmpty());
     }
 

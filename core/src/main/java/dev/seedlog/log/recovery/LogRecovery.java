@@ -87,7 +87,7 @@ public final class LogRecovery {
     private boolean namesDurable;
     @LateInit
     private ProducerReplay replay;
-    /** The number of outstanding disk operations in FLUSHING, plus one. */
+    /** The number of outstanding disk operations in FLUSHING. */
     private int flushing;
     @LateInit
     private PartitionLog loaded;
@@ -153,7 +153,7 @@ public final class LogRecovery {
             state = State.FLUSHING;
             afterFlushing = State.LISTING;
             namesDurable = true;
-            flushing = 2;
+            flushing = 1;
             log.context.disk().flushDirectory(log.directory, this::onFlushed);
             return;
         }
@@ -205,15 +205,17 @@ public final class LogRecovery {
         }
         afterFlushing = state;
         state = State.FLUSHING;
-        flushing = copies.size() + (notesLoss ? 3 : 2);
+        flushing = copies.size();
         for (DiskFile copy : copies) {
             copy.flush((generation, end, problem) -> {
                 copy.close();
                 onFlushed(problem);
             });
         }
+        flushing++;
         log.context.disk().flushDirectory(log.directory, this::onFlushed);
         if (notesLoss) {
+            flushing++;
             log.context.checkpoints().recordsLost(this::onFlushed);
         }
         finishFlushing();
@@ -281,7 +283,7 @@ public final class LogRecovery {
             changes.onDirectoryChanged();
             changes.add(log.segments.active().file());
         }
-        flushing = 1;
+        flushing = 0;
         if (log.logEndOffset < hints.heldUpTo()) {
             // Checkpoint now, so that stale offsets do not apply to records appended later.
             flushing++;
@@ -327,13 +329,13 @@ public final class LogRecovery {
             onFlushed.run();
             return;
         }
-        if (--flushing == 1) {
+        if (--flushing == 0) {
             onFlushed.run();
         }
     }
 
     private void finishFlushing() {
-        if (flushing == 1) {
+        if (flushing == 0) {
             if (afterFlushing == State.READY && loaded.lowerCleanedOffset(this::onFlushed)) {
                 flushing++;
                 return;

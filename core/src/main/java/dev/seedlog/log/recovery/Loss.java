@@ -76,7 +76,7 @@ enum Loss {
     }
 
     private static Loss ofRecord(long offset, RecoveryHints hints) {
-        if (!hints.machineWasBooted() || offset < hints.recoveryPoint()) {
+        if (!hints.hasHostRebooted() || offset < hints.recoveryPoint()) {
             return UNEXPLAINED;
         }
         boolean wasCommitted = offset < hints.highWatermark();

@@ -25,7 +25,7 @@ final class MissingRecords {
      * restore a marker that was removed.
      */
     void foundTruncationMarker(boolean found) {
-        truncating = found && !hints.machineWasBooted();
+        truncating = found && !hints.hasHostRebooted();
     }
 
     boolean isTruncationPending() {

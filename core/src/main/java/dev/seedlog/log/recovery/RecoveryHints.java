@@ -9,35 +9,42 @@ import java.util.List;
 /**
  * The inputs to log recovery: the log's checkpointed offsets and how the previous process terminated.
  *
+ * <p>If the cleaner checkpoint is lost, each use of {@code compactedBelow} needs its own safe assumption.
+ * {@link #knownCompactedBelow} assumes that nothing was compacted, and {@link #maybeCompactedBelow} assumes that all
+ * committed records of a compacted topic were. {@link #gapsBelow} blames gaps on compaction, except after a reboot.
+ *
  * @param recoveryPoint all records below it are flushed; 0 if unknown
  * @param logStartOffset the first offset that may be read; 0 if unknown
  * @param highWatermark the high watermark; 0 if unknown
  * @param startKnown whether the log start offset is reliable, because it was checkpointed or the log had no durable
  *     data yet
- * @param compactedBelow the end of the compacted part, where offsets may be missing; {@link #NOT_KNOWN} if it is
- *     unknown
- * @param pointsKnown whether the recovery points of the directory could be read
+ * @param compactedBelow the end of the compacted part, where offsets may be missing; {@link #COMPACTED_ANYWHERE} if it
+ *     is unknown
+ * @param wereCheckpointsRead whether the recovery point and log start offset checkpoints could both be read
  * @param lastRun how the previous process terminated
  */
 public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWatermark, boolean startKnown,
-        long compactedBelow, boolean pointsKnown, LastRun lastRun) {
+        long compactedBelow, boolean wereCheckpointsRead, LastRun lastRun) {
 
-    /** It is unknown whether the log was ever compacted, and up to which offset. */
-    public static final long NOT_KNOWN = Long.MAX_VALUE;
+    /** The value of {@code compactedBelow} if the cleaner checkpoint is lost, so that any offset may be compacted. */
+    public static final long COMPACTED_ANYWHERE = Long.MAX_VALUE;
     /** The largest offset gap attributed to a power failure. Older records would have been flushed long before. */
     private static final long MAX_OFFSETS_LOST = Integer.MAX_VALUE / 2;
     /** Nothing is known, so recovery reads and checks the whole log. */
     public static final RecoveryHints UNKNOWN =
-            new RecoveryHints(0, 0, 0, false, NOT_KNOWN, false, new LastRun(false, false, true));
+            new RecoveryHints(0, 0, 0, false, COMPACTED_ANYWHERE, false, LastRun.KILLED_KAFKA);
 
     /**
      * Describes the previous process that used a log, and how it terminated.
      *
      * @param clean whether the process shut down cleanly, so that the entire log is flushed
-     * @param machineWasBooted whether the host has rebooted since, so that unflushed records may be lost
+     * @param hasHostRebooted whether the host has rebooted since, so that unflushed records may be lost
      * @param wasKafka whether the process was Apache Kafka, in which case Seedlog-specific files are stale
      */
-    public record LastRun(boolean clean, boolean machineWasBooted, boolean wasKafka) {
+    public record LastRun(boolean clean, boolean hasHostRebooted, boolean wasKafka) {
+
+        /** A Kafka process that did not shut down cleanly, so that no file is trusted. */
+        static final LastRun KILLED_KAFKA = new LastRun(false, false, true);
     }
 
     /** Whether the last shutdown was clean. */
@@ -45,8 +52,8 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         return lastRun.clean;
     }
 
-    boolean machineWasBooted() {
-        return lastRun.machineWasBooted;
+    boolean hasHostRebooted() {
+        return lastRun.hasHostRebooted;
     }
 
     /** The offset below which the checkpoints show that records were committed or flushed. */
@@ -64,7 +71,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
 
     /** Whether the record at this offset must have survived, because it was flushed or the host has not rebooted. */
     boolean survivesCrash(long offset) {
-        return !machineWasBooted() || clean() || offset < recoveryPoint;
+        return !hasHostRebooted() || clean() || offset < recoveryPoint;
     }
 
     /**
@@ -104,18 +111,18 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * failure may have removed the end of the compacted range.
      */
     long maybeCompactedBelow(RecoveringLog log) {
-        if (compactedBelow == NOT_KNOWN) {
+        if (compactedBelow == COMPACTED_ANYWHERE) {
             return log.config.compacts() ? log.highWatermark : 0;
         }
         if (compactedBelow <= log.logEndOffset) {
             return compactedBelow;
         }
-        return log.kind == LogKind.COPY || machineWasBooted() ? log.logEndOffset : 0;
+        return log.kind == LogKind.COPY || hasHostRebooted() ? log.logEndOffset : 0;
     }
 
     /** The end of the compacted part in the cleaner checkpoint; 0 if it is not known. */
     long knownCompactedBelow() {
-        return compactedBelow == NOT_KNOWN ? 0 : compactedBelow;
+        return compactedBelow == COMPACTED_ANYWHERE ? 0 : compactedBelow;
     }
 
     /**
@@ -123,7 +130,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * the compaction history is unknown and the host has rebooted, a power failure is the more likely cause of a gap.
      */
     long gapsBelow() {
-        return compactedBelow == NOT_KNOWN && machineWasBooted() ? 0 : compactedBelow;
+        return compactedBelow == COMPACTED_ANYWHERE && hasHostRebooted() ? 0 : compactedBelow;
     }
 
     /**
@@ -131,7 +138,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * must scan them for gaps, unless compaction could have left gaps anywhere.
      */
     boolean maySkipFlushed(LogConfig config) {
-        return pointsKnown && (startKnown || config.compacts() || gapsBelow() == NOT_KNOWN);
+        return wereCheckpointsRead && (startKnown || config.compacts() || gapsBelow() == COMPACTED_ANYWHERE);
     }
 
     /**
@@ -149,10 +156,15 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      */
     boolean isDeletedBeforeHoleAt(long baseOffset, long knownGapsBelow, SnapshotFiles snapshots,
             boolean wasTruncating) {
-        boolean isFlushed = baseOffset <= recoveryPoint
-                || !pointsKnown && !wasTruncating && baseOffset <= snapshots.latest(Long.MAX_VALUE);
-        return baseOffset <= logStartOffset
-                || !startKnown && isFlushed && baseOffset > Math.max(gapsBelow(), knownGapsBelow);
+        if (baseOffset <= logStartOffset) {
+            return true;
+        }
+        if (startKnown || baseOffset <= Math.max(gapsBelow(), knownGapsBelow)) {
+            // The gap is above the log start offset, or has another explanation.
+            return false;
+        }
+        boolean trustsSnapshots = !wereCheckpointsRead && !wasTruncating;
+        return baseOffset <= recoveryPoint || trustsSnapshots && baseOffset <= snapshots.latest(Long.MAX_VALUE);
     }
 
     /**
@@ -167,13 +179,13 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         long missing = baseOffset - expectedOffset;
         // Even a readable checkpoint may not know this log's recovery point, for example if Kafka wrote it.
         boolean isAboveRecoveryPoint =
-                pointsKnown && recoveryPoint != LogOffsets.NOT_KNOWN && baseOffset > recoveryPoint;
-        return machineWasBooted() && !clean() && missing > 0
+                wereCheckpointsRead && recoveryPoint != LogOffsets.NOT_KNOWN && baseOffset > recoveryPoint;
+        return hasHostRebooted() && !clean() && missing > 0
                 && (isCopy || isAboveRecoveryPoint && missing <= MAX_OFFSETS_LOST);
     }
 
     /** The hints for a metadata log written by Kafka, which keeps no checkpoints for that log. */
     public static RecoveryHints ofKafkasMetadata() {
-        return new RecoveryHints(LogOffsets.NOT_KNOWN, 0, 0, false, 0, false, new LastRun(false, false, true));
+        return new RecoveryHints(LogOffsets.NOT_KNOWN, 0, 0, false, 0, false, LastRun.KILLED_KAFKA);
     }
 }

@@ -97,7 +97,8 @@ final class SegmentRecovery {
         long maxTimestampMs = active.maxTimestampMs();
         long endOffset = active.readNextOffset();
         // Without the checkpoints, the clean shutdown's producer snapshot shows the log end offset.
-        long expectedOffset = hints.pointsKnown() ? hints.recoveryPoint() : log.snapshots.latest(Long.MAX_VALUE);
+        long expectedOffset =
+                hints.wereCheckpointsRead() ? hints.recoveryPoint() : log.snapshots.latest(Long.MAX_VALUE);
         if (endOffset < active.baseOffset() || endOffset != expectedOffset
                 || active.indexes().isChecked() && active.maxTimestampMs() != maxTimestampMs) {
             distrusted.add(active);

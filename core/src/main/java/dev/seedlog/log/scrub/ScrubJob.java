@@ -44,7 +44,7 @@ final class ScrubJob {
     private boolean checksSmallFiles;
     private long truncations;
     private long insertedSegments;
-    private boolean hadStaleTail;
+    private boolean wasFileTruncationPending;
     private int prefetching;
     private boolean prefetched;
 
@@ -106,7 +106,8 @@ final class ScrubJob {
     }
 
     private boolean isUnchanged(Segment segment) {
-        return truncations == log.offsets.truncations() && hadStaleTail == log.offsets.hasStaleTail()
+        return truncations == log.offsets.truncations()
+                && wasFileTruncationPending == log.offsets.isFileTruncationPending()
                 && insertedSegments == log.segments.insertions() && log.segments.all().contains(segment);
     }
 
@@ -115,7 +116,7 @@ final class ScrubJob {
         verification = SegmentVerification.from(log, segment, nextOffset);
         truncations = log.offsets.truncations();
         insertedSegments = log.segments.insertions();
-        hadStaleTail = log.offsets.hasStaleTail();
+        wasFileTruncationPending = log.offsets.isFileTruncationPending();
         prefetched = false;
         if (isOfPass && storage.isAppendable() && SegmentRestore.isNeeded(log, segment)) {
             restore = new SegmentRestore(storage, segment);

@@ -91,7 +91,7 @@ public final class SegmentVerification {
         SegmentVerification verification = new SegmentVerification(log.context, log, log.contents(), segment, position,
                 log.offsets.end(), Long.MAX_VALUE);
         // During a truncation, the files may still contain batches whose epochs were already removed from the cache.
-        if (!log.offsets.hasStaleTail()) {
+        if (!log.offsets.isFileTruncationPending()) {
             verification.maxEpoch = log.epochs().latestEpoch() >= 0 ? log.epochs().latestEpoch() : Integer.MAX_VALUE;
             verification.maxEndOffset = verification.endOffset;
             verification.expectedOffsetsChecksum = segment.offsetsChecksum();

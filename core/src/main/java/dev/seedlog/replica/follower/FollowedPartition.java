@@ -193,8 +193,8 @@ public final class FollowedPartition {
                 : log.leaderEpochs().latestEpoch();
     }
 
-    private boolean isFetchingAfterDeletedRecords(long leadersStartOffset) {
-        return fetchOffset() == leadersStartOffset && log.logStartOffset() < leadersStartOffset;
+    private boolean isFetchingAfterDeletedRecords(long responseStartOffset) {
+        return fetchOffset() == responseStartOffset && log.logStartOffset() < responseStartOffset;
     }
 
     private SessionPosition position() {
@@ -250,6 +250,7 @@ public final class FollowedPartition {
             repair.take(batches, leaderHighWatermark, leaderGapsBelow);
         } else if (valid.gapsBelow() > log.gapsBelow()) {
             // Record that gaps are expected first. Otherwise recovery would mistake the gap for lost records.
+            // These batches are dropped, and fetched again afterwards.
             become(PartitionFetchState.ALLOWING_GAPS);
             log.allowGapsBelow(leaderGapsBelow != GAPS_UNKNOWN ? leaderGapsBelow
                     : Math.max(valid.gapsBelow(), leaderHighWatermark));
@@ -334,27 +335,27 @@ public final class FollowedPartition {
      * all records below that offset are removed too. They may have diverged, and after a crash this broker could return
      * them to consumers.
      *
-     * @param leaders the largest epoch in the leader's log up to this log's last epoch, and its end offset. If this log
-     *     does not have that epoch, the next fetch returns an earlier epoch.
+     * @param divergingEpoch the largest epoch in the leader's log up to this log's last epoch, and its end offset. If
+     *     this log does not have that epoch, the next fetch returns an earlier epoch.
      */
-    void truncate(EpochEnd leaders, long leadersStartOffset) {
-        if (isFetchingAfterDeletedRecords(leadersStartOffset) && lastEpoch() != log.leaderEpochs().latestEpoch()) {
+    void truncate(EpochEnd divergingEpoch, long responseStartOffset) {
+        if (isFetchingAfterDeletedRecords(responseStartOffset) && lastEpoch() != log.leaderEpochs().latestEpoch()) {
             // The leader mistook a repair's fetch offset for the log end. The later records may be committed, and this
             // replica may be in the ISR, so it keeps them and fetches again with the latest epoch.
-            leaderStartOffset = leadersStartOffset;
+            leaderStartOffset = responseStartOffset;
             return;
         }
-        EpochEnd own = log.endOffsetFor(leaders.epoch());
+        EpochEnd own = log.endOffsetFor(divergingEpoch.epoch());
         long end;
         if (own.epoch() < 0) {
-            end = leaders.endOffset();
-        } else if (own.epoch() == leaders.epoch()) {
-            end = Math.min(own.endOffset(), leaders.endOffset());
+            end = divergingEpoch.endOffset();
+        } else if (own.epoch() == divergingEpoch.epoch()) {
+            end = Math.min(own.endOffset(), divergingEpoch.endOffset());
         } else {
             end = own.endOffset();
         }
-        if (end <= leadersStartOffset && log.logStartOffset() < leadersStartOffset) {
-            truncateFullyAndStartAt(leadersStartOffset);
+        if (end <= responseStartOffset && log.logStartOffset() < responseStartOffset) {
+            truncateFullyAndStartAt(responseStartOffset);
         } else {
             truncateTo(end);
         }
@@ -390,6 +391,7 @@ public final class FollowedPartition {
                 ProducerSnapshot producers = requireNonNull(restartProducers);
                 restartProducers = null;
                 become(PartitionFetchState.INSTALLING_PRODUCERS);
+                // The log calls onAppendable() again after the callback, which then resumes fetching.
                 TieredLog.of(log).installProducers(producers, () -> becomeUnlessFailed(PartitionFetchState.TRUNCATING));
             }
             case FETCHING, INSTALLING_PRODUCERS, LOCATING, BACKING_OFF, FAILED -> {
