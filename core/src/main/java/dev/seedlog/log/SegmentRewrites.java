@@ -1,6 +1,5 @@
 package dev.seedlog.log;
 
-import dev.seedlog.log.SegmentRewrites.Kind;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
