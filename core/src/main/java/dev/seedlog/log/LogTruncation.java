@@ -121,6 +121,11 @@ final class LogTruncation {
             Segment segment = log.segments.get(log.segments.floor(offset));
             if (offset > segment.baseOffset() && segment.locate(offset, 0)) {
                 end = Math.min(offset, log.context.scan().batch().baseOffset());
+                // A corrupt header can make an earlier batch seem to contain the offset.
+                if (end < offset && !log.context.scan().isCrcValid()) {
+                    log.corruption.suspect(segment);
+                    throw new CorruptFileException(segment.file().path(), "the batch at offset " + end + " is corrupt");
+                }
             }
             begin(end, log.offsets.start(), false);
         } catch (DiskException e) {

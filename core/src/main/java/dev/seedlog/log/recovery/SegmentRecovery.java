@@ -153,9 +153,15 @@ final class SegmentRecovery {
     /** Whether the preceding segments had been deleted and only reappeared because of a power failure. */
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
-                && !corruption.isMarkedAsHole(checkedEndOffset)
+                && !corruption.isMarkedAsHole(checkedEndOffset) && !isAboveListedStart(segment)
                 && hints.isDeletedBeforeHoleAt(segment.baseOffset(), missingSegments.gapsBelow(), log.snapshots,
                         changes.isTruncationMarked());
+    }
+
+    /** Retention writes the new log start offset to the inventory first, so it cannot explain a gap above that. */
+    private boolean isAboveListedStart(Segment segment) {
+        return log.inventory != null && !log.inventory.segments().isEmpty()
+                && segment.baseOffset() > Math.max(log.inventory.startOffset(), hints.logStartOffset());
     }
 
     /** Whether the segment before this one was checked too. Trusted segments are not read. */
@@ -193,8 +199,10 @@ final class SegmentRecovery {
             // A crash lost the first segment or interrupted a full truncation. The log ends at its start offset.
             return new SegmentCheck(log, segment, startOffset, false, gapsBelow, true);
         }
-        if (segment.baseOffset() > Math.max(expected, gapsBelow) && hints.survivesCrash(segment.baseOffset() - 1)
-                && log.kind.isRepairable()) {
+        boolean reliesOnInventory = !hints.wereCheckpointsRead() && !changes.isTruncationMarked();
+        long lastMissing = segment.baseOffset() - 1;
+        boolean mustHaveSurvived = reliesOnInventory ? survivesCrash(lastMissing) : hints.survivesCrash(lastMissing);
+        if (segment.baseOffset() > Math.max(expected, gapsBelow) && mustHaveSurvived && log.kind.isRepairable()) {
             // A crash cannot explain this gap, so treat it as missing records and keep the segments after it.
             expected = segment.baseOffset();
         }

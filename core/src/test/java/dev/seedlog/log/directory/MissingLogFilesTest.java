@@ -14,6 +14,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.CorruptRange;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -298,8 +299,16 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         written.requestFlush();
         world.turns(5);
         String log = written.directory();
+        String first = LogFileNames.file(log, 0, LogFileNames.LOG);
+        byte[] restored = disk.content(first);
+        if (!wasTruncating) {
+            written.highWatermark(4);
+            written.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
+            world.turns(20);
+        }
         disk.cutPower(new SeededRandom(1));
-        disk.delete(LogFileNames.file(log, 1, LogFileNames.LOG));
+        disk.put(first, restored);
+        SmallFiles.deleteIfExists(disk, LogFileNames.file(log, 1, LogFileNames.LOG));
         disk.delete(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS);
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         disk.delete(LogWorld.PATH + "/" + LogFileNames.CLEANER_OFFSETS);

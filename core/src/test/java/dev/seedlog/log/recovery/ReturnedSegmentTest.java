@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
@@ -110,6 +111,29 @@ class ReturnedSegmentTest {
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
 
         assertEquals(0, world.start().load().logStartOffset());
+    }
+
+    /** Seed 6705013326: the replica skipped the records before the gap, and its follower later deleted them. */
+    @Test
+    void aLostSegmentDoesNotImplyADeletionIfTheCheckpointsAreLost() {
+        world.config = LogConfig.DEFAULT.withSegmentBytes(100);
+        PartitionLog log = world.start().beginRun().create();
+        for (int i = 0; i < 4; i++) {
+            LogWorld.append(log, Batches.at(world.nowMs).records(1, 10), 0);
+        }
+        world.turns(1);
+        log.requestFlush();
+        world.turns(20);
+        disk.cutPower(new SeededRandom(1));
+        disk.delete(file(log, 1, LogFileNames.LOG));
+        disk.put(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS, new byte[0]);
+        disk.put(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS, new byte[0]);
+
+        PartitionLog loaded = world.start().load();
+
+        assertEquals(0, loaded.logStartOffset());
+        assertEquals(4, loaded.logEndOffset());
+        assertTrue(loaded.corruption().isEndMissing(), "the controller must learn about the loss");
     }
 
     /** A truncation had replaced the first segment by the second one. */
