@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.operator;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.PlacementCalls;
@@ -27,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterProgram implements NodeProgram {
 
-    /** The time after which an outstanding request can no longer take effect. */
-    private static final long STRAY_NANOS = 2 * PlacementCalls.TIMEOUT_MS * 1_000_000L;
+    /**
+     * The time after which an abandoned request can no longer take effect. The request may be pipelined behind a
+     * configuration change, which a broker forwards for up to 30 seconds, before its own time limit starts.
+     */
+    private static final long STRAY_NANOS = Nanos.ofMillis(30_000 + PlacementCalls.TIMEOUT_MS);
 
     private final Workload workload;
     private final ClusterPlan plan;
