@@ -49,6 +49,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     public boolean open;
     public LogDirectoryOffline offline;
     public LogConfig config = LogConfig.DEFAULT;
+    public boolean isReplicated;
     public long flushedEnd;
     public int written;
     public int appendable;
@@ -134,6 +135,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     /** Loads the existing log. Returns null if that fails. */
     public PartitionLog load() {
         recovery = directory.recover(PARTITION, config, this, () -> {});
+        recovery.setReplicated(isReplicated);
         for (int i = 0; i < 1_000; i++) {
             LogRecovery.State state = recovery.advance();
             if (state == LogRecovery.State.READY) {

@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.event.RecoveryEvent;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
@@ -143,9 +144,23 @@ final class LogListing {
             return wasDeleted ? firstBaseOffset : hints.logStartOffset();
         }
         Inventory inventory = log.inventory;
-        long listedStart = wasDeleted || inventory == null || inventory.segments().isEmpty() ? firstBaseOffset
-                : Math.max(inventory.startOffset(), hints.logStartOffset());
+        EpochEntry earliest = log.epochs.earliest();
+        long listedStart = firstBaseOffset;
+        if (!wasDeleted && inventory != null && !inventory.segments().isEmpty()) {
+            listedStart = Math.max(inventory.startOffset(), hints.logStartOffset());
+        } else if (earliest != null && !wasDeleted && !mayAssumeDeletion()) {
+            listedStart = Math.max(earliest.startOffset(), hints.logStartOffset());
+        }
         return Math.min(listedStart, corruption.firstMarkedHole());
+    }
+
+    /**
+     * Whether missing records count as deleted when no file records the log start offset. A replica must not guess: if
+     * it became the leader, its followers would delete their copies too. It reports the records as missing instead, and
+     * either refetches them or learns the leader's log start offset. Kafka does not record the offset for every log.
+     */
+    boolean mayAssumeDeletion() {
+        return !log.isReplicated || !log.kind.isRepairable() || hints.lastRun().wasKafka();
     }
 
     /**

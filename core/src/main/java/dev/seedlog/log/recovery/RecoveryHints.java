@@ -142,32 +142,6 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     }
 
     /**
-     * Given an offset gap before the segment at {@code baseOffset}, returns whether the earlier records had been
-     * deliberately deleted. If the log start offset is unknown, a gap among flushed records implies deletion, because a
-     * power failure cannot lose flushed records. This does not apply where compaction could have caused the gap.
-     *
-     * <p>If the checkpoints are lost, the latest producer snapshot shows how far the log was flushed, because a
-     * snapshot is written only after the records below it. Snapshots are ignored after an interrupted truncation, which
-     * may have left a stale snapshot. They are also ignored if a readable checkpoint has no recovery point for this
-     * log. Seedlog checkpoints a recovery point before it deletes segments, and Kafka may write a snapshot before the
-     * records below it are flushed.
-     *
-     * @param knownGapsBelow the offset below which the segment inventory explains gaps, such as discarded records
-     */
-    boolean isDeletedBeforeHoleAt(long baseOffset, long knownGapsBelow, SnapshotFiles snapshots,
-            boolean wasTruncating) {
-        if (baseOffset <= logStartOffset) {
-            return true;
-        }
-        if (startKnown || baseOffset <= Math.max(gapsBelow(), knownGapsBelow)) {
-            // The gap is above the log start offset, or has another explanation.
-            return false;
-        }
-        boolean trustsSnapshots = !wereCheckpointsRead && !wasTruncating;
-        return baseOffset <= recoveryPoint || trustsSnapshots && baseOffset <= snapshots.latest(Long.MAX_VALUE);
-    }
-
-    /**
      * Whether a power failure has removed a segment between {@code expectedOffset} and the segment at
      * {@code baseOffset}. Compaction also causes gaps, but not above the recovery point. A segment may also begin far
      * after the log's end, if the offset of its first batch was too large for the previous segment.

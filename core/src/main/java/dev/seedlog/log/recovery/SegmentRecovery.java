@@ -153,15 +153,34 @@ final class SegmentRecovery {
     /** Whether the preceding segments had been deleted and only reappeared because of a power failure. */
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
-                && !corruption.isMarkedAsHole(checkedEndOffset) && !isAboveListedStart(segment)
-                && hints.isDeletedBeforeHoleAt(segment.baseOffset(), missingSegments.gapsBelow(), log.snapshots,
-                        changes.isTruncationMarked());
+                && !corruption.isMarkedAsHole(checkedEndOffset) && wasDeletedBelow(segment.baseOffset());
     }
 
-    /** Retention writes the new log start offset to the inventory first, so it cannot explain a gap above that. */
-    private boolean isAboveListedStart(Segment segment) {
-        return log.inventory != null && !log.inventory.segments().isEmpty()
-                && segment.baseOffset() > Math.max(log.inventory.startOffset(), hints.logStartOffset());
+    /**
+     * Whether a deletion explains the gap before a segment. Without the log start offset checkpoint, the inventory
+     * decides, because retention writes the new offset there first. A power failure cannot lose flushed records.
+     */
+    private boolean wasDeletedBelow(long baseOffset) {
+        if (baseOffset <= hints.logStartOffset()) {
+            return true;
+        }
+        if (hints.startKnown() || baseOffset <= Math.max(hints.gapsBelow(), missingSegments.gapsBelow())
+                || !wasFlushedBelow(baseOffset)) {
+            return false;
+        }
+        return log.inventory == null || log.inventory.segments().isEmpty() ? listing.mayAssumeDeletion()
+                : baseOffset <= log.inventory.startOffset();
+    }
+
+    /**
+     * Whether all records below an offset were flushed. If the checkpoints are lost, the producer snapshots and the
+     * inventory show this, because both are written after the records. They may be stale after an interrupted
+     * truncation. They are also ignored if the checkpoints are readable, because Kafka may write a snapshot early.
+     */
+    private boolean wasFlushedBelow(long offset) {
+        long listed = log.inventory == null ? 0 : log.inventory.lastBaseOffset();
+        return offset <= hints.recoveryPoint() || !hints.wereCheckpointsRead() && !changes.isTruncationMarked()
+                && offset <= Math.max(listed, log.snapshots.latest(Long.MAX_VALUE));
     }
 
     /** Whether the segment before this one was checked too. Trusted segments are not read. */
@@ -199,9 +218,8 @@ final class SegmentRecovery {
             // A crash lost the first segment or interrupted a full truncation. The log ends at its start offset.
             return new SegmentCheck(log, segment, startOffset, false, gapsBelow, true);
         }
-        boolean reliesOnInventory = !hints.wereCheckpointsRead() && !changes.isTruncationMarked();
-        long lastMissing = segment.baseOffset() - 1;
-        boolean mustHaveSurvived = reliesOnInventory ? survivesCrash(lastMissing) : hints.survivesCrash(lastMissing);
+        boolean mustHaveSurvived =
+                hints.survivesCrash(segment.baseOffset() - 1) || wasFlushedBelow(segment.baseOffset());
         if (segment.baseOffset() > Math.max(expected, gapsBelow) && mustHaveSurvived && log.kind.isRepairable()) {
             // A crash cannot explain this gap, so treat it as missing records and keep the segments after it.
             expected = segment.baseOffset();
@@ -216,7 +234,8 @@ final class SegmentRecovery {
      * flushed.
      */
     private boolean survivesCrash(long offset) {
-        return hints.survivesCrash(offset) || log.inventory != null && offset < log.inventory.lastBaseOffset();
+        return hints.survivesCrash(offset) || wasFlushedBelow(offset + 1)
+                || log.inventory != null && offset < log.inventory.lastBaseOffset();
     }
 
     /** Prepares to truncate the log within this segment, or before it if its base offset is out of sequence. */

@@ -350,9 +350,18 @@ public final class Segment {
         return corruption.positionOfFirstFrom(offset, locate(offset, 0) ? (int) context.scan().position() : sizeBytes);
     }
 
-    /** Removes the batches at or above {@code endOffset}, which must be on a batch boundary. */
+    /**
+     * Removes the batches at or above {@code endOffset}, which must be on a batch boundary.
+     *
+     * @throws CorruptFileException if a corrupt header makes an earlier batch seem to contain the offset
+     */
     public void truncateTo(long endOffset) {
-        truncateAtPosition(positionOf(endOffset), endOffset);
+        int position = positionOf(endOffset);
+        if (endOffset > baseOffset && position < sizeBytes && context.scan().position() == position
+                && context.scan().batch().baseOffset() < endOffset && !context.scan().isCrcValid()) {
+            throw new CorruptFileException(file.path(), "the batch at position " + position + " is corrupt");
+        }
+        truncateAtPosition(position, endOffset);
     }
 
     /** Truncates the file to {@code position}, which is the end of the batch before {@code endOffset}. */

@@ -1,8 +1,8 @@
 package dev.seedlog.log.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
@@ -16,6 +16,8 @@ import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A power cut may bring back segments that were deleted, and not all of them. */
 class ReturnedSegmentTest {
@@ -114,8 +116,10 @@ class ReturnedSegmentTest {
     }
 
     /** Seed 6705013326: the replica skipped the records before the gap, and its follower later deleted them. */
-    @Test
-    void aLostSegmentDoesNotImplyADeletionIfTheCheckpointsAreLost() {
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "0, true", "1, true"})
+    void aLostSegmentDoesNotImplyADeletionIfTheCheckpointsAreLost(long lostOffset, boolean isInventoryLost) {
+        world.isReplicated = true;
         world.config = LogConfig.DEFAULT.withSegmentBytes(100);
         PartitionLog log = world.start().beginRun().create();
         for (int i = 0; i < 4; i++) {
@@ -125,7 +129,10 @@ class ReturnedSegmentTest {
         log.requestFlush();
         world.turns(20);
         disk.cutPower(new SeededRandom(1));
-        disk.delete(file(log, 1, LogFileNames.LOG));
+        disk.delete(file(log, lostOffset, LogFileNames.LOG));
+        if (isInventoryLost) {
+            disk.delete(log.directory() + "/" + LogFileNames.INVENTORY);
+        }
         disk.put(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS, new byte[0]);
         disk.put(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS, new byte[0]);
 
@@ -133,7 +140,7 @@ class ReturnedSegmentTest {
 
         assertEquals(0, loaded.logStartOffset());
         assertEquals(4, loaded.logEndOffset());
-        assertTrue(loaded.corruption().isEndMissing(), "the controller must learn about the loss");
+        assertFalse(loaded.corruption().isEmpty(), "the replica must refetch the segment");
     }
 
     /** A truncation had replaced the first segment by the second one. */
