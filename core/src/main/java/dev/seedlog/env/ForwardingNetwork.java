@@ -39,7 +39,7 @@ public abstract class ForwardingNetwork implements Network {
     }
 
     @Override
-    public final ListenerShare share(HostPort at, Acceptor acceptor) {
+    public ListenerShare share(HostPort at, Acceptor acceptor) {
         return network.share(at, acceptor);
     }
 

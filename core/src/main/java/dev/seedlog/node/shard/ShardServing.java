@@ -39,6 +39,7 @@ import dev.seedlog.server.share.ShareCoordinators;
 import dev.seedlog.server.share.ShareService;
 import dev.seedlog.server.telemetry.TelemetryService;
 import dev.seedlog.server.txn.TransactionService;
+import dev.seedlog.wire.Api;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.frame.PeerVersions;
 import java.util.ArrayList;
@@ -119,6 +120,11 @@ public final class ShardServing {
                 pipeline, admission, authentications, ListenerPrincipals.of(config));
         clients.hold();
         work = new ShardWork(shard.mailbox(), requests, incoming, clients);
+    }
+
+    @Nullable ApiDefinition<?> definitionOf(Api api) {
+        ApiTable.Row<?> row = forClients.find(api);
+        return row == null ? null : row.definition();
     }
 
     /** Applies committed metadata, after the replicas have applied it. */

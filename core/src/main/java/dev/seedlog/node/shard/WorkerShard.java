@@ -16,8 +16,10 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
+import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.Api;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +69,11 @@ public final class WorkerShard implements ShardProgram {
         this.admission = new WorkerAdmission(mailbox);
         this.controller = new WorkerReplicaRequests(mailbox);
         this.authenticationFailures = new AuthenticationFailures(env.clock());
+    }
+
+    /** The definition of an API that this shard serves to clients, or null. Test clusters use it to inject errors. */
+    public @Nullable ApiDefinition<?> definitionOf(Api api) {
+        return serving == null ? null : serving.definitionOf(api);
     }
 
     @Override

@@ -106,11 +106,11 @@ public final class AdminApis {
     private void registerAcls(ApiTable apis) {
         if (node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             apis.serve(Api.DESCRIBE_ACLS, DescribeAclsRequest::read).needsNoPermission()
-                    .handledBy(AclHandlers::describe);
+                    .failsWith(DescribeAclsHandler::failed).handledBy(AclHandlers::describe);
             apis.serve(Api.CREATE_ACLS, CreateAclsRequest::read).needsNoPermission()
-                    .handledBy(AclHandlers::create);
+                    .failsWith(CreateAclsHandler.CALL::failed).handledBy(AclHandlers::create);
             apis.serve(Api.DELETE_ACLS, DeleteAclsRequest::read).needsNoPermission()
-                    .handledBy(AclHandlers::delete);
+                    .failsWith(DeleteAclsHandler.CALL::failed).handledBy(AclHandlers::delete);
             return;
         }
         decided(apis, CreateAclsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));

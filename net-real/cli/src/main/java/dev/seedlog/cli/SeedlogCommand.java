@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             commands = {"status", "broker", "balance", "config", "user", "acl", "tier", "migrate"}),
     @Section(title = "Prepare and repair disks",
             commands = {"format", "info", "random-uuid", "recover", "discard-corrupt"}),
-    @Section(title = "Test", commands = {"sim", "replay", "storm", "workload", "check"})})
+    @Section(title = "Test", commands = {"test-cluster", "sim", "replay", "storm", "workload", "check"})})
 @Examples({"seedlog start",
     "seedlog topic create orders",
     "echo hello | seedlog produce orders",

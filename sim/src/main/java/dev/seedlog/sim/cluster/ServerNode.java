@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,7 @@ public final class ServerNode {
     private List<String> directories;
     private Map<String, @Nullable String> overrides = Map.of();
     private BooleanSupplier mayMove = () -> false;
+    private UnaryOperator<NodeProgram> decorator = UnaryOperator.identity();
     /** The number of registrations that its earlier processes sent. */
     private int formerRegistrations;
     private int controllerPort = SimTopology.controllerPort();
@@ -104,6 +106,11 @@ public final class ServerNode {
     /** From its next start on, the node reports to the observers of another metadata log. */
     public void joinHistory(CommittedMetadata other) {
         metadata = other;
+    }
+
+    /** Wraps the node's program from its next start on. */
+    public void decorate(UnaryOperator<NodeProgram> wrapper) {
+        decorator = wrapper;
     }
 
     /** Sets the dialect of its next processes. */
@@ -300,7 +307,7 @@ public final class ServerNode {
                     .forEach(storeUrls::add);
             node.disk().descriptors().limit(Integer.parseInt(
                     setting(BrokerConfigKeys.SEEDLOG_MAX_OPEN_FILES.name(), String.valueOf(Integer.MAX_VALUE))));
-            NodeProgram program = factory.create(current, metadata);
+            NodeProgram program = decorator.apply(factory.create(current, metadata));
             imitatesKafka = dialects.nextInt(100) < kafkaPercent;
             shards.clear();
             int shardCount = Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1"));

@@ -6,7 +6,6 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.AdminClient;
-import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
@@ -176,19 +175,19 @@ abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
     }
 
     private <T> List<AdminResult<T>> callAll(List<AdminCall<T>> calls) {
-        List<PendingCall<T>> pending = calls.stream().map(PendingCall::new).toList();
+        List<PendingAdminCall<T>> pending = calls.stream().map(PendingAdminCall::new).toList();
         Runnable end = runClient(new ClientProgram(brokerAddresses(), ADMIN, (env, client) -> {
             AdminClient admin = new AdminClient(env, client, CALL_TIMEOUT_NANOS);
-            pending.forEach(each -> admin.call(each.call, each));
+            pending.forEach(each -> each.sendWith(admin));
         }));
         try {
             awaitUntil(
                     "a response to " + calls.get(0).api(),
-                    () -> pending.stream().allMatch(each -> each.result != null));
+                    () -> pending.stream().allMatch(each -> each.result() != null));
         } finally {
             end.run();
         }
-        return pending.stream().map(each -> Objects.requireNonNull(each.result)).toList();
+        return pending.stream().map(each -> Objects.requireNonNull(each.result())).toList();
     }
 
     @Override
@@ -198,26 +197,5 @@ abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
 
     private List<N> notServing() {
         return nodes().stream().filter(node -> node.isRunning() && !node.isServing()).toList();
-    }
-
-    /** Passes the result of an admin call from the client thread to the test thread. */
-    private static final class PendingCall<T> implements AdminListener<T> {
-
-        private final AdminCall<T> call;
-        private volatile @Nullable AdminResult<T> result;
-
-        private PendingCall(AdminCall<T> call) {
-            this.call = call;
-        }
-
-        @Override
-        public void onDone(@Nullable T value) {
-            result = new AdminResult<>(ErrorCode.NONE, null, value, true);
-        }
-
-        @Override
-        public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
-            result = new AdminResult<>(error, message, null, certain);
-        }
     }
 }

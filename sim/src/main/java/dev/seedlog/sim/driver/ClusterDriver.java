@@ -3,6 +3,7 @@ package dev.seedlog.sim.driver;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.TopicImage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -117,6 +118,28 @@ public interface ClusterDriver extends AutoCloseable {
 
     /** The newest metadata that the controllers have committed. A broker may not have applied it yet. */
     MetadataImage metadata();
+
+    /**
+     * Returns a partition's topic, without waiting.
+     *
+     * @throws IllegalArgumentException if the partition does not exist
+     */
+    default TopicImage requirePartition(String topic, int partition) {
+        TopicImage image = metadata().topics().topic(topic);
+        if (image == null) {
+            throw new IllegalArgumentException("there is no topic '" + topic + "': create it first");
+        }
+        if (partition < 0 || partition >= image.partitionCount()) {
+            throw new IllegalArgumentException("topic '" + topic + "' has no partition " + partition
+                    + ": its partitions are 0 to " + (image.partitionCount() - 1));
+        }
+        return image;
+    }
+
+    /** Whether enough controllers are running to elect a leader. A broker cannot finish starting otherwise. */
+    default boolean isMajorityRunning() {
+        return controllers().stream().filter(ClusterNode::isRunning).count() > controllers().size() / 2;
+    }
 
     /**
      * Creates a topic, and waits until the leaders of all its partitions serve them.

@@ -1,18 +1,16 @@
 package dev.seedlog.sim.driver;
 
-import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.sim.cluster.ForwardingConnection;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A connection between two real nodes that an injected network partition can break. The first I/O event during a
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * heals, the connection is reset, as if a firewall had lost its state. The accepting node sees the connection close
  * immediately.
  */
-final class PartitionedConnection implements Connection, ConnectionHandler {
+final class PartitionedConnection extends ForwardingConnection implements ConnectionHandler {
 
     private static final long HEAL_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -123,57 +121,7 @@ final class PartitionedConnection implements Connection, ConnectionHandler {
     }
 
     @Override
-    public long id() {
-        return socket.id();
-    }
-
-    @Override
-    public HostPort remote() {
-        return socket.remote();
-    }
-
-    @Override
-    public HostPort local() {
-        return socket.local();
-    }
-
-    @Override
-    public @Nullable Object tlsSession() {
-        return socket.tlsSession();
-    }
-
-    @Override
-    public @Nullable String peerName() {
-        return socket.peerName();
-    }
-
-    @Override
-    public long queuedBytes() {
-        return socket.queuedBytes();
-    }
-
-    @Override
-    public long memoryBytes() {
-        return socket.memoryBytes();
-    }
-
-    @Override
-    public void pauseReads() {
-        socket.pauseReads();
-    }
-
-    @Override
-    public void resumeReads() {
-        socket.resumeReads();
-    }
-
-    @Override
-    public void limitReads(int maxBytes) {
-        socket.limitReads(maxBytes);
-    }
-
-    @Override
-    public void receiveInto(MutableDirectBuffer target, int offset, int length) {
-        socket.receiveInto(target, offset, length);
+    protected Connection delegate() {
+        return socket;
     }
 }

@@ -59,6 +59,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
 
     private final Topology topology;
     private final ClusterFeatures features;
+    private final Decorator decorator;
     private final String clusterId = newClusterId();
     private final Path directory;
     private final ReservedPorts ports = new ReservedPorts();
@@ -73,7 +74,15 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     /** Describes a real cluster. {@link ClusterDriver#real} creates it. */
     public static final class Builder extends ClusterBuilder<Builder> {
 
+        private Decorator decorator = (cluster, node, program) -> program;
+
         Builder() {
+        }
+
+        /** Wraps each node's program whenever the node starts. */
+        public Builder decorate(Decorator wrapper) {
+            decorator = wrapper;
+            return this;
         }
 
         @Override
@@ -90,6 +99,14 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         }
     }
 
+    /** Wraps a node's program, to observe the node or to inject faults. */
+    @FunctionalInterface
+    public interface Decorator {
+
+        /** Returns the program to run. The cluster may still be starting. */
+        NodeProgram wrap(RealCluster cluster, RealClusterNode node, NodeProgram program);
+    }
+
     /** The connections between two nodes, in both directions. */
     private record Link(int lowerId, int higherId) {
 
@@ -102,6 +119,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         super(builder.topology());
         topology = builder.topology();
         features = builder.features();
+        decorator = builder.decorator;
         try {
             directory = Files.createTempDirectory("seedlog-cluster-");
         } catch (IOException e) {
@@ -178,6 +196,19 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         cutLinks.clear();
     }
 
+    /** Heals the network, resumes or starts every node, and waits until all nodes are serving. */
+    public void recover() {
+        heal();
+        for (RealClusterNode node : nodes) {
+            if (node.isRunning()) {
+                node.resume();
+            } else {
+                node.start();
+            }
+        }
+        awaitServing();
+    }
+
     void heal(int nodeId) {
         cutLinks.removeIf(link -> link.lowerId() == nodeId || link.higherId() == nodeId);
     }
@@ -201,6 +232,14 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     /** The settings that give a node its place in this cluster. */
     Map<String, String> settingsOf(Topology.Member member) {
         return topology.settings(member, each -> node(each.id()).listeners());
+    }
+
+    MetadataImage appliedBy(int nodeId) {
+        return quorum.applied.getOrDefault(nodeId, MetadataImage.EMPTY);
+    }
+
+    Decorator decorator() {
+        return decorator;
     }
 
     QuorumObserver observer() {
@@ -317,6 +356,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     /** Passes the latest metadata and quorum election from the node threads to the test thread. */
     private static final class Quorum implements QuorumObserver {
 
+        private final Map<Integer, MetadataImage> applied = new ConcurrentHashMap<>();
         private MetadataImage newest = MetadataImage.EMPTY;
         private long newestOffset = -1;
         private int lastEpoch = -1;
@@ -332,6 +372,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
 
         @Override
         public synchronized void follows(int nodeId, long appliedOffset, MetadataImage image) {
+            applied.put(nodeId, image);
             if (appliedOffset > newestOffset) {
                 newestOffset = appliedOffset;
                 newest = image;

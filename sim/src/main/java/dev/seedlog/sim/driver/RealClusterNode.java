@@ -7,6 +7,7 @@ import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.node.Topology;
@@ -116,7 +117,8 @@ public final class RealClusterNode implements ClusterNode {
         }
         checkExit();
         NodeConfig config = nodeConfig();
-        NodeProgram node = new BrokerProgram(config, CodecInstances.fastest(), cluster.observer());
+        NodeProgram node = cluster.decorator().wrap(cluster, this,
+                new BrokerProgram(config, CodecInstances.fastest(), cluster.observer()));
         launch(config, config.shards().orElse(1), node.wrappedBy((env, control) -> node.createShard(
                 PartitionedNetwork.wrap(env, address -> cluster.isCutOff(id(), address)), control)));
         isWatched = true;
@@ -141,7 +143,13 @@ public final class RealClusterNode implements ClusterNode {
         return process != null && !process.hasEnded();
     }
 
-    boolean isResponsive() {
+    /** The latest metadata that the node has applied. */
+    public MetadataImage metadata() {
+        return cluster.appliedBy(id());
+    }
+
+    /** Whether the node is running and not paused. */
+    public boolean isResponsive() {
         return isRunning() && !process().isPaused();
     }
 

@@ -74,11 +74,13 @@ public final class TopicSpec {
         return name;
     }
 
-    int partitionCount() {
+    /** The number of partitions. */
+    public int partitionCount() {
         return partitions;
     }
 
-    CreatableTopic toRequest(int defaultReplicationFactor) {
+    /** Describes the topic for a CreateTopics request. */
+    public CreatableTopic toRequest(int defaultReplicationFactor) {
         CreatableTopic.Builder topic = CreatableTopic.builder()
                 .name(name)
                 .configs(configs.entrySet().stream()

@@ -7,8 +7,10 @@ import dev.seedlog.simworld.engine.SimFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Generates a random list of faults, for both seeded runs and jqwik arbitraries. Each fault kind uses its own random
@@ -26,6 +28,19 @@ public final class FaultGenerator {
         this.streams = streams;
         this.mix = mix;
         this.targets = targets;
+    }
+
+    /**
+     * Generates faults for an application's test cluster, in time order. The broker ids start at 1.
+     *
+     * @param meanNanos the mean time between two faults of each kind
+     */
+    public static List<Scheduled> ofBrokers(RandomSource random, Map<FaultKind, Long> meanNanos, int brokers,
+            long maxDownNanos, long durationNanos) {
+        List<Target> nodes = IntStream.rangeClosed(1, brokers).<Target>mapToObj(Target.Node::new).toList();
+        return new FaultGenerator(random, new FaultMix(meanNanos, Map.of(), 0, maxDownNanos),
+                new FaultTargets(nodes, nodes, List.of(), List.of(), List.of(), List.of()))
+                .generate(durationNanos).stream().map(Scheduled.class::cast).toList();
     }
 
     /** A duration from 1 ms to {@code maxMs}, in milliseconds. Half of them are below a twentieth of that. */

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.report;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -17,6 +18,12 @@ public record Line(long nanos, String node, String text, int times) {
     /** The description with the number of repetitions. */
     String whole() {
         return times == 1 ? text : text + " (" + times + " times)";
+    }
+
+    /** Formats lines so that their descriptions start in the same column. */
+    public static List<String> aligned(List<Line> lines) {
+        int width = lines.stream().mapToInt(line -> line.node().length()).max().orElse(0);
+        return lines.stream().map(line -> line.format(width)).toList();
     }
 
     /** The line with a column of at least this many characters for the node. */

@@ -24,7 +24,7 @@ public final class MemberNames {
         }
     }
 
-    void learn(Event event) {
+    public void learn(Event event) {
         if (event instanceof RecordEvent.MemberEpoch member && RANDOM_ID.matcher(member.memberId()).matches()) {
             add(member.memberId(), member.clientId() + "-" + member.memberId().substring(0, SHOWN_CHARACTERS));
         }

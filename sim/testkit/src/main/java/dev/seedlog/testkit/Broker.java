@@ -58,8 +58,7 @@ public final class Broker {
     public Broker restart() {
         stop();
         access.run(node::start);
-        long running = driver.controllers().stream().filter(ClusterNode::isRunning).count();
-        if (running > driver.controllers().size() / 2) {
+        if (driver.isMajorityRunning()) {
             access.run(node::awaitServing);
         }
         return this;

@@ -1,7 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.testkit.Journal.Kind;
+import dev.seedlog.sim.journal.Journal.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,20 +1,22 @@
 package dev.seedlog.testkit;
 
-import dev.seedlog.base.BufferSlice;
+import static dev.seedlog.sim.rule.ClientMessages.isCommit;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.share.ClientAcknowledgeType;
-import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.record.RecordBatch;
+import dev.seedlog.metadata.TopicsImage;
+import dev.seedlog.sim.journal.Journal;
+import dev.seedlog.sim.journal.Journal.Kind;
+import dev.seedlog.sim.journal.RecordRange;
 import dev.seedlog.sim.oracle.replica.AcknowledgedRange;
 import dev.seedlog.sim.oracle.response.WireTap;
+import dev.seedlog.sim.rule.ClientMessages;
 import dev.seedlog.simjvm.Frames;
 import dev.seedlog.simjvm.ProcessObserver;
-import dev.seedlog.testkit.Journal.Kind;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.EndTxnRequest;
@@ -116,7 +118,7 @@ final class ClientWatch implements ProcessObserver {
     @Override
     public void onPoll(Object polled) {
         List<RecordRange> ranges = polled instanceof ConsumerRecords<?, ?> records && !records.isEmpty()
-                ? RecordRange.spanning(StreamSupport.stream(records.spliterator(), false).map(RecordRange::of))
+                ? RecordRange.spanning(StreamSupport.stream(records.spliterator(), false).map(KafkaRecords::positionOf))
                 : List.of();
         run.stalls().onPoll(process.name(), ranges);
         if (!ranges.isEmpty()) {
@@ -210,11 +212,6 @@ final class ClientWatch implements ProcessObserver {
         process.onSessionTimeout(run.sessionTimeoutMs(type, groupId));
     }
 
-    private static boolean isCommit(WireMessage request) {
-        return request instanceof OffsetCommitRequest || request instanceof EndTxnRequest end && end.committed()
-                || !AcknowledgedRange.allIn(request).isEmpty();
-    }
-
     private void onAcknowledging(String group, AcknowledgedRange sent) {
         ClientAcknowledgeType type = sent.range().type();
         RecordRange records = new RecordRange(new TopicPartition(topicName("", sent.topicId()), sent.partition()),
@@ -257,9 +254,7 @@ final class ClientWatch implements ProcessObserver {
             process.note(Kind.TURNING_POINT, "loses the response to " + what + ", and the connection", null);
             return;
         }
-        Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
-        response.countErrors(code -> errors.add(ErrorCode.forCode(code)));
-        errors.remove(ErrorCode.NONE);
+        Set<ErrorCode> errors = ClientMessages.errorsIn(response);
         errors.forEach(error -> process.note(Kind.STEP, "gets " + error + " for " + what, null));
         if (request instanceof ProduceRequest sent && response instanceof ProduceResponse produced) {
             onProduced(sent, produced);
@@ -270,28 +265,18 @@ final class ClientWatch implements ProcessObserver {
     }
 
     private void onProduced(ProduceRequest request, ProduceResponse response) {
-        Map<TopicPartition, @Nullable Payload> batches = new HashMap<>();
-        request.topicData().forEach(topic -> topic.partitionData().forEach(data -> batches
-                .put(new TopicPartition(topicName(topic.name(), topic.topicId()), data.index()), data.records())));
-        response.responses().forEach(topic -> topic.partitionResponses().forEach(result -> {
-            TopicPartition partition = new TopicPartition(topicName(topic.name(), topic.topicId()), result.index());
-            if (batches.get(partition) instanceof Payload.Bytes sent && result.errorCode() == ErrorCode.NONE.code()) {
-                BufferSlice batch = sent.slice();
-                RecordRange records = new RecordRange(partition, result.baseOffset(),
-                        result.baseOffset() + new RecordBatch().wrap(batch.buffer(), batch.offset()).lastOffsetDelta());
-                if (request.transactionalId() == null) {
-                    run.traffic().onAcknowledged(records);
-                } else {
-                    uncommitted.computeIfAbsent(request.transactionalId(), unseen -> new ArrayList<>()).add(records);
-                }
-                process.note(Kind.STEP, "produced " + records, records);
+        TopicsImage topics = run.cluster().metadata().topics();
+        for (RecordRange records : ClientMessages.producedRanges(topics, request, response)) {
+            if (request.transactionalId() == null) {
+                run.traffic().onAcknowledged(records);
+            } else {
+                uncommitted.computeIfAbsent(request.transactionalId(), unseen -> new ArrayList<>()).add(records);
             }
-        }));
+            process.note(Kind.STEP, "produced " + records, records);
+        }
     }
 
-    /** Resolves the topic name, because newer request versions carry only the topic id. */
     private String topicName(String name, Uuid id) {
-        TopicImage topic = run.cluster().metadata().topics().topic(id);
-        return topic != null ? topic.name() : name.isEmpty() ? id.toString() : name;
+        return ClientMessages.topicName(run.cluster().metadata().topics(), name, id);
     }
 }

@@ -60,4 +60,12 @@ public interface Cluster {
 
     /** Ends all network partitions. */
     void heal();
+
+    /**
+     * Applies a fault rule to the application's requests from now on. The test fails at its end if the rule has never
+     * fired, unless the rule is {@linkplain FaultRule#optional optional}.
+     *
+     * @throws IllegalArgumentException if the rule has no action, or an unknown API or error name
+     */
+    ActiveRule inject(FaultRule rule);
 }

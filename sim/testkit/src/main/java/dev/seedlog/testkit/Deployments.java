@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.journal.Journal;
 import java.util.List;
 
 /**

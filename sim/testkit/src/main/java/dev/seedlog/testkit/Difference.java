@@ -1,7 +1,8 @@
 package dev.seedlog.testkit;
 
-import dev.seedlog.testkit.Journal.Entry;
-import dev.seedlog.testkit.Journal.Kind;
+import dev.seedlog.sim.journal.Journal;
+import dev.seedlog.sim.journal.Journal.Entry;
+import dev.seedlog.sim.journal.Journal.Kind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

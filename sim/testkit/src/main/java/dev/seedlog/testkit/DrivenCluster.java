@@ -1,15 +1,16 @@
 package dev.seedlog.testkit;
 
-import dev.seedlog.base.Spelling;
-import dev.seedlog.base.config.ConfigDefinition;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.ClusterNode;
+import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.sim.rule.RuleSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link Cluster} on top of a real or simulated {@link ClusterDriver}. Arguments are validated first, so
@@ -19,10 +20,24 @@ abstract class DrivenCluster implements Cluster {
 
     private final ClusterDriver driver;
     private final DriverAccess access;
+    private final RuleSet rules;
 
-    DrivenCluster(ClusterDriver driver, DriverAccess access) {
+    DrivenCluster(ClusterDriver driver, DriverAccess access, RuleSet rules) {
         this.driver = driver;
         this.access = access;
+        this.rules = rules;
+    }
+
+    /** Waits until {@code obstacle} returns null. A non-null result describes the unmet condition. */
+    abstract void await(Supplier<@Nullable String> obstacle);
+
+    RuleSet rules() {
+        return rules;
+    }
+
+    @Override
+    public ActiveRule inject(FaultRule rule) {
+        return new ActiveRule(rules.add(rule.definition()), this);
     }
 
     @Override
@@ -46,14 +61,7 @@ abstract class DrivenCluster implements Cluster {
 
     @Override
     public Broker leaderOf(String topic, int partition) {
-        TopicImage image = driver.metadata().topics().topic(topic);
-        if (image == null) {
-            throw new IllegalArgumentException("there is no topic '" + topic + "': create it first");
-        }
-        if (partition < 0 || partition >= image.partitionCount()) {
-            throw new IllegalArgumentException("topic '" + topic + "' has no partition " + partition
-                    + ": its partitions are 0 to " + (image.partitionCount() - 1));
-        }
+        driver.requirePartition(topic, partition);
         return broker(access.call(() -> driver.leaderOf(topic, partition)).id());
     }
 
@@ -69,14 +77,8 @@ abstract class DrivenCluster implements Cluster {
 
     @Override
     public void createTopic(String name, int partitions, Map<String, String> configs) {
-        ClusterSpec.requirePartitions(partitions);
-        for (String key : configs.keySet()) {
-            if (ConfigDefinition.TOPIC.find(key).isEmpty()) {
-                throw new IllegalArgumentException(
-                        "topics have no setting '" + key + "'" + Spelling.hint(key, ConfigDefinition.TOPIC.names()));
-            }
-        }
-        access.run(() -> driver.createTopic(TopicSpec.named(name).partitions(partitions).configs(configs)));
+        TopicSpec topic = ClusterSpec.topic(name, partitions, configs);
+        access.run(() -> driver.createTopic(topic));
     }
 
     @Override

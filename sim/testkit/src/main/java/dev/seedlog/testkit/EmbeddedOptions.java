@@ -1,5 +1,6 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.sim.driver.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.page.Page;
 import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.replay.DeltaDebugging;

@@ -2,6 +2,7 @@ package dev.seedlog.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.seedlog.sim.journal.Highlights;
 import dev.seedlog.sim.page.Page;
 import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.Report;
@@ -70,7 +71,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
         List<Line> narrative = highlights.lines();
         if (!narrative.isEmpty()) {
             text.append("\n  what happened, in short:");
-            aligned(narrative).forEach(line -> text.append("\n  ").append(cut(line, MAX_LINE_CHARACTERS)));
+            Line.aligned(narrative).forEach(line -> text.append("\n  ").append(cut(line, MAX_LINE_CHARACTERS)));
         }
         long omitted = highlights.omittedCount();
         if (omitted > 0) {
@@ -118,7 +119,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
 
     private String writeLog(Outcome outcome, String suffix) {
         return write(outcome, suffix,
-                file -> Files.write(file, String.join("\n", aligned(outcome.journal().lines())).getBytes(UTF_8)));
+                file -> Files.write(file, String.join("\n", Line.aligned(outcome.journal().lines())).getBytes(UTF_8)));
     }
 
     private String write(Outcome outcome, String suffix, Content content) {
@@ -131,11 +132,6 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
         } catch (IOException e) {
             return "failed to write " + file + ": " + e;
         }
-    }
-
-    private static List<String> aligned(List<Line> lines) {
-        int width = lines.stream().mapToInt(line -> line.node().length()).max().orElse(0);
-        return lines.stream().map(line -> line.format(width)).toList();
     }
 
     private static String cut(String text, int maxCharacters) {

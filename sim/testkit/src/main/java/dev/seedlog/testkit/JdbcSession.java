@@ -1,10 +1,10 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.journal.Journal.Kind;
 import dev.seedlog.simjvm.ServerThread;
 import dev.seedlog.simjvm.hook.HookedProcess;
 import dev.seedlog.simjvm.hook.ScheduledThread;
-import dev.seedlog.testkit.Journal.Kind;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.sim.journal.Journal;
 import dev.seedlog.simjvm.Frames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,9 +7,6 @@ import dev.seedlog.sim.plan.Durations;
 import dev.seedlog.sim.plan.Fault;
 import dev.seedlog.sim.plan.FaultGenerator;
 import dev.seedlog.sim.plan.FaultKind;
-import dev.seedlog.sim.plan.FaultMix;
-import dev.seedlog.sim.plan.FaultTargets;
-import dev.seedlog.sim.plan.Target;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.testkit.Supervisor.Effect;
 import java.util.ArrayList;
@@ -132,17 +129,16 @@ final class RandomFaults {
     }
 
     private List<GeneratedItem> ofCluster(long durationNanos, RandomSource random) {
-        List<Target> nodes = run.cluster().nodes().stream().<Target>map(node -> new Target.Node(node.id())).toList();
-        boolean hasLinks = nodes.size() > 1 || run.processes(Supervisor.Role.APPLICATION).findAny().isPresent();
+        int brokers = run.cluster().nodes().size();
+        boolean hasLinks = brokers > 1 || run.processes(Supervisor.Role.APPLICATION).findAny().isPresent();
         Map<FaultKind, Long> gaps = new EnumMap<>(FaultKind.class);
         Stream.concat(OF_BROKERS.stream(), hasLinks ? OF_LINKS.stream() : Stream.empty())
                 .filter(kind -> random.nextInt(3) == 0)
                 .forEach(kind -> gaps.put(kind, Math.min(durationNanos, MEAN_GAP_NANOS)));
-        FaultGenerator generator =
-                new FaultGenerator(random, new FaultMix(gaps, Map.of(), 0, Nanos.ofMillis(MAX_DOWN_MS)),
-                        new FaultTargets(nodes, nodes, List.of(), List.of(), List.of(), List.of()));
+        List<Fault.Scheduled> faults =
+                FaultGenerator.ofBrokers(random, gaps, brokers, Nanos.ofMillis(MAX_DOWN_MS), durationNanos);
         int nowMs = Math.toIntExact(Nanos.toMillis(run.world().nowNanos()));
-        return generator.generate(durationNanos).stream().map(Fault.Scheduled.class::cast).map(relative -> {
+        return faults.stream().map(relative -> {
             Fault.Scheduled fault = relative.at(nowMs + relative.atMs());
             return new GeneratedItem(Nanos.ofMillis(relative.atMs()), fault.toString(), () -> {
                 run.onFault(Nanos.ofMillis(relative.atMs() + fault.durationMs()));

@@ -1,14 +1,18 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.driver.RealCluster;
-import dev.seedlog.sim.driver.RealClusterNode;
+import dev.seedlog.sim.rule.Interception;
+import dev.seedlog.sim.rule.RuleSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An embedded cluster that runs in the test's JVM. The brokers listen on free {@code localhost} ports and store their
@@ -27,18 +31,11 @@ import java.util.stream.Collectors;
  */
 public final class SeedlogCluster extends DrivenCluster implements AutoCloseable {
 
-    /** Shorter than Kafka's defaults, because a test waits for the first election and for each failover. */
-    private static final Map<String, String> TIMEOUTS = Map.of(
-            "controller.quorum.election.timeout.ms", "200",
-            "controller.quorum.election.backoff.max.ms", "200",
-            "broker.heartbeat.interval.ms", "250",
-            "broker.session.timeout.ms", "3000");
-
     private final RealCluster driver;
     private final ClientListener listener;
 
-    private SeedlogCluster(RealCluster driver, ClientListener listener) {
-        super(driver, DriverAccess.DIRECT);
+    private SeedlogCluster(RealCluster driver, ClientListener listener, RuleSet rules) {
+        super(driver, DriverAccess.DIRECT, rules);
         this.driver = driver;
         this.listener = listener;
     }
@@ -52,14 +49,31 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         ClusterSpec spec = options.spec();
         AgronaExport.ensure();
         ClientListener listener = new ClientListener(options.security());
-        RealCluster.Builder builder = ClusterDriver.real().configs(TIMEOUTS).configs(listener.brokerConfig());
+        RealCluster.Builder builder =
+                ClusterDriver.real().configs(ClusterSpec.REAL_TIMEOUTS).configs(listener.brokerConfig());
         spec.applyTo(builder);
         for (int i = 0; i < options.ports().size(); i++) {
             builder.nodeConfig(i + 1, "listeners", listener.listenersWith(options.ports().get(i)));
         }
         String superUsers = spec.config().get("super.users");
         builder.config("super.users", ClientListener.SUPER_USERS + (superUsers == null ? "" : ";" + superUsers));
-        return new SeedlogCluster(builder.start(), listener);
+        RuleSet rules = new RuleSet();
+        builder.decorate((cluster, node, program) -> {
+            int port = node.address(listener.name()).port();
+            return new Interception(rules, cluster::metadata, (host, request, effect) -> {})
+                    .applyTo(node.id(), program, accepted -> accepted.local().port() == port);
+        });
+        return new SeedlogCluster(builder.start(), listener, rules);
+    }
+
+    @Override
+    void await(Supplier<@Nullable String> obstacle) {
+        driver.awaitUntil("the rule fires", () -> obstacle.get() == null, () -> String.valueOf(obstacle.get()));
+    }
+
+    /** The address of the listener for the test kit's own clients, which fault rules do not affect. */
+    String internalServers() {
+        return driver.bootstrapServers();
     }
 
     @Override
@@ -83,25 +97,22 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
 
     /** Clears all faults, and waits until all brokers are serving clients. */
     void recover() {
-        heal();
-        for (RealClusterNode node : driver.nodes()) {
-            if (node.isRunning()) {
-                node.resume();
-            } else {
-                node.start();
-            }
-        }
-        driver.awaitServing();
+        rules().clear();
+        driver.recover();
     }
 
     /**
      * Kills the brokers, frees their ports and deletes their data. A second call does nothing.
      *
-     * @throws AssertionError if a broker has exited by itself
+     * @throws AssertionError if a broker has exited by itself, or a rule that is not optional has never fired
      */
     @Override
     public void close() {
-        driver.close();
+        try (driver) {
+            rules().verifyFired();
+        } finally {
+            rules().clear();
+        }
     }
 
     @Override

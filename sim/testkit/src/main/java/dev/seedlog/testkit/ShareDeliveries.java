@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.journal.RecordRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.sim.driver.ClusterSpec;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
@@ -45,7 +46,11 @@ final class SharedCluster {
     /** Ends all faults, unless a concurrent test may still depend on them. */
     synchronized void endTest() {
         if (--runningTests == 0 && !isClosed) {
-            recover();
+            try {
+                cluster.rules().verifyFired();
+            } finally {
+                recover();
+            }
         }
     }
 

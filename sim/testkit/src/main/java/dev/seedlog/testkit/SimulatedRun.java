@@ -2,23 +2,25 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.GroupConfigKey;
-import dev.seedlog.env.event.CoordinatorEvent;
-import dev.seedlog.env.event.Event;
+import dev.seedlog.env.Connection;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.journal.CommittedRecords;
+import dev.seedlog.sim.journal.Journal;
+import dev.seedlog.sim.journal.Journal.Kind;
 import dev.seedlog.sim.oracle.EventRate;
 import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.plan.Durations;
-import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Timeline;
+import dev.seedlog.sim.rule.Interception;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.HostEvent;
 import dev.seedlog.simworld.engine.SimFailure;
-import dev.seedlog.testkit.Journal.Kind;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -130,9 +132,18 @@ final class SimulatedRun implements DriverAccess {
             recording.onStart(cluster);
         }
         cluster.oracle().observeRecords(journal.records());
+        Interception interception = new Interception(simulation.rules(), cluster::metadata,
+                (process, request, effect) -> journal.add(process, Kind.TURNING_POINT, effect, null));
+        cluster.nodes().forEach(node -> node.server()
+                .decorate(program -> interception.applyTo(node.id(), program, this::isFromApplication)));
         cluster.start();
         jvm().forward(KAFKA_PORT, cluster.brokerAddresses().get(0));
         cluster.timeline().observe(this::onEvent);
+    }
+
+    private boolean isFromApplication(Connection accepted) {
+        Supervisor process = processes.get(accepted.remote().host());
+        return process != null && process.role() != Role.FEED;
     }
 
     private void onEvent(TimedEvent timed) {
@@ -140,15 +151,10 @@ final class SimulatedRun implements DriverAccess {
         boolean isOfApplication = process != null && process.role() == Role.APPLICATION;
         boolean isOfMachine = timed.event() instanceof HostEvent
                 && (isOfApplication || cluster.servers().named(timed.node()).isPresent());
-        journal.add(timed, isOfMachine || isRebalance(timed.event()) ? Kind.TURNING_POINT : Kind.DETAIL);
+        journal.add(timed, isOfMachine || Journal.isRebalance(timed.event()) ? Kind.TURNING_POINT : Kind.DETAIL);
         if (process != null && isOfApplication && timed.event() instanceof HostEvent.Exited exited) {
             process.onExited(exited.reason());
         }
-    }
-
-    private static boolean isRebalance(Event event) {
-        return event instanceof RecordEvent.Assigned || event instanceof CoordinatorEvent.MemberAssigned
-                || event instanceof CoordinatorEvent.Converted;
     }
 
     private Outcome.@Nullable Failure drive(Supervisor test) {
@@ -193,6 +199,7 @@ final class SimulatedRun implements DriverAccess {
     }
 
     private void requireScriptedFaults() {
+        simulation.rules().verifyFired();
         processes.values().forEach(process -> process.pendingMoment().ifPresent(moment -> {
             throw new AssertionError("The test ended before the fault that should hit process " + process.name() + " "
                     + moment.words() + ".");

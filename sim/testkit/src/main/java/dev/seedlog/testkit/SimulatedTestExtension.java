@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.histories.Invocation;
+import dev.seedlog.sim.driver.ClusterSpec;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;

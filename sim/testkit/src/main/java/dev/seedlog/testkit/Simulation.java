@@ -2,19 +2,21 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.oracle.replica.ReplicaWatch;
+import dev.seedlog.sim.rule.RuleSet;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The API through which a {@link SimulatedTest} starts application processes, injects faults and inspects records. An
@@ -36,9 +38,14 @@ public final class Simulation extends DrivenCluster {
     private long feedsEndNanos;
 
     Simulation(SimulatedRun run, long seed) {
-        super(run.cluster(), run);
+        super(run.cluster(), run, new RuleSet());
         this.run = run;
         this.seed = seed;
+    }
+
+    @Override
+    void await(Supplier<@Nullable String> obstacle) {
+        run.await(SimulatedRun.TIMEOUT, obstacle);
     }
 
     /** The seed of this run. */
@@ -172,17 +179,7 @@ public final class Simulation extends DrivenCluster {
      */
     public void awaitConsumed(String group, String topic) {
         awaitInput(topic);
-        CommittedRecords records = run.journal().records();
-        run.await(SimulatedRun.TIMEOUT, () -> {
-            List<RecordRange> lag = records.lag(group, topic);
-            if (lag.isEmpty()) {
-                return null;
-            }
-            Set<String> groups = records.offsets().keySet();
-            return "Group '" + group + "' has not committed "
-                    + (groups.contains(group) ? lag
-                            : "any offset" + (groups.isEmpty() ? "" : " (only " + groups + " have)"));
-        });
+        run.await(SimulatedRun.TIMEOUT, () -> run.journal().records().describeLag(group, topic));
         runFor(SETTLE_TIME);
     }
 
@@ -209,8 +206,8 @@ public final class Simulation extends DrivenCluster {
     public <K, V> List<ConsumerRecord<K, V>> records(String topic, Deserializer<K> keys, Deserializer<V> values) {
         // Wait briefly, so that the result includes a record that was just acknowledged.
         run.sleep(ReplicaWatch.BATCH_NANOS);
-        return run.journal().records().of(topic).stream().map(raw -> CommittedRecords.deserialize(raw, keys, values))
-                .toList();
+        return run.journal().records().of(topic).stream().map(KafkaRecords::of)
+                .map(raw -> KafkaRecords.deserialize(raw, keys, values)).toList();
     }
 
     /**

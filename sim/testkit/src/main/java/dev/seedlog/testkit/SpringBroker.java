@@ -96,7 +96,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
     @Override
     public Map<String, @Nullable Exception> addTopicsWithResults(NewTopic... topics) {
         Map<String, @Nullable Exception> failures = new TreeMap<>();
-        try (Admin admin = Admin.create(shared.get().clientConfig())) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", shared.get().internalServers()))) {
             var options = new CreateTopicsOptions().timeoutMs(adminTimeoutSeconds * 1_000);
             for (var result : admin.createTopics(List.of(topics), options).values().entrySet()) {
                 try {

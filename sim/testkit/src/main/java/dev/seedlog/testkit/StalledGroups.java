@@ -2,6 +2,9 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.journal.Assignments;
+import dev.seedlog.sim.journal.CommittedRecords;
+import dev.seedlog.sim.journal.RecordRange;
 import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.Report;

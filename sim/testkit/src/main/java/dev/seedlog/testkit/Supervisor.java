@@ -2,9 +2,10 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.sim.journal.Journal.Kind;
+import dev.seedlog.sim.journal.RecordRange;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.Journal.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -72,6 +72,23 @@ class SeedlogClusterTest {
     }
 
     @Test
+    void faultRulesApplyAboveTls() throws Exception {
+        var cluster = withOrders().security(Security.SASL_SSL).config("seedlog.shards", "4").start();
+        try {
+            ActiveRule rule = cluster.inject(FaultRule.on("Produce").errorAfter("TOPIC_AUTHORIZATION_FAILED"));
+            assertDenied(TopicAuthorizationException.class, cluster.clientConfig());
+            rule.await();
+            assertEquals(1, produce(cluster.clientConfig()));
+
+            cluster.inject(FaultRule.on("CreateTopics").disconnect());
+            cluster.createTopic("by-the-test-kit", 1);
+            assertTrue(assertThrows(AssertionError.class, cluster::close).getMessage().contains("never fired"));
+        } finally {
+            cluster.close();
+        }
+    }
+
+    @Test
     void aConsumerGroupMayHaveShortSessions() throws Exception {
         try (var cluster = withOrders().config("group.consumer.session.timeout.ms", "6000")
                 .config("group.consumer.heartbeat.interval.ms", "100").start()) {

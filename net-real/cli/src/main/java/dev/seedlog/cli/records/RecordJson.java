@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Converts records to and from JSON objects. Valid UTF-8 is represented as a string. Other data is Base64-encoded, and
  * the field name gets the suffix {@code _base64}.
  */
-final class RecordJson {
+public final class RecordJson {
 
     private static final String BASE64 = "_base64";
     private static final String KEY = "key";
@@ -29,7 +29,7 @@ final class RecordJson {
     private RecordJson() {
     }
 
-    static JsonObject write(TopicPartition partition, long offset, ProducerRecord record) {
+    public static JsonObject write(TopicPartition partition, long offset, ProducerRecord record) {
         JsonObject object = new JsonObject().put("topic", partition.topic()).put("partition", partition.partition())
                 .put("offset", offset).put(TIMESTAMP, record.timestampMs());
         putBytes(object, KEY, record.key());
@@ -49,7 +49,11 @@ final class RecordJson {
         if (decoded == null) {
             throw new JsonException("not UTF-8");
         }
-        JsonObject object = JsonObject.parse(decoded);
+        return read(JsonObject.parse(decoded), defaults);
+    }
+
+    /** Like {@link #read(byte[], ProducerRecord)}, for an object that is already parsed. */
+    public static ProducerRecord read(JsonObject object, ProducerRecord defaults) {
         if (!object.has(VALUE) && !object.has(VALUE + BASE64)) {
             throw new JsonException("'value' is missing");
         }

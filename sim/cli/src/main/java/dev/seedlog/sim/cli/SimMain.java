@@ -3,6 +3,7 @@ package dev.seedlog.sim.cli;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.cli.main.Main;
 import dev.seedlog.logging.LogOutput;
+import dev.seedlog.sim.testcluster.TestClusterCommand;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -12,6 +13,7 @@ public final class SimMain {
 
     private static final String SIM = "sim";
     private static final String REPLAY = "replay";
+    private static final String TEST_CLUSTER = "test-cluster";
 
     private SimMain() {
     }
@@ -22,6 +24,8 @@ public final class SimMain {
             // Simulated nodes log each injected fault as an error, which would hide the results.
             LogOutput.offByDefault();
             SimMain.class.getClassLoader().setPackageAssertionStatus("dev.seedlog", true);
+        } else if (arguments.length > 0 && arguments[0].equals(TEST_CLUSTER)) {
+            LogOutput.offByDefault();
         }
         System.exit(SeedlogCommand.execute(commandLine(arguments), arguments));
     }
@@ -32,6 +36,7 @@ public final class SimMain {
         // A method reference would load the class of its command immediately.
         commands.put(SIM, () -> new SimCommand());
         commands.put(REPLAY, () -> new ReplayCommand());
+        commands.put(TEST_CLUSTER, () -> new TestClusterCommand());
         commands.put("storm", () -> new StormCommand());
         commands.put("workload", () -> new WorkloadCommand());
         commands.put("check", () -> new CheckCommand());

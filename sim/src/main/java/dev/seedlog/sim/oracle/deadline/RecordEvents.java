@@ -72,11 +72,13 @@ public final class RecordEvents implements ReplicaWatch.Observer {
     }
 
     /** Observes each committed record of a coordinator once. */
-    interface RecordObserver {
+    public interface RecordObserver {
 
-        void onCommitted(GroupRecord record);
+        default void onCommitted(GroupRecord record) {
+        }
 
-        void onCommitted(TransactionRecord record);
+        default void onCommitted(TransactionRecord record) {
+        }
     }
 
     public RecordEvents(WorldObserver events, RecordObserver records) {

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.journal;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reconstructs every group's partition assignment by replaying the group coordinators' committed records. */
-final class Assignments {
+public final class Assignments {
     private final TopicsImage topics;
     private final Map<String, Map<String, List<TopicPartition>>> groups = new TreeMap<>();
     private final Map<String, Map<TopicPartition, String>> lastOwners = new HashMap<>();
@@ -35,17 +35,17 @@ final class Assignments {
         records.forEach(this::replay);
     }
 
-    Set<String> groups() {
+    public Set<String> groups() {
         return groups.keySet();
     }
 
     /** Returns the assigned partitions by member id, including partitions that are pending revocation. */
-    Map<String, List<TopicPartition>> membersOf(String group) {
+    public Map<String, List<TopicPartition>> membersOf(String group) {
         return groups.computeIfAbsent(group, unseen -> new TreeMap<>());
     }
 
     /** Returns the member id of each partition's most recent owner. That member may have left the group. */
-    Map<TopicPartition, String> lastOwnersIn(String group) {
+    public Map<TopicPartition, String> lastOwnersIn(String group) {
         return lastOwners.computeIfAbsent(group, unseen -> new HashMap<>());
     }
 

@@ -1,22 +1,16 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.journal;
 
 import dev.seedlog.base.TopicPartition;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** A range of offsets in one partition, from {@code first} to {@code last} inclusive. */
-record RecordRange(TopicPartition partition, long first, long last) {
-
-    static RecordRange of(ConsumerRecord<?, ?> record) {
-        return new RecordRange(new TopicPartition(record.topic(), record.partition()), record.offset(),
-                record.offset());
-    }
+public record RecordRange(TopicPartition partition, long first, long last) {
 
     /** Merges ascending ranges into a single range per partition. */
-    static List<RecordRange> spanning(Stream<RecordRange> parts) {
+    public static List<RecordRange> spanning(Stream<RecordRange> parts) {
         return List.copyOf(parts.collect(Collectors.toMap(RecordRange::partition, part -> part,
                 (low, high) -> new RecordRange(low.partition, low.first, high.last), TreeMap::new)).values());
     }
@@ -25,7 +19,7 @@ record RecordRange(TopicPartition partition, long first, long last) {
         return partition.equals(other.partition) && last < other.first;
     }
 
-    boolean contains(RecordRange other) {
+    public boolean contains(RecordRange other) {
         return partition.equals(other.partition) && first <= other.first && other.last <= last;
     }
 

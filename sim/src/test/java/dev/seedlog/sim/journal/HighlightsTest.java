@@ -1,11 +1,11 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.sim.journal.Journal.Kind;
 import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.MemberNames;
-import dev.seedlog.testkit.Journal.Kind;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.Spelling;
 import dev.seedlog.base.config.ConfigDefinition;
@@ -6,8 +6,6 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.driver.ClusterBuilder;
-import dev.seedlog.sim.driver.TopicSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,18 +20,25 @@ import java.util.TreeMap;
  * @param partitions the partition count for these topics, and the default for topics that clients create
  * @param config the user's broker settings, which override the test kit's defaults
  */
-record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String, String> config) {
+public record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String, String> config) {
 
+    /** Shorter than Kafka's defaults, because a test waits for the first election and for each failover. */
+    public static final Map<String, String> REAL_TIMEOUTS = Map.of(
+            "controller.quorum.election.timeout.ms", "200",
+            "controller.quorum.election.backoff.max.ms", "200",
+            "broker.heartbeat.interval.ms", "250",
+            "broker.session.timeout.ms", "3000");
     /** The count is limited because every broker is a KRaft voter and uses the test JVM's heap. */
     private static final int MAX_BROKERS = 9;
 
     /** The settings for node identity, listeners and directories, which only the test kit may set. */
-    static final Set<String> RESERVED = Set.of("node.id", "broker.id", "process.roles", "listeners",
+    public static final Set<String> RESERVED = Set.of("node.id", "broker.id", "process.roles", "listeners",
             "advertised.listeners", "listener.security.protocol.map", "inter.broker.listener.name",
             "security.inter.broker.protocol", "controller.listener.names", Topology.STATIC_VOTERS,
             Topology.BOOTSTRAP_CONTROLLERS, "log.dir", "log.dirs", "metadata.log.dir");
 
-    ClusterSpec {
+    /** @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value */
+    public ClusterSpec {
         if (brokers < 1 || brokers > MAX_BROKERS) {
             throw new IllegalArgumentException("brokers must be from 1 to " + MAX_BROKERS + ", not " + brokers);
         }
@@ -49,7 +54,7 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
      * @param config settings as {@code name=value}
      * @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value
      */
-    static ClusterSpec of(int brokers, String[] topics, int partitions, String[] config) {
+    public static ClusterSpec of(int brokers, String[] topics, int partitions, String[] config) {
         Map<String, String> settings = new TreeMap<>();
         for (String setting : config) {
             String[] parts = setting.split("=", 2);
@@ -62,7 +67,7 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
     }
 
     /** Sets the brokers, the defaults for tests, the user's settings and the topics. */
-    void applyTo(ClusterBuilder<?> builder) {
+    public void applyTo(ClusterBuilder<?> builder) {
         Topology topology = Topology.combined(brokers);
         builder.brokers(brokers)
                 .config("num.partitions", String.valueOf(partitions))
@@ -83,7 +88,23 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
         topics.forEach(name -> builder.topic(TopicSpec.named(name).partitions(partitions)));
     }
 
-    static void requirePartitions(int count) {
+    /**
+     * Describes a topic that a test asks for.
+     *
+     * @throws IllegalArgumentException for a bad count or an unknown setting
+     */
+    public static TopicSpec topic(String name, int partitions, Map<String, String> configs) {
+        requirePartitions(partitions);
+        for (String key : configs.keySet()) {
+            if (ConfigDefinition.TOPIC.find(key).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "topics have no setting '" + key + "'" + Spelling.hint(key, ConfigDefinition.TOPIC.names()));
+            }
+        }
+        return TopicSpec.named(name).partitions(partitions).configs(configs);
+    }
+
+    private static void requirePartitions(int count) {
         if (count < 1) {
             throw new IllegalArgumentException("partitions must be at least 1, not " + count);
         }

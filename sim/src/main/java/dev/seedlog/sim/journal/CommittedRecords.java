@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.journal;
 
 import static java.util.Objects.requireNonNull;
 
@@ -11,7 +11,6 @@ import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.share.ShareRecord;
 import dev.seedlog.share.ShareRecordCodec;
@@ -19,40 +18,36 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.oracle.replica.ReplicaWatch;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.serialization.Deserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a copy of every record that the simulated cluster has committed, for use in test assertions. It shows what a
+ * Keeps a copy of every record that a test cluster has committed, for use in test assertions. It shows what a
  * {@code read_committed} consumer would have read before any retention or compaction. Reading the copy takes no virtual
  * time and works during any fault.
  */
-final class CommittedRecords implements ReplicaWatch.Observer {
+public final class CommittedRecords implements ReplicaWatch.Observer {
 
-    private record Stored(ConsumerRecord<byte[], byte[]> record, ReplicaLog.Entry entry, long arrivalNanos) {
+    private record Stored(CommittedRecord record, ReplicaLog.Entry entry, long arrivalNanos) {
     }
 
     private final Supplier<MetadataImage> metadata;
     private final LongSupplier nowNanos;
     private final Map<Uuid, Map<Integer, TreeMap<Long, Stored>>> logs = new HashMap<>();
 
-    CommittedRecords(Supplier<MetadataImage> metadata, LongSupplier nowNanos) {
+    public CommittedRecords(Supplier<MetadataImage> metadata, LongSupplier nowNanos) {
         this.nowNanos = nowNanos;
         this.metadata = metadata;
     }
@@ -67,49 +62,23 @@ final class CommittedRecords implements ReplicaWatch.Observer {
             log.tailMap(record.offset()).clear();
         }
         log.computeIfAbsent(record.offset(),
-                unseen -> new Stored(copy(partition, record), ReplicaLog.Entry.of(record), nowNanos.getAsLong()));
-    }
-
-    private static ConsumerRecord<byte[], byte[]> copy(TopicPartition partition, RecordReader record) {
-        RecordHeaders headers = new RecordHeaders();
-        for (HeaderCursor header = record.headers(); header.next();) {
-            headers.add(header.key(), bytes(header.value()));
-        }
-        return new ConsumerRecord<>(partition.topic(), partition.partition(), record.offset(), record.timestamp(),
-                TimestampType.valueOf(record.batch().timestampType().name()), record.keyLength(), record.valueLength(),
-                bytes(record.key()), bytes(record.value()), headers, Optional.of(record.leaderEpoch()));
-    }
-
-    private static byte @Nullable [] bytes(@Nullable BufferSlice slice) {
-        return slice == null ? null : slice.toByteArray();
+                unseen -> new Stored(CommittedRecord.copyOf(partition, record), ReplicaLog.Entry.of(record),
+                        nowNanos.getAsLong()));
     }
 
     /** The records of a topic, by partition and offset; none if it does not exist. */
-    List<ConsumerRecord<byte[], byte[]>> of(String topic) {
+    public List<CommittedRecord> of(String topic) {
         TopicImage image = metadata.get().topics().topic(topic);
-        List<ConsumerRecord<byte[], byte[]>> visible = new ArrayList<>();
+        List<CommittedRecord> visible = new ArrayList<>();
         if (image != null) {
             logs.getOrDefault(image.id(), Map.of()).values().forEach(log -> visible.addAll(withoutUncommitted(log)));
         }
         return visible;
     }
 
-    static <K, V> ConsumerRecord<K, V> deserialize(ConsumerRecord<byte[], byte[]> raw, Deserializer<K> keys,
-            Deserializer<V> values) {
-        return new ConsumerRecord<>(raw.topic(), raw.partition(), raw.offset(), raw.timestamp(), raw.timestampType(),
-                raw.serializedKeySize(), raw.serializedValueSize(),
-                raw.key() == null ? null : keys.deserialize(raw.topic(), raw.headers(), raw.key()),
-                raw.value() == null ? null : values.deserialize(raw.topic(), raw.headers(), raw.value()),
-                raw.headers(), raw.leaderEpoch());
-    }
-
-    static ConsumerRecord<String, String> asText(ConsumerRecord<byte[], byte[]> raw) {
-        return deserialize(raw, new StringDeserializer(), new StringDeserializer());
-    }
-
     /** Scans backward, because the producer's next marker determines whether a transactional record is committed. */
-    private static Deque<ConsumerRecord<byte[], byte[]>> withoutUncommitted(TreeMap<Long, Stored> log) {
-        Deque<ConsumerRecord<byte[], byte[]>> visible = new ArrayDeque<>();
+    private static Deque<CommittedRecord> withoutUncommitted(TreeMap<Long, Stored> log) {
+        Deque<CommittedRecord> visible = new ArrayDeque<>();
         Map<Long, ReplicaLog.Kind> nextMarkers = new HashMap<>();
         for (Stored stored : log.descendingMap().values()) {
             ReplicaLog.Entry entry = stored.entry;
@@ -124,7 +93,7 @@ final class CommittedRecords implements ReplicaWatch.Observer {
     }
 
     /** The time at which the first record of a range was committed. */
-    long arrivalNanos(RecordRange range) {
+    public long arrivalNanos(RecordRange range) {
         Uuid topicId = requireNonNull(metadata.get().topics().topic(range.partition().topic())).id();
         TreeMap<Long, Stored> log =
                 requireNonNull(logs.getOrDefault(topicId, Map.of()).get(range.partition().partition()));
@@ -137,16 +106,16 @@ final class CommittedRecords implements ReplicaWatch.Observer {
 
     private <R> List<R> decode(String topic, RecordCodec<R> codec) {
         return of(topic).stream().flatMap(stored -> Stream.ofNullable(codec
-                .read(BufferSlice.of(stored.key()), stored.value() == null ? null : BufferSlice.of(stored.value()))))
+                .read(requireNonNull(stored.content().key()), stored.content().value())))
                 .toList();
     }
 
-    Assignments assignments() {
+    public Assignments assignments() {
         return new Assignments(metadata.get().topics(), ofGroups());
     }
 
     /** The committed offsets of all groups, and the start offsets of share groups, by group id. */
-    Map<String, Map<TopicPartition, Long>> offsets() {
+    public Map<String, Map<TopicPartition, Long>> offsets() {
         Map<String, Map<TopicPartition, Long>> groups = new TreeMap<>();
         for (GroupRecord record : ofGroups()) {
             // The coordinator writes keys with an empty topic name for its own bookkeeping.
@@ -172,17 +141,34 @@ final class CommittedRecords implements ReplicaWatch.Observer {
     }
 
     /** The records of a topic that a group has not committed, as a range for each partition. */
-    List<RecordRange> lag(String group, String topic) {
+    public List<RecordRange> lag(String group, String topic) {
         Map<TopicPartition, Long> committed = offsets().getOrDefault(group, Map.of());
-        return RecordRange.spanning(of(topic).stream().map(RecordRange::of)
+        return RecordRange.spanning(of(topic).stream().map(CommittedRecord::position)
                 .filter(record -> record.first() >= committed.getOrDefault(record.partition(), 0L)));
+    }
+
+    /** Describes what a group has yet to commit in a topic, or returns null if the group has no lag. */
+    public @Nullable String describeLag(String group, String topic) {
+        List<RecordRange> lag = lag(group, topic);
+        if (lag.isEmpty()) {
+            return null;
+        }
+        Set<String> groups = offsets().keySet();
+        return "Group '" + group + "' has not committed " + (groups.contains(group) ? lag
+                : "any offset" + (groups.isEmpty() ? "" : " (only " + groups + " have)"));
+    }
+
+    /** Binary formats such as Avro contain readable ids too. */
+    private static String searchable(@Nullable BufferSlice bytes) {
+        return bytes == null ? "" : new String(bytes.toByteArray(), StandardCharsets.UTF_8);
     }
 
     /** Returns the records in non-internal topics whose position, key or value matches the predicate. */
     List<RecordRange> find(Predicate<String> test) {
         return metadata.get().topics().byId().values().stream().filter(topic -> !InternalTopics.contains(topic.name()))
-                .flatMap(topic -> of(topic.name()).stream()).map(CommittedRecords::asText)
-                .filter(record -> test.test(RecordRange.of(record) + " " + record.key() + " " + record.value()))
-                .map(RecordRange::of).toList();
+                .flatMap(topic -> of(topic.name()).stream())
+                .filter(record -> test.test(record.position() + " " + searchable(record.content().key()) + " "
+                        + searchable(record.content().value())))
+                .map(CommittedRecord::position).toList();
     }
 }

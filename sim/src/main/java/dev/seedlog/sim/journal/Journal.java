@@ -1,10 +1,13 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.journal;
 
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.Note;
+import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,17 +18,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the events of a simulated run from the application developer's point of view, for use in failure reports.
+ * Records the events of a test from the application developer's point of view, for use in failure reports.
  * When the journal is full, the oldest events are dropped.
  */
-final class Journal {
+public final class Journal {
 
     private static final int MAX_ENTRIES = 100_000;
     private static final int MAX_CHARACTERS = 2_000;
     private static final int MAX_REQUEST_BYTES = 16 << 20;
 
     /** The kinds of entries. */
-    enum Kind {
+    public enum Kind {
         /** A request, with the checksum of its bytes. */
         REQUEST,
         /** A log line of a library, or an event of the cluster that the application need not notice. */
@@ -37,10 +40,10 @@ final class Journal {
     }
 
     /** An event and the records or request that it concerns. The text is built lazily, when a report needs it. */
-    record Entry(long nanos, String source, Kind kind, Supplier<String> text, @Nullable RecordRange records,
+    public record Entry(long nanos, String source, Kind kind, Supplier<String> text, @Nullable RecordRange records,
             byte @Nullable [] request) {
 
-        Line line() {
+        public Line line() {
             return new Line(nanos, source, text.get(), 1);
         }
     }
@@ -52,19 +55,20 @@ final class Journal {
     private final Deque<Entry> entries = new ArrayDeque<>();
     private long requestBytes;
 
-    Journal(LongSupplier nowNanos, CommittedRecords records, MemberNames memberNames, @Nullable RunRecording page) {
+    public Journal(LongSupplier nowNanos, CommittedRecords records, MemberNames memberNames,
+            @Nullable RunRecording page) {
         this.nowNanos = nowNanos;
         this.records = records;
         this.memberNames = memberNames;
         this.page = page;
     }
 
-    CommittedRecords records() {
+    public CommittedRecords records() {
         return records;
     }
 
     /** Adds an event of a process. */
-    void add(String process, Kind kind, String text, @Nullable RecordRange about) {
+    public void add(String process, Kind kind, String text, @Nullable RecordRange about) {
         String kept = text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + " ...";
         add(new Entry(nowNanos.getAsLong(), process, kind, () -> kept, about, null));
         if (page != null && kind.compareTo(Kind.STEP) >= 0) {
@@ -73,19 +77,25 @@ final class Journal {
         }
     }
 
-    /** Adds a request. Request bytes are retained for {@link Difference} until the run reaches a size limit. */
-    void addRequest(String process, String text, byte[] bytes) {
+    /** Adds a request. Request bytes are retained for comparing two runs, until the run reaches a size limit. */
+    public void addRequest(String process, String text, byte[] bytes) {
         requestBytes += bytes.length;
         add(new Entry(nowNanos.getAsLong(), process, Kind.REQUEST, () -> text, null,
                 requestBytes <= MAX_REQUEST_BYTES ? bytes : null));
     }
 
     /** Adds a broker or host event. */
-    void add(TimedEvent timed, Kind kind) {
+    public void add(TimedEvent timed, Kind kind) {
         add(new Entry(timed.nanos(), timed.node(), kind, () -> memberNames.apply(timed.textWithSubject()), null, null));
     }
 
-    void onJoined(String memberId, String process) {
+    /** Whether a broker event changes the partition assignment of a group. */
+    public static boolean isRebalance(Event event) {
+        return event instanceof RecordEvent.Assigned || event instanceof CoordinatorEvent.MemberAssigned
+                || event instanceof CoordinatorEvent.Converted;
+    }
+
+    public void onJoined(String memberId, String process) {
         memberNames.add(memberId, process);
     }
 
@@ -96,11 +106,11 @@ final class Journal {
         entries.add(entry);
     }
 
-    List<Entry> entries(Predicate<Kind> isWanted) {
+    public List<Entry> entries(Predicate<Kind> isWanted) {
         return entries.stream().filter(entry -> isWanted.test(entry.kind)).toList();
     }
 
-    List<Line> lines() {
+    public List<Line> lines() {
         return entries.stream().map(Entry::line).toList();
     }
 }

@@ -1,8 +1,8 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.journal;
 
+import dev.seedlog.sim.journal.Journal.Entry;
+import dev.seedlog.sim.journal.Journal.Kind;
 import dev.seedlog.sim.report.Line;
-import dev.seedlog.testkit.Journal.Entry;
-import dev.seedlog.testkit.Journal.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * process's last steps before each fault, the first logged error, and the history of the first record mentioned in the
  * failure message.
  */
-final class Highlights {
+public final class Highlights {
 
     /** A word with a digit, such as {@code order-17} or {@code orders-0@8}. */
     private static final Pattern ID = Pattern.compile("(?=[\\w.@-]*\\d)\\w([\\w.@-]*\\w)?");
@@ -58,7 +58,7 @@ final class Highlights {
     /** The indexes of the entries about the record that the failure names. */
     private final List<Integer> focused;
 
-    Highlights(Journal journal, String failure) {
+    public Highlights(Journal journal, String failure) {
         entries = journal.entries(kind -> kind.compareTo(Kind.STEP) >= 0);
         // An assertion on a collection lists all elements on a long line, and the wrong ones on a short one.
         clues = failure.replaceAll("\\R(?=" + BUT_WAS + ")", "").lines().sorted(Comparator.comparingInt(String::length))
@@ -108,12 +108,12 @@ final class Highlights {
     }
 
     /** The time at which the record that the failure names was first touched. */
-    Optional<Long> focusNanos() {
+    public Optional<Long> focusNanos() {
         return focused.stream().findFirst().map(index -> entries.get(index).nanos());
     }
 
     /** The number of events about the failure's record that {@link #lines} leaves out. */
-    long omittedCount() {
+    public long omittedCount() {
         Set<Integer> chosen = choose();
         return indexes(this::hasClue).stream().filter(index -> !chosen.contains(index)).count();
     }
@@ -122,7 +122,7 @@ final class Highlights {
         return clues.stream().anyMatch(clue -> clue.isIn(entry));
     }
 
-    List<Line> lines() {
+    public List<Line> lines() {
         return choose().stream().map(index -> labeled(entries.get(index))).toList();
     }
 

@@ -1,0 +1,110 @@
+package dev.seedlog.sim.testcluster;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.cli.records.RecordJson;
+import dev.seedlog.client.produce.ProducerRecord;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.sim.driver.ClusterSpec;
+import dev.seedlog.sim.journal.CommittedRecord;
+import dev.seedlog.sim.journal.PipelineMatches;
+import dev.seedlog.sim.rule.JsonFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The operations that create topics, and write, read and check records. */
+record RecordRoutes(TestCluster cluster) {
+
+    private static final List<String> RECORD_FIELDS = List.of("key", "key_base64", "value", "value_base64", "headers",
+            "partition", "timestamp");
+    private static final List<String> CHECKS = List.of("loss", "duplicates", "order");
+    private static final int PIPELINE_TIMEOUT_MS = 10_000;
+
+    List<Route> routes() {
+        return List.of(Route.running("/topics/create", "name partitions config", this::createTopic),
+                Route.running("/records/write", "topic records duration_ms", this::write),
+                Route.returning("/records/read", "topic count timeout_ms", this::read),
+                Route.running("/pipeline/check", "input output match output_match checks timeout_ms", this::check));
+    }
+
+    private void createTopic(JsonFields request) {
+        Map<String, String> config = new TreeMap<>();
+        request.object("config").members().forEach((name, value) -> config.put(name, String.valueOf(value)));
+        int partitions = request.integer("partitions", 1, cluster.defaultPartitions());
+        cluster.createTopics(List.of(ClusterSpec.topic(request.text("name"), partitions, config)));
+    }
+
+    private void write(JsonFields request) {
+        TopicImage topic = cluster.driver().requirePartition(request.text("topic"), 0);
+        int durationMs = request.integer("duration_ms", 0, 0);
+        List<ProducerRecord> records = new ArrayList<>();
+        request.list("records", JsonObject.class).forEach(each -> records.add(parse(topic, each, records.size())));
+        RecordWriter writer = cluster.client().writer();
+        RecordWriter.Write write = new RecordWriter.Write(topic, records, Nanos.ofMillis(durationMs));
+        writer.add(write);
+        if (durationMs == 0) {
+            cluster.await(request, () -> writer.describePending(write));
+        }
+    }
+
+    /** Records with neither a key nor a partition are distributed round-robin. */
+    private ProducerRecord parse(TopicImage topic, JsonObject record, int index) {
+        JsonFields fields = new JsonFields(record, RECORD_FIELDS);
+        boolean hasKey = fields.has("key") || fields.has("key_base64");
+        int partition =
+                fields.integer("partition", 0, hasKey ? ProducerRecord.ANY_PARTITION : index % topic.partitionCount());
+        cluster.driver().requirePartition(topic.name(), Math.max(0, partition));
+        return RecordJson.read(record,
+                new ProducerRecord(index, partition, System.currentTimeMillis(), null, null, List.of()));
+    }
+
+    private JsonObject read(JsonFields request) {
+        String topic = request.text("topic");
+        int count = request.integer("count", 0, 0);
+        cluster.await(request, () -> {
+            int found = recordsOf(topic).size();
+            return found >= count ? null : "Topic '" + topic + "' has only " + found + " of " + count + " records";
+        });
+        cluster.driver().requirePartition(topic, 0);
+        return new JsonObject().put("records", recordsOf(topic).stream()
+                .map(record -> RecordJson.write(record.partition(), record.offset(), record.content())).toList());
+    }
+
+    private List<CommittedRecord> recordsOf(String topic) {
+        return cluster.history().readRecords(records -> records.of(topic));
+    }
+
+    private void check(JsonFields request) {
+        List<String> checks = request.has("checks") ? request.list("checks", String.class) : CHECKS.subList(0, 2);
+        for (String check : checks) {
+            if (!CHECKS.contains(check)) {
+                throw JsonFields.unknown("check", check, CHECKS);
+            }
+        }
+        cluster.driver().requirePartition(request.text("input"), 0);
+        cluster.await(request.integer("timeout_ms", 0, PIPELINE_TIMEOUT_MS), () -> {
+            String unwritten = cluster.client().writer().describePending();
+            return unwritten == null && checks.contains("loss") ? match(request).describeLoss() : unwritten;
+        });
+        PipelineMatches matches = match(request);
+        if (checks.contains("duplicates")) {
+            matches.checkNoDuplicates();
+        }
+        if (checks.contains("order")) {
+            matches.checkKeyOrder();
+        }
+    }
+
+    private PipelineMatches match(JsonFields request) {
+        String inputId = request.text("match", "value");
+        // The outputs are read first, so that each of them has its input.
+        PipelineMatches.Side outputs = side(request.text("output"), request.text("output_match", inputId));
+        return new PipelineMatches(side(request.text("input"), inputId), outputs, "the 'match' option");
+    }
+
+    private PipelineMatches.Side side(String topic, String id) {
+        return new PipelineMatches.Side(topic, recordsOf(topic), RecordIds.parse(id));
+    }
+}
