@@ -48,7 +48,6 @@ ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes spark-on-3-nodes tiering-on-3-n
     position-race-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
-CONDA_CONFLUENT_KAFKA=2.14.0
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 javac=("${java}c" -J-Xmx512m)
 # Options for a JVM that runs for a second or two.
@@ -76,14 +75,6 @@ end_if_alive() {
     s3_kill "$1/store"
     [[ ! -e $1/restored ]] || end_if_alive "$1/restored"
     for folder in "$1" "$1/controller" "$1"/node-*; do node_end_if_alive "$folder"; done
-}
-
-need_package() {
-    local sudo=''
-    dpkg -s "$1" >/dev/null 2>&1 && return
-    [[ $(id -u) == 0 ]] || sudo=sudo
-    $sudo apt-get -qq update
-    DEBIAN_FRONTEND=noninteractive $sudo apt-get -qq -y install "$1" >/dev/null
 }
 
 # Creates certificates and users in `work`/secure/security, as `seedlog cluster --secure` does.

@@ -4,6 +4,9 @@
 # The heap of each bin/seedlog that a script starts. By default, it would be a fraction of the host's memory.
 export KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS:--Xms64m -Xmx1g}
 
+# shellcheck disable=SC2034
+CONDA_CONFLUENT_KAFKA=2.14.0
+
 fail() {
     echo "FAILED: $*" >&2
     exit 1
@@ -13,6 +16,15 @@ fail() {
 copy_sources() {
     mkdir -p "$1"
     tar --create --exclude=target --exclude=node_modules . | tar --extract --directory "$1"
+}
+
+# need_package NAME: installs a Debian package, unless it is installed
+need_package() {
+    local sudo=''
+    dpkg -s "$1" >/dev/null 2>&1 && return
+    [[ $(id -u) == 0 ]] || sudo=sudo
+    $sudo apt-get -qq update
+    DEBIAN_FRONTEND=noninteractive $sudo apt-get -qq -y install "$1" >/dev/null
 }
 
 # use_conda NAME PACKAGE...: installs conda-forge packages into target/NAME on first use, and adds them to PATH

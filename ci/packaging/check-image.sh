@@ -175,9 +175,21 @@ taken_port() {
     rejected 9093 --network container:$node
 }
 
+test_cluster() {
+    local command=(seedlog test-cluster --brokers 1 --host 0.0.0.0 --advertise localhost --ports 9092 --http-port 9093)
+    local post=(curl -s --retry 60 --retry-delay 1 --retry-all-errors -d '{"topic": "orders"}' 127.0.0.1:9093/records/read)
+    remove
+    [[ $(podman run --rm $IMAGE "${command[@]}" 2>&1) == *SEEDLOG_TEST_TOKEN* ]] || fail "it started without a token"
+    podman run --detach --name $node --publish 127.0.0.1:9092-9093:9092-9093 --env SEEDLOG_TEST_TOKEN=secret $IMAGE \
+        "${command[@]}" >/dev/null
+    [[ $("${post[@]}") == *'bearer token'* ]] || fail "the API does not ask for the token"
+    round_trip
+    [[ $("${post[@]}" --oauth2-bearer secret) == *hello* ]] || fail "the API does not return the record"
+}
+
 checks=("$@")
 (($# > 0)) || checks=(size no_variables first_record restricted apache_variables bitnami_variables tiering bad_volumes
-    full_volume taken_port)
+    full_volume taken_port test_cluster)
 for name in "${checks[@]}"; do
     $name
     echo "ok: $name"

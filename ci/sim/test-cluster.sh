@@ -1,0 +1,108 @@
+#!/usr/bin/env bash
+# test-cluster.sh CHECK [ARGUMENT...]: checks `seedlog test-cluster` from Python, Node and Go.
+#
+#   quick              the README's Python example, from the checkout
+#   packages           installs each built package into a clean environment, and runs the package's tests
+#   examples [RUNS]    every faulty example fails, and every fixed example passes, in each of 20 runs
+#   clients [SEEDS]    each client runs through random faults and retriable errors, with 2 seeds
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+# shellcheck source=ci/lib/common.sh
+source ci/lib/common.sh
+
+root=$PWD
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+unset KAFKA_HEAP_OPTS
+export PYTHONDONTWRITEBYTECODE=1 PYTEST_ADDOPTS='-q -p no:cacheprovider --tb=short'
+export npm_config_audit=false npm_config_fund=false npm_config_loglevel=error
+
+use_checkout() {
+    export SEEDLOG_HOME=$root PYTHONPATH=$root/sim/python PYTEST_PLUGINS=seedlog.plugin PATH=$root/bin:$PATH
+}
+
+use_conda_python() {
+    use_conda pytest "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest pytest-xdist pip setuptools wheel
+}
+
+build_examples() {
+    cp -r sim/examples/node "$work/"
+    (cd "$work/node" && npm install "$root/sim/node")
+    need_package golang-go
+    need_package golang-github-shopify-sarama-dev
+    export GO111MODULE=off GOPATH=/usr/share/gocode GOCACHE=$root/target/go-cache
+    (cd sim/examples/go && go build -o "$work/shipping" && go test -c -o "$work/shipping.test")
+}
+
+# expect PATTERN... -- COMMAND...: the command must fail, with a line for each pattern
+expect() {
+    local patterns=() pattern
+    while [[ $1 != -- ]]; do patterns+=("$1") && shift; done
+    ! "${@:2}" &>"$work/out" || fail "no bug was found: $(cat "$work/out")"
+    for pattern in "${patterns[@]}"; do
+        grep -qE -- "$pattern" "$work/out" || fail "'$pattern' is missing in: $(cat "$work/out")"
+    done
+}
+
+quick() {
+    need_package python3-pytest
+    need_package python3-confluent-kafka
+    use_checkout
+    expect '^1 failed, 1 passed, 4 deselected in' '^FAILED.*faulty' 'order-8 .* has 2 outputs' 'shipping +killed' \
+        -- /usr/bin/python3 -m pytest sim/examples/python -k shipped
+}
+
+examples() {
+    local run
+    build_examples
+    use_conda_python
+    use_checkout
+    for ((run = 1; run <= ${1:-20}; run++)); do
+        expect '^3 failed, 3 passed in' '^FAILED.*'{once,receipt,rebalance}'.faulty' 'order-8 .* has 2 outputs' \
+            'payment-3 .* has no output' 'status 1.*REBALANCE_IN_PROGRESS' -- pytest sim/examples/python
+        expect '^not ok.*faulty' '^ok.*fixed' 'order-1 .* has 2 outputs' \
+            -- env -C "$work/node" node --test-reporter=tap shipping.test.js
+        expect 'FAIL.*faulty' 'PASS.*fixed' 'order-1 .* has no output' -- "$work/shipping.test" -test.v
+        echo "ok: run $run"
+    done
+}
+
+clients() {
+    build_examples
+    use_conda_python
+    use_checkout
+    EXAMPLES=$work SEEDS=${1:-2} pytest ci/clients/faults "${@:2}"
+}
+
+packages() {
+    local kind path
+    use_conda_python
+    ci/packaging/test-packages
+    # A PATH with everything except Java.
+    mkdir "$work/bin"
+    ln -s /usr/bin/* "$work/bin/"
+    ln -sf "$(command -v node)" "$work/bin/"
+    rm -f "$work"/bin/java*
+    for kind in portable linux-x64; do
+        [[ $kind == portable ]] && path=$PATH || path=$work/bin
+        python -m venv --system-site-packages "$work/$kind"
+        cp -r sim/python/tests sim/node/test "$work/$kind/"
+        (
+            cd "$work/$kind"
+            bin/pip install --quiet --no-index "$root/target/packages/$kind"/*.whl
+            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5
+            npx tsc --strict --noEmit --module nodenext test/types.mts
+            env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
+            env -u JAVA_HOME PATH="$path" node --test-reporter=spec test/cluster.test.js
+        )
+    done
+    ls "$work"/linux-x64/{lib/python*/site-packages/seedlog,node_modules/seedlog-test}/bundle/java/legal/java.xml/LICENSE
+    # No Java.
+    cd "$work/portable"
+    expect 'install a JDK 17' -- env -u JAVA_HOME PATH="$work/bin" bin/python -c 'import seedlog; seedlog.Cluster()'
+    expect 'install a JDK 17' -- env -u JAVA_HOME PATH="$work/bin" node -e 'require("seedlog-test").startCluster()'
+}
+
+[[ ${1:-} =~ ^(quick|packages|examples|clients)$ ]] || fail "usage: $0 quick|packages|examples [RUNS]|clients [SEEDS]"
+"$@"
+echo "ok: $1"

@@ -1,0 +1,76 @@
+'use strict';
+// Starts `seedlog test-cluster`, and calls its HTTP API.
+
+const { spawn } = require('node:child_process');
+const { randomUUID } = require('node:crypto');
+const { once } = require('node:events');
+const { existsSync } = require('node:fs');
+const http = require('node:http');
+const { join } = require('node:path');
+const { createInterface } = require('node:readline');
+const { text } = require('node:stream/consumers');
+
+class WaitTimeout extends Error {
+  name = 'WaitTimeout';
+}
+
+const snakeCase = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+
+// The cluster's process. It exits when its standard input closes, so it never outlives the test runner.
+class Api {
+  #token = randomUUID();
+  #errors = '';
+  #child;
+  #closed;
+
+  async start(options) {
+    const home = process.env.SEEDLOG_HOME || join(__dirname, '..', 'bundle');
+    const launcher = join(home, 'bin', 'seedlog');
+    if (!existsSync(launcher)) {
+      throw new Error(`${launcher} does not exist; set SEEDLOG_HOME to a Seedlog release or checkout`);
+    }
+    const env = { ...process.env, SEEDLOG_TEST_TOKEN: this.#token };
+    if (existsSync(join(home, 'java'))) env.JAVA_HOME = join(home, 'java');
+    const stdio = ['pipe', 'pipe', env.SEEDLOG_LOG_LEVEL ? 'inherit' : 'pipe'];
+    this.#child = spawn('bash', [launcher, 'test-cluster', '--exit-on-eof', ...options], { env, stdio, detached: true });
+    await once(this.#child, 'spawn');
+    this.#closed = once(this.#child, 'close');
+    this.#child.stderr?.on('data', (chunk) => { this.#errors += chunk; });
+    // The JVM prints its own warnings to standard output.
+    for await (const line of createInterface({ input: this.#child.stdout })) {
+      if (line.startsWith('{')) {
+        this.addresses = JSON.parse(line);
+        // A forgotten close() must not keep the test runner alive.
+        this.#handles().forEach((handle) => handle?.unref());
+        return this;
+      }
+      this.#errors += `${line}\n`;
+    }
+    await this.#closed;
+    throw new Error(`The test cluster failed to start. ${this.#errors}`.trim());
+  }
+
+  #handles() {
+    return [this.#child, ...this.#child.stdio];
+  }
+
+  async call(path, fields = {}) {
+    const headers = { Authorization: `Bearer ${this.#token}` };
+    const body = JSON.stringify(Object.fromEntries(Object.entries(fields).map(([k, v]) => [snakeCase(k), v])));
+    const request = http.request(this.addresses.url + path, { method: 'POST', headers, agent: false }).end(body);
+    const [response] = await once(request, 'response').catch((error) => {
+      throw new Error(`The test cluster did not respond: ${error.message}. ${this.#errors}`.trim());
+    });
+    const result = JSON.parse(await text(response));
+    if (response.statusCode === 200) return result;
+    throw response.statusCode === 504 ? new WaitTimeout(result.error) : new Error(result.error);
+  }
+
+  async close() {
+    this.#handles().forEach((handle) => handle?.ref());
+    this.#child.stdin.end();
+    await this.#closed;
+  }
+}
+
+module.exports = { Api, WaitTimeout };

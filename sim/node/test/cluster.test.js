@@ -1,0 +1,62 @@
+'use strict';
+// Tests the installed package. Run this with `ci/sim/test-cluster.sh packages`.
+
+const assert = require('node:assert/strict');
+const { spawnSync } = require('node:child_process');
+const { mkdtempSync, rmdirSync } = require('node:fs');
+const { tmpdir } = require('node:os');
+const { after, test } = require('node:test');
+const { setTimeout: delay } = require('node:timers/promises');
+const { startCluster } = require('seedlog-test');
+
+const started = startCluster({ topics: ['orders'] });
+const run = async (body) => (await started).run(body);
+after(async () => (await started).close());
+
+test('records keep their data', () => run(async (kafka) => {
+  const record = { key: 'é', value: Buffer.from([255]), headers: { traceId: '7' }, timestamp: 5 };
+  await kafka.produce('orders', [record]);
+  assert.deepEqual(await kafka.records('orders'), [{ ...record, partition: 0, offset: 0 }]);
+  await kafka.createTopics('out', { partitions: 2, config: { 'retention.ms': -1 } });
+  await kafka.produce('out', [{ value: { order: { id: 7 } } }]);
+  await kafka.assertPipeline('orders', 'out', { match: 'header:traceId', outputMatch: 'json:order.id' });
+}));
+
+test('writes survive broker faults', () => run(async (kafka) => {
+  await kafka.produce('orders', ['a', 'b', 'c'], { durationMs: 3_000 });
+  const leader = await kafka.moveLeader('orders');
+  assert.equal(await kafka.leaderOf('orders'), leader);
+  await kafka.partition([leader], kafka.brokers.filter((broker) => broker !== leader));
+  await kafka.heal();
+  await (await kafka.coordinatorOf('g')).restart();
+  assert.notEqual((await kafka.injectFaults(2_000, { seed: 1 })).length, 0);
+  assert.deepEqual((await kafka.records('orders', { count: 3 })).map((record) => record.value), ['a', 'b', 'c']);
+}));
+
+test('mistakes are explained', async () => {
+  await assert.rejects(run((kafka) => kafka.fault('Prodcue', { action: 'hold' })), /did you mean 'Produce'/);
+  await assert.rejects(run((kafka) => kafka.fault('Produce', { delayMs: 5 })), /has never fired/);
+  await assert.rejects(run((kafka) => kafka.awaitStable('g', { timeoutMs: 0 })), /'g' does not exist/);
+  await assert.rejects(run((kafka) => kafka.process(['no-such-program']).start()), /ENOENT/);
+  await assert.rejects(run((kafka) => kafka.process(['sh', '-c', 'echo oops; exit 3']).runUntil('commit')),
+    /exited with status 3.*oops.*Kafka events.*started/s);
+  await assert.rejects(startCluster({ brokers: 6 }), /from 1 to 5/);
+});
+
+test('a paused process can be stopped', () => run(async (kafka) => {
+  const sleeper = kafka.process(['sleep', '999']);
+  await sleeper.start();
+  await sleeper.pause();
+  assert.equal(await sleeper.stop(), -15);
+}));
+
+test('a killed runner leaves nothing behind', { timeout: 120_000 }, async ({ signal }) => {
+  const folder = mkdtempSync(`${tmpdir()}/seedlog-`);
+  const script = `require('seedlog-test').startCluster()
+    .then((kafka) => kafka.process(['sleep', '999']).start()).then(() => process.kill(process.pid, 'SIGKILL'))`;
+  const env = { ...process.env, SEEDLOG_OPTS: `-Djava.io.tmpdir=${folder}` };
+  assert.equal(spawnSync(process.execPath, ['-e', script], { env }).signal, 'SIGKILL');
+  while (spawnSync('sh', ['-c', `grep -ls ${folder} /proc/*/environ`]).stdout.length > 0) await delay(20, 0, { signal });
+  // This fails unless the folder is empty.
+  rmdirSync(folder);
+});

@@ -1,0 +1,10 @@
+// This file is only compiled, to check the type declarations.
+import { startCluster } from 'seedlog-test';
+
+await (await startCluster({ brokers: 1 })).run(async (kafka) => {
+  const rule = await kafka.fault('Produce', { broker: await kafka.leaderOf('orders'), action: 'hold' });
+  await rule.wait({ times: 1 });
+  await kafka.assertPipeline('orders', 'shipments', { match: 'json:id' });
+  // @ts-expect-error: there is no such action
+  await kafka.fault('Produce', { action: 'explode' });
+});

@@ -1,0 +1,319 @@
+"""The cluster, and handles for its brokers and fault rules."""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import time
+from dataclasses import dataclass, field
+from typing import Any, Iterable, Mapping, Sequence
+
+from ._api import Api, WaitTimeout
+from ._process import Process
+
+__tracebackhide__ = True
+
+
+@dataclass
+class Record:
+    """A Kafka record. Data that is valid UTF-8 is read as `str`, and other data as `bytes`."""
+
+    value: Any
+    key: Any = None
+    headers: Mapping[str, Any] = field(default_factory=dict)
+    partition: int | None = None
+    offset: int | None = None
+    timestamp: int | None = None
+
+
+def _encode(name: str, data: Any) -> dict[str, Any]:
+    if isinstance(data, (bytes, bytearray)):
+        return {f"{name}_base64": base64.b64encode(data).decode()}
+    return {name: data if data is None or isinstance(data, str) else json.dumps(data)}
+
+
+def _decode(name: str, fields: dict[str, Any]) -> Any:
+    return fields[name] if name in fields else base64.b64decode(fields[f"{name}_base64"])
+
+
+def _to_json(record: Record) -> dict[str, Any]:
+    return {
+        **_encode("key", record.key),
+        **_encode("value", record.value),
+        **({} if record.timestamp is None else {"timestamp": record.timestamp}),
+        "headers": [{"key": name, **_encode("value", value)} for name, value in record.headers.items()],
+        "partition": record.partition,
+    }
+
+
+def _from_json(fields: dict[str, Any]) -> Record:
+    headers = {header["key"]: _decode("value", header) for header in fields["headers"]}
+    position = {name: fields[name] for name in ("partition", "offset", "timestamp")}
+    return Record(_decode("value", fields), _decode("key", fields), headers, **position)
+
+
+def _ms(seconds: float | None) -> int | None:
+    return None if seconds is None else round(seconds * 1000)
+
+
+@dataclass(frozen=True)
+class Broker:
+    """A broker, which keeps its address and data across restarts. Every action returns the broker."""
+
+    id: int
+    address: str
+    _api: Api = field(repr=False)
+
+    def _act(self, action: str) -> Broker:
+        self._api.call(f"/brokers/{action}", id=self.id)
+        return self
+
+    def kill(self) -> Broker:
+        """Kills the broker, like `kill -9`."""
+        return self._act("kill")
+
+    def stop(self) -> Broker:
+        """Performs a controlled shutdown."""
+        return self._act("stop")
+
+    def restart(self) -> Broker:
+        """Stops the broker if it is running, and starts it. Waits until it serves, if a majority is running."""
+        return self._act("restart")
+
+    def pause(self) -> Broker:
+        """Freezes the broker until `resume`. Its connections stay open."""
+        return self._act("pause")
+
+    def resume(self) -> Broker:
+        """Resumes a paused broker."""
+        return self._act("resume")
+
+    def isolate(self) -> Broker:
+        """Cuts the broker off from the other brokers until `Cluster.heal`. Clients can still reach it."""
+        return self._act("isolate")
+
+
+@dataclass(frozen=True)
+class Rule:
+    """An active fault rule."""
+
+    id: int
+    _cluster: Cluster = field(repr=False)
+
+    @property
+    def fired(self) -> int:
+        """The number of requests on which the rule has taken effect."""
+        return self._cluster._api.call("/rules/wait", id=self.id, times=0)["fired"]
+
+    def wait(self, times: int = 1, *, timeout: float = 60) -> Rule:
+        """Waits until the rule has fired this many times."""
+        self._cluster._wait("/rules/wait", timeout, id=self.id, times=times)
+        return self
+
+    def release(self) -> None:
+        """Ends the rule. Its held or delayed requests continue to the broker."""
+        self._cluster._api.call("/rules/release", id=self.id)
+
+    def discard(self) -> None:
+        """Ends the rule. Its held or delayed requests are dropped with their connections."""
+        self._cluster._api.call("/rules/discard", id=self.id)
+
+
+class Cluster:
+    """Real brokers in a child process. Close the cluster, or use it in a `with` statement.
+
+    Times are in seconds. Invalid arguments raise `ValueError`, and failed checks and waits raise `AssertionError`.
+    """
+
+    def __init__(
+        self,
+        *,
+        brokers: int = 3,
+        topics: Sequence[str] = (),
+        partitions: int = 1,
+        config: Mapping[str, Any] | None = None,
+        ports: Sequence[int] = (),
+    ) -> None:
+        """`topics` exist at the start of every test, and `config` has Kafka broker settings."""
+        self._api = Api(
+            [f"--brokers={brokers}", f"--partitions={partitions}"]
+            + [f"--topic={topic}" for topic in ([topics] if isinstance(topics, str) else topics)]
+            + [f"--override={name}={value}" for name, value in (config or {}).items()]
+            + [f"--ports={port}" for port in ports]
+        )
+        self._processes: list[Process] = []
+        self.bootstrap_servers: str = self._api.addresses["bootstrap_servers"]
+        self.brokers = [Broker(each["id"], each["address"], self._api) for each in self._api.addresses["brokers"]]
+
+    def __repr__(self) -> str:
+        return f"<Seedlog at {self.bootstrap_servers}>"
+
+    def _wait(self, path: str, timeout: float, **fields: Any) -> Any:
+        """Waits in short steps, so that a crashed application fails the test immediately."""
+        deadline = time.monotonic() + timeout
+        while True:
+            try:
+                return self._api.call(path, timeout_ms=_ms(min(timeout, 0.25)), **fields)
+            except WaitTimeout as error:
+                obstacle = str(error)
+            self._check_processes()
+            if time.monotonic() >= deadline:
+                raise WaitTimeout(f"{obstacle} The test waited for {timeout} s.")
+
+    def _check_processes(self) -> None:
+        for process in self._processes:
+            process._check()
+
+    def create_topics(self, *names: str, partitions: int | None = None, config: dict[str, Any] | None = None) -> None:
+        """Creates topics with up to three replicas, and waits until they have leaders."""
+        for name in names:
+            self._api.call("/topics/create", name=name, partitions=partitions, config=config)
+
+    def produce(self, topic: str, records: Iterable[Any], *, duration: float = 0) -> None:
+        """Writes values or `Record`s exactly once. Data other than `str`, `bytes` and `None` is written as JSON.
+
+        With a duration, returns immediately and spreads the records over that time.
+        """
+        if isinstance(records, (str, bytes, Mapping)):
+            raise TypeError("pass a list of records, not a single value")
+        encoded = [_to_json(each if isinstance(each, Record) else Record(each)) for each in records]
+        self._api.call("/records/write", topic=topic, records=encoded, duration_ms=_ms(duration))
+
+    def records(self, topic: str, *, count: int = 0, timeout: float = 60) -> list[Record]:
+        """Waits for at least `count` committed records, and returns all of them by partition and offset."""
+        return [_from_json(each) for each in self._wait("/records/read", timeout, topic=topic, count=count)["records"]]
+
+    def fault(
+        self,
+        api: str | None = None,
+        *,
+        action: str | None = None,
+        error: str | None = None,
+        delay: float | None = None,
+        times: int | None = None,
+        skip: int = 0,
+        optional: bool = False,
+        broker: Broker | int | None = None,
+        **selectors: Any,
+    ) -> Rule:
+        """Adds a fault rule, such as `fault("Produce", topic="orders", error="NOT_ENOUGH_REPLICAS", times=2)`.
+
+        The selectors are topic, partition, group, client_id and transactional_id. The actions are error, error_after,
+        lose_response, disconnect, delay, hold and count.
+        """
+        effect = {"action": action, "error": error, "delay_ms": _ms(delay)}
+        trigger = {"skip": skip or None, "times": times, "optional": optional or None}
+        fields = {"api": api, "broker": getattr(broker, "id", broker), **selectors, **effect, **trigger}
+        if "delay_ms" in selectors:
+            raise TypeError("use delay, in seconds, instead of delay_ms")
+        return Rule(self._api.call("/rules/add", **fields)["id"], self)
+
+    def _find(self, **role: Any) -> Broker:
+        return self.brokers[self._api.call("/brokers/find", **role)["id"] - 1]
+
+    def leader_of(self, topic: str, partition: int = 0) -> Broker:
+        """Returns a partition's leader. Waits for an election if the leader was killed or paused."""
+        return self._find(leader_of=topic, partition=partition)
+
+    def coordinator_of(self, group: str) -> Broker:
+        """Returns a group's coordinator. The group need not exist."""
+        return self._find(coordinator_of=group)
+
+    def transaction_coordinator_of(self, transactional_id: str) -> Broker:
+        """Returns a transaction's coordinator, once a transactional producer has started."""
+        return self._find(transaction_coordinator_of=transactional_id)
+
+    def controller(self) -> Broker:
+        """Returns the active KRaft controller."""
+        return self._find(controller=True)
+
+    def move_leader(self, topic: str, partition: int = 0, *, to: Broker | None = None) -> Broker:
+        """Elects another replica without stopping a broker, and returns the new leader."""
+        moved = self._api.call("/leaders/move", topic=topic, partition=partition, to=getattr(to, "id", to))
+        return self.brokers[moved["id"] - 1]
+
+    def partition(self, side: Iterable[Broker], other_side: Iterable[Broker]) -> None:
+        """Partitions the network between two sets of brokers. Clients can still reach all brokers."""
+        self._api.call("/network/partition", side=[b.id for b in side], other_side=[b.id for b in other_side])
+
+    def heal(self) -> None:
+        """Ends all network partitions."""
+        self._api.call("/network/heal")
+
+    def expire_members(self, group: str, *, client_id: str | None = None) -> int:
+        """Ends the sessions of all members, or of the members with a client id. Returns their number."""
+        return self._api.call("/groups/expire", group=group, client_id=client_id)["expired"]
+
+    def inject_faults(self, duration: float, *, seed: int | None = None) -> list[str]:
+        """Injects random broker faults, and returns them. The seed repeats the schedule, but not the run."""
+        return self._api.call("/faults/inject", duration_ms=_ms(duration), seed=seed)["faults"]
+
+    def await_stable(self, group: str, *, members: int | None = None, timeout: float = 60) -> None:
+        """Waits until the group has finished rebalancing, with this many members or else at least one."""
+        self._wait("/groups/wait-stable", timeout, group=group, members=members)
+
+    def await_consumed(self, group: str, topic: str, *, timeout: float = 60) -> None:
+        """Waits until all input has been written, and the group has committed every record in the topic."""
+        self._wait("/groups/wait-consumed", timeout, group=group, topic=topic)
+
+    def assert_pipeline(
+        self,
+        input: str,
+        output: str,
+        *,
+        checks: Sequence[str] = ("loss", "duplicates"),
+        match: str = "value",
+        output_match: str | None = None,
+        timeout: float = 10,
+    ) -> None:
+        """Checks the output topic for loss, duplicates or order. Call `await_consumed` first.
+
+        Records are matched by "key", "value", "header:NAME" or "json:PATH".
+        """
+        self._wait(
+            "/pipeline/check", timeout, input=input, output=output, checks=checks, match=match, output_match=output_match
+        )
+
+    def process(
+        self,
+        command: Sequence[str | os.PathLike[str]],
+        *,
+        name: str | None = None,
+        env: Mapping[str, str] | None = None,
+        cwd: str | os.PathLike[str] | None = None,
+    ) -> Process:
+        """Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet."""
+        environment = {**os.environ, "KAFKA_BOOTSTRAP_SERVERS": self.bootstrap_servers, "PYTHONUNBUFFERED": "1"}
+        name = name or f"process-{len(self._processes) + 1}"
+        self._processes.append(Process(self, name, command, {**environment, **(env or {})}, cwd))
+        return self._processes[-1]
+
+    def report(self, failure: str = "", *, full: bool = False) -> str:
+        """Returns the events that best explain a failure message, or all events of the test."""
+        return self._api.call("/report", failure=failure, full=full)["text"]
+
+    def verify(self) -> None:
+        """Fails if a process has crashed, or a rule has never fired. The pytest plugin calls this after each test."""
+        self._check_processes()
+        self._api.call("/rules/verify")
+
+    def _end_processes(self) -> None:
+        while self._processes:
+            self._processes.pop()._end()
+
+    def reset(self) -> None:
+        """Kills all processes, and removes all topics, groups, transactions, rules and faults."""
+        self._end_processes()
+        self._api.call("/reset")
+
+    def close(self) -> None:
+        """Kills all processes and brokers, and deletes the brokers' data."""
+        self._end_processes()
+        self._api.close()
+
+    def __enter__(self) -> Cluster:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()

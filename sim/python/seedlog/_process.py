@@ -1,0 +1,147 @@
+"""Runs the application under test as a child process."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import threading
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, Mapping
+
+from ._api import SeedlogError
+
+if TYPE_CHECKING:
+    from ._cluster import Cluster, Rule
+
+__tracebackhide__ = True
+
+# Kills a process group when standard input closes, which also happens if the test runner gets SIGKILL.
+_WATCHDOG = 'read -r _; kill -s KILL -- "-$0" 2>/dev/null'
+_MAX_LINE_BYTES = 65536
+
+
+class Process:
+    """An application process and its children. Its output appears in the report. Actions return the process.
+
+    The test fails if the process exits by itself with a non-zero status, unless `wait` has returned that status.
+    """
+
+    def __init__(self, cluster: Cluster, name: str, command: Any, env: Mapping[str, str], cwd: Any) -> None:
+        self.name = name
+        self._cluster = cluster
+        self._command, self._env, self._cwd = command, env, cwd
+        self._child: subprocess.Popen[bytes] | None = None
+        self._held: Rule | None = None
+        self._last_line = ""
+
+    def _note(self, line: str, important: bool = True) -> None:
+        self._cluster._api.call("/report/add", source=self.name, lines=[line], important=important)
+
+    def _forward_output(self, child: Any) -> None:
+        with child.stdout, suppress(SeedlogError):
+            while line := child.stdout.readline(_MAX_LINE_BYTES):
+                if line.strip():
+                    self._last_line = line.decode(errors="replace").rstrip()
+                    self._note(self._last_line, important=False)
+
+    def _require_child(self) -> subprocess.Popen[bytes]:
+        if self._child is None:
+            raise ValueError(f"{self.name} is not running; start it first")
+        return self._child
+
+    def _signal(self, number: int, event: str) -> None:
+        self._check()
+        with suppress(ProcessLookupError):
+            os.killpg(self._require_child().pid, number)
+        self._note(event)
+
+    def _check(self) -> None:
+        if self._child and self._child.poll():
+            raise AssertionError(f"{self.name} exited with status {self.wait()}. {self._last_line}".strip())
+
+    def _end(self) -> None:
+        if self._child:
+            self._watchdog.communicate(b"\n")
+            self._child.wait()
+            # A child that has left the process group may keep the output open.
+            self._reader.join(5)
+            self._child = None
+
+    def _release(self) -> None:
+        if self._held:
+            self._held.release()
+            self._held = None
+
+    def start(self) -> Process:
+        """Starts the process, unless it is running."""
+        self._check()
+        if self._child and self._child.poll() is None:
+            return self
+        self._end()
+        self._note("started")
+        self._child = subprocess.Popen(
+            self._command,
+            env=self._env,
+            cwd=self._cwd,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            start_new_session=True,
+        )
+        self._watchdog = subprocess.Popen(
+            ["sh", "-c", _WATCHDOG, str(self._child.pid)], stdin=subprocess.PIPE, start_new_session=True
+        )
+        self._reader = threading.Thread(target=self._forward_output, args=[self._child], daemon=True)
+        self._reader.start()
+        return self
+
+    def run_until(self, api: str, *, timeout: float = 60, **selectors: Any) -> Process:
+        """Starts or resumes the process, waits for a request, and holds that request. Call `kill` or `pause` next.
+
+        The arguments select the request as in `Cluster.fault`. With several clients, select by `client_id`.
+        """
+        rule = self._cluster.fault(api, action="hold", **selectors)
+        if self._child:
+            self.resume()
+        self.start()._held = rule
+        rule.wait(timeout=timeout)
+        return self
+
+    def kill(self) -> Process:
+        """Sends SIGKILL, and discards the held request."""
+        self._signal(signal.SIGKILL, "killed")
+        self._end()
+        if self._held:
+            self._held.discard()
+            self._held = None
+        return self
+
+    def pause(self) -> Process:
+        """Sends SIGSTOP. The held request stays held until `resume`."""
+        self._signal(signal.SIGSTOP, "paused")
+        return self
+
+    def resume(self) -> Process:
+        """Sends SIGCONT, and releases the held request."""
+        self._signal(signal.SIGCONT, "resumed")
+        self._release()
+        return self
+
+    def stop(self, *, timeout: float = 60) -> int:
+        """Sends SIGTERM, releases the held request, and returns the exit status."""
+        self._signal(signal.SIGTERM, "gets SIGTERM")
+        with suppress(ProcessLookupError):
+            os.killpg(self._require_child().pid, signal.SIGCONT)
+        self._release()
+        return self.wait(timeout=timeout)
+
+    def wait(self, *, timeout: float = 60) -> int:
+        """Waits until the process exits, and returns its status, or the negated number of the fatal signal."""
+        try:
+            status = self._require_child().wait(timeout)
+        except subprocess.TimeoutExpired:
+            raise AssertionError(f"{self.name} is still running after {timeout} s.") from None
+        self._end()
+        self._note(f"exited with status {status}")
+        return status

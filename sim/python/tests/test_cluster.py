@@ -1,0 +1,114 @@
+"""Tests the installed package. Run this with `ci/sim/test-cluster.sh packages`."""
+
+import os
+import socket
+import subprocess
+import sys
+import time
+from contextlib import closing
+
+import pytest
+from confluent_kafka import Consumer, Producer
+from seedlog import Cluster, Record, SeedlogError
+
+pytest_plugins = ["pytester"]
+
+SENDER = """
+import os, confluent_kafka
+producer = confluent_kafka.Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]})
+producer.produce("orders", "held")
+producer.flush()
+"""
+
+
+@pytest.fixture(scope="session")
+def kafka_options():
+    return {"topics": ["orders"], "config": {"seedlog.shards": 2}}
+
+
+def until(condition):
+    deadline = time.monotonic() + 60
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.02)
+
+
+def test_records_keep_their_data(kafka):
+    kafka.produce("orders", [Record(b"\xff", "é", {"trace": b"\xfe"}, timestamp=5), None, {"id": 7}])
+    first, *others = kafka.records("orders")
+    assert first == Record(b"\xff", "é", {"trace": b"\xfe"}, 0, 0, 5)
+    assert [record.value for record in others] == [None, '{"id": 7}']
+
+
+@pytest.mark.parametrize("codec", ["gzip", "snappy", "lz4", "zstd"])
+def test_a_reset_removes_an_open_transaction(kafka, codec):
+    producer = Producer({"bootstrap.servers": kafka.bootstrap_servers, "transactional.id": "t", "compression.type": codec})
+    ends = kafka.fault("EndTxn", transactional_id="t", action="count")
+    producer.init_transactions()
+    for end in (producer.abort_transaction, producer.commit_transaction, producer.flush):
+        producer.begin_transaction()
+        producer.produce("orders", end.__name__ * 99)
+        producer.flush()
+        end()
+    assert [record.value for record in kafka.records("orders", count=1)] == ["commit_transaction" * 99]
+    assert ends.fired >= 2 and kafka.transaction_coordinator_of("t") in kafka.brokers
+
+
+@pytest.mark.parametrize("fault", ["kill", "stop", "pause", "isolate", "partition"])
+def test_a_leader_fails_over(kafka, fault):
+    leader = kafka.move_leader("orders", to=kafka.controller())
+    kafka.produce("orders", ["before"])
+    if fault == "partition":
+        kafka.partition([leader], set(kafka.brokers) - {leader})
+    else:
+        getattr(leader, fault)()
+    kafka.produce("orders", ["after"])
+    assert kafka.leader_of("orders") != leader
+    assert [record.value for record in kafka.records("orders")] == ["before", "after"]
+
+
+@pytest.mark.parametrize("protocol", ["classic", "consumer"])
+def test_an_expired_member_loses_its_partitions(kafka, protocol):
+    config = {"bootstrap.servers": kafka.bootstrap_servers, "group.id": "g", "group.protocol": protocol}
+    lost = []
+    with closing(Consumer(config)) as consumer:
+        consumer.subscribe(["orders"], on_assign=lambda *_: None, on_lost=lambda _, partitions: lost.extend(partitions))
+        until(lambda: consumer.poll(0) or consumer.assignment())
+        kafka.await_stable("g", members=1)
+        assert kafka.expire_members("g", client_id="rdkafka") == 1
+        until(lambda: consumer.poll(0) or lost)
+
+
+def test_a_pause_holds_the_request_and_a_kill_discards_it(kafka):
+    sender = kafka.process([sys.executable, "-c", SENDER])
+    sender.run_until("Produce").kill().run_until("Produce").pause()
+    kafka.produce("orders", ["first"])
+    assert sender.resume().wait() == 0
+    assert [record.value for record in kafka.records("orders")] == ["first", "held"]
+
+
+def test_a_reset_discards_a_request_that_is_never_released(kafka):
+    kafka.process([sys.executable, "-c", SENDER]).run_until("Produce").pause()
+    kafka.reset()
+    kafka.produce("orders", ["first"])
+    assert [record.value for record in kafka.records("orders")] == ["first"]
+
+
+def test_a_port_in_use_is_reported():
+    with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(SeedlogError, match="already in use"):
+        Cluster(brokers=1, ports=[taken.getsockname()[1]])
+
+
+def test_a_rule_that_never_fires_fails_the_test_with_a_report(pytester):
+    pytester.makepyfile("def test_it(kafka): kafka.brokers[0].pause(); kafka.fault('Produce', action='hold')")
+    result = pytester.runpytest_subprocess()
+    result.assert_outcomes(failed=1)
+    result.stdout.fnmatch_lines(["*has never fired*", "*Kafka events*", "*broker-1*paused"])
+
+
+def test_a_killed_runner_leaves_nothing_behind(tmp_path):
+    script = "import seedlog, os; c = seedlog.Cluster(); c.process(['sleep', '999']).start().pause(); os.kill(0, 9)"
+    environment = {**os.environ, "SEEDLOG_OPTS": f"-Djava.io.tmpdir={tmp_path}"}
+    assert subprocess.run([sys.executable, "-c", script], env=environment, start_new_session=True).returncode == -9
+    until(lambda: not subprocess.run(f"grep -ls {tmp_path} /proc/*/environ", shell=True, capture_output=True).stdout)
+    assert not list(tmp_path.iterdir())
