@@ -14,7 +14,7 @@ import dev.seedlog.log.integrity.CorruptRanges;
  * <tr><th>finding</th><th>condition</th><th>result</th></tr>
  * <tr><td>VANISHED</td><td></td><td>UNEXPLAINED</td></tr>
  * <tr><td>any other</td><td>a truncation was pending</td><td>NONE</td></tr>
- * <tr><td>EMPTIED</td><td></td><td>SUSPECTED</td></tr>
+ * <tr><td>EMPTIED, CORRUPT_END</td><td></td><td>SUSPECTED</td></tr>
  * <tr><td>BELOW_START</td><td>the log start is known</td><td>NONE</td></tr>
  * <tr><td>BELOW_START</td><td>otherwise</td><td>EXPLAINED</td></tr>
  * <tr><td>END</td><td>no checkpoint has a later offset</td><td>NONE</td></tr>
@@ -46,6 +46,11 @@ enum Loss {
         /** The log has no segment or no topic id. Only the metadata shows whether it ever had records. */
         EMPTIED,
         /**
+         * The log ends with corrupt records above the high watermark. No other replica may have them, so if this
+         * replica led, its followers could neither catch up nor take over.
+         */
+        CORRUPT_END,
+        /**
          * The flushed records have an offset gap, so the segments before the gap appear to be below the log start
          * offset.
          */
@@ -68,7 +73,7 @@ enum Loss {
         }
         return switch (finding) {
             case VANISHED -> UNEXPLAINED;
-            case EMPTIED -> SUSPECTED;
+            case EMPTIED, CORRUPT_END -> SUSPECTED;
             case BELOW_START -> hints.startKnown() ? NONE : EXPLAINED;
             case END -> offset >= hints.heldUpTo() ? NONE : ofRecord(offset, hints);
             case MISSING -> ofRecord(offset, hints);

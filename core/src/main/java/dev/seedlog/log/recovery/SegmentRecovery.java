@@ -135,8 +135,8 @@ final class SegmentRecovery {
         }
         checkedEndOffset = check.endOffset();
         if (segment == log.segments.active()) {
-            if (!hints.clean() && segment.corruption().skip(segment.sizeBytes() - 1) == segment.sizeBytes()) {
-                checkUnreadableEnd(segment);
+            if (segment.corruption().skip(segment.sizeBytes() - 1) == segment.sizeBytes()) {
+                onCorruptEnd(segment);
             }
             endChecksAt(checkedEndOffset);
             return Step.MORE;
@@ -251,6 +251,14 @@ final class SegmentRecovery {
         int number = log.segments.floor(segment.baseOffset());
         tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0)
                 : new CorruptTail(log, number + 1, segment, requireCheck().position());
+    }
+
+    private void onCorruptEnd(Segment active) {
+        if (!hints.clean()) {
+            checkUnreadableEnd(active);
+        } else if (log.isReplicated && checkedEndOffset > hints.highWatermark()) {
+            missing.found(Loss.Finding.CORRUPT_END);
+        }
     }
 
     /** Handles bad sectors in the tail. A crash cannot cause them, so they may hide acknowledged records. */
