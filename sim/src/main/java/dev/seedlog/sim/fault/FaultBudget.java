@@ -7,6 +7,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -136,12 +137,13 @@ public final class FaultBudget {
     /**
      * Whether the broker could recover the record without operator help, because another replica has an intact log that
      * extends past the offset. False if the run exceeds the fault budget, where an unclean election or a lost disk
-     * could prevent the recovery.
+     * could prevent the recovery. A log that is left over from an earlier assignment is never used for a repair.
      */
     boolean isReplicated(ServerNode server, TopicPartition name, long offset) {
         TopicImage topic = metadata.newest().topics().topic(name.topic());
         PartitionImage partition = topic == null ? null : topic.partition(name.partition());
         return !exceeded && partition != null && partition.replicas().stream()
+                .filter(id -> partition.mayBeElected(id) || !DirectoryIds.UNASSIGNED.equals(partition.directoryOf(id)))
                 .flatMap(broker -> cluster.broker(broker).stream())
                 .anyMatch(other -> other != server && hasIntactLog(other, name, offset));
     }
