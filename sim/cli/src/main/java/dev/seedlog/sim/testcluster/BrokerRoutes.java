@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.TopicImage;
@@ -110,11 +112,20 @@ record BrokerRoutes(TestCluster cluster) {
         replicas.add(0, target);
         cluster.history().addFault(Timeline.TEST, "moves the leader of " + partition + " to broker " + target);
         cluster.client().callAll("reassign " + partition, List.of(PlacementCalls.reassign(partition, replicas)));
-        cluster.await(request, () -> {
-            ErrorCode error = cluster.client().call(PlacementCalls.electPreferred(partition)).error();
-            return leaderOf(topic, index).id() == target ? null : "Broker " + target + " was not elected: " + error;
-        });
+        cluster.client().callAll("elect broker " + target, List.of(electPreferred(partition)));
+        driver.awaitLeader(topic, index, target);
         return cluster.describe(driver.node(target));
+    }
+
+    /** The admin client would keep retrying ELECTION_NOT_NEEDED, which Kafka defines as retriable. */
+    private static AdminCall<Boolean> electPreferred(TopicPartition partition) {
+        AdminCall<Void> call = PlacementCalls.electPreferred(partition);
+        return new SimpleCall<>(call.api(), call.target(), version -> call.request((short) version),
+                (body, version) -> {
+                    ErrorCode error = call.read(body, version).error();
+                    return new AdminCall.Response<>(error == ErrorCode.ELECTION_NOT_NEEDED ? ErrorCode.NONE : error,
+                            null, true);
+                });
     }
 
     private JsonObject injectFaults(JsonFields request) {
