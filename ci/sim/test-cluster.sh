@@ -30,7 +30,7 @@ build_examples() {
     (cd "$work/node" && npm install "$root/sim/node")
     need_package golang-go
     need_package golang-github-shopify-sarama-dev
-    export GO111MODULE=off GOPATH=/usr/share/gocode GOCACHE=$root/target/go-cache
+    export GO111MODULE=off GOPATH=/usr/share/gocode GOCACHE=$root/target/go-cache CGO_CFLAGS=-w
     (cd sim/examples/go && go build -o "$work/shipping" && go test -c -o "$work/shipping.test")
 }
 

@@ -6,6 +6,9 @@ import dev.seedlog.wire.ErrorCode;
  * An I/O operation that the Raft kernel, a pure state machine, asks its driver to perform. The driver executes the
  * effects of one input in order, before passing in the next input, and reports the result of each asynchronous effect
  * back to the kernel as an input.
+ *
+ * <p>The driver echoes an effect's {@code generation} in the result. For quorum state, the generation identifies the
+ * update. For the log, it increases with each truncation or snapshot installation, so that stale results are ignored.
  */
 public sealed interface RaftEffect {
 
@@ -13,7 +16,8 @@ public sealed interface RaftEffect {
      * Writes quorum-state durably, then reports {@link RaftInput.QuorumStatePersisted}. If several writes are pending,
      * only the latest state needs to be written.
      *
-     * @param wasSoleVoter whether the file keeps naming this replica as the only voter, see {@link RaftInput.Start}
+     * @param wasSoleVoter whether the voters added to a single-voter quorum may still be unable to elect a leader;
+     *     see {@link RaftInput.Start}
      */
     record PersistQuorumState(long generation, QuorumState state, int kraftVersion, boolean wasSoleVoter)
             implements RaftEffect {

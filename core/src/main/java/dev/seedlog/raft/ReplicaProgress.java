@@ -10,7 +10,7 @@ final class ReplicaProgress {
     long lastFetchNanos = -1;
     /** The latest time at which the replica is known to have been caught up with the leader's log end offset, or -1. */
     long lastCaughtUpNanos = -1;
-    /** Whether it has responded to BeginQuorumEpoch. */
+    /** Whether the replica has acknowledged this leader, by responding to BeginQuorumEpoch or by fetching. */
     boolean acknowledged;
 
     private long leaderEndAtLastFetch = -1;

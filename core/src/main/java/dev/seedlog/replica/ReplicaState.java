@@ -4,8 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica is doing, and why it is not the leader. {@link LeaderEligibility} derives the state from facts, so any
- * state can follow any other. Operators see the labels in {@code seedlog status}, in log messages and in metrics.
+ * What a replica is doing, and why it is not the leader. {@link LeaderEligibility} derives the state from the metadata
+ * and the local log, so any state can follow any other. Operators see the labels in {@code seedlog status}, in log
+ * messages and in metrics.
  */
 public enum ReplicaState {
     /** The log has not been opened or created yet, or the replica is between two roles. */
@@ -16,7 +17,7 @@ public enum ReplicaState {
     LOAD_FAILED("load-failed", Role.OFFLINE),
     /** The log directory in the metadata is not among the broker's directories, and may just be unmounted. */
     DIRECTORY_MISSING("directory-missing", Role.OFFLINE),
-    /** The log was quarantined under different cluster metadata. */
+    /** The log was quarantined because of possibly outdated metadata, and may be the only copy. */
     LOG_QUARANTINED("log-quarantined", Role.OFFLINE),
     /** The log has disappeared, and the controller must learn that before an empty log is created. */
     LOG_MISSING("log-missing", Role.OFFLINE),

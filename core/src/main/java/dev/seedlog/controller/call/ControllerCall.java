@@ -36,28 +36,28 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
         return api;
     }
 
-    /** Reads the request. */
+    /** The request decoder. */
     public final RequestReader<Q> requests() {
         return requests;
     }
 
-    /** The client's request; null if this node itself sends the request. */
+    /** The client's request context; null if this node originates the request. */
     public @Nullable RequestContext client() {
         return null;
     }
 
-    /** Reads the response. */
+    /** The response decoder. */
     public final RequestReader<A> responses() {
         return responses;
     }
 
-    /** The command that decides a request on a controller. */
+    /** Wraps a request in a state machine command that calls {@link #decide}. */
     public final Command<MetadataRecord, A> command(ControllerState controller, Q request, short version) {
         return at -> decide(new CallContext(controller, at, client(), version), request);
     }
 
     /**
-     * Decides a request on the active controller without changing its state.
+     * Returns the response and the metadata records to append. Must not modify the active controller's state.
      *
      * @throws dev.seedlog.machine.RejectedException if the whole request is rejected
      */
@@ -70,10 +70,10 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
         return request;
     }
 
-    /** The response for a request that was rejected. */
+    /** Builds the error response for a request that was rejected as a whole. */
     public abstract A rejected(Q request, short version, Rejection rejection);
 
-    /** The response for a request that failed. */
+    /** Like {@link #rejected}, with the error code's default message. */
     public final A failed(Q request, short version, ErrorCode error) {
         return rejected(request, version, new Rejection(error, error.message()));
     }
@@ -81,7 +81,7 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
     /** The response's top-level error code or, if it only has an error code per entry, the first entry's code. */
     public abstract short error(A response);
 
-    /** The client's timeout in a request. */
+    /** The request timeout: 30 seconds, unless a subclass uses the request's timeout field. */
     public int timeoutMs(Q request) {
         return TIMEOUT_MS;
     }

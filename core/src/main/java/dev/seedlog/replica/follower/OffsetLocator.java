@@ -35,7 +35,7 @@ final class OffsetLocator {
     /** Receives the result. */
     interface Listener {
 
-        /** The log was truncated. Fetching continues when that is durable. */
+        /** The follower has a new fetch offset. Fetching resumes once any truncation is durable. */
         void onLocated(FollowedPartition partition);
 
         /** The request failed; it has to be retried later. */
@@ -67,7 +67,7 @@ final class OffsetLocator {
         ask(partition, EARLIEST_LOCAL);
     }
 
-    /** Starts the search for the producer state at the start of an empty log. */
+    /** Starts loading producer state from the object store, for an empty log whose earlier records are there. */
     void locateProducers(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
         restartFrom(partition, partition.log().logEndOffset(), null);
@@ -80,7 +80,7 @@ final class OffsetLocator {
             partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else if (offset >= partition.fetchOffset()) {
-            // Only the manifest can tell whether local records beyond that offset must be removed.
+            // Only the manifest's leader epochs show whether records past the leader's local start have diverged.
             restartFrom(partition, offset, offset >= partition.log().logEndOffset() ? producers : null);
         } else {
             listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
@@ -103,7 +103,8 @@ final class OffsetLocator {
             }
             try {
                 if (point.isOnlyCopy()) {
-                    // Truncating quarantines the committed records. The next fetch then repeats this search.
+                    // The object store is missing local records. Truncate first, so that they are quarantined
+                    // instead of deleted. The next fetch repeats this search.
                     partition.truncateTo(partition.log().logStartOffset());
                 } else {
                     partition.restartAt(point.producers());
