@@ -188,7 +188,7 @@ final class Reassignments {
         return partition != null && partition.hasLeader()
                 && (!partition.assignment().isChanging() || continuing.containsKey(move.id()))
                 && partition.replicas().equals(move.from()) && survey.wants(move.id(), move.change())
-                && survey.keepsEnoughRacks(move.change())
+                && survey.keepsEnoughRacks(new ReplicaChange(move.reason(), partition.assignment().target(), move.to()))
                 && move.change().added().stream().allMatch(to -> survey.availability(to) == Availability.OPEN);
     }
 

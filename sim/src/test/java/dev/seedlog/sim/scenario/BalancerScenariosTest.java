@@ -259,6 +259,29 @@ class BalancerScenariosTest {
         }
     }
 
+    /** Seed 136484895878: a new target for a running reassignment was mistaken for a lower replication factor. */
+    @Test
+    void anOutdatedPlanDoesNotDropARackFromARunningReassignment() {
+        var cluster = brokers(6, 4).config(AUTO, "true").config(DEAD_TIMEOUT, "1000")
+                .config("broker.rack", "a").nodeConfig(4, "broker.rack", "b");
+        try (var t = on(Scenario.on(cluster), "orders", 2, 4)) {
+            t.cluster().partition(List.of(t.node(2), t.node(4)), List.of(t.node(3), t.node(5)));
+            t.balancer().decommission(t.node(2));
+            t.cluster().awaitUntil(() -> topic(t, "orders").partition(0).assignment().isChanging());
+            List<Integer> target = topic(t, "orders").partition(0).assignment().target();
+            t.operator().configure(MAX_MOVES, "0");
+            t.expect(t.node(4).kill()).fenced();
+            t.balancer().decommission(t.node(4));
+            t.node(5).pause();
+            t.node(4).start().awaitServing();
+            t.operator().configure(MAX_MOVES, "5");
+            t.runFor(1_000).node(5).resume();
+
+            assertEquals(target, topic(t.runFor(10_000), "orders").partition(0).assignment().target());
+            t.balancer().execute(BalancerAction.CANCEL_DECOMMISSION, t.node(2));
+        }
+    }
+
     /** redpanda#12069. */
     @Test
     void aFullDiskIsRelievedWhileAnotherBrokerIsInMaintenance() {
