@@ -4,10 +4,14 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.replica.report.DirectoryReports;
 import dev.seedlog.replica.report.LogEndReports;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,9 +129,33 @@ final class IncompleteReplicas {
             return;
         }
         log.corruption().removeMissingEnd();
+        if (replica.state() == ReplicaState.RECORDS_LOST && partition.isIncomplete(brokerId) && partition.hasLeader()
+                && !partition.isInSyncOrEligible(brokerId)) {
+            truncateCorruptEnd(log);
+        }
         reportLogEnd(replica, partition);
         if (mayReportDirectory(replica, partition)) {
             reportDirectory(replica);
+        }
+    }
+
+    /**
+     * Removes corrupt, uncommitted records from the end of a log that has no role and cannot be elected. The leader may
+     * not have them. A repair would then fetch at the leader's log end offset, and rejoin the ISR while still corrupt.
+     */
+    private static void truncateCorruptEnd(PartitionLog log) {
+        List<CorruptRange> ranges = log.corruption().all();
+        if (ranges.isEmpty() || log.corruption().isOutdated() || !log.isOnline() || !log.isAppendable()) {
+            return;
+        }
+        CorruptRange last = ranges.get(ranges.size() - 1);
+        try {
+            if (last.startOffset() >= log.highWatermark() && last.endOffset() >= log.logEndOffset()) {
+                log.truncateTo(last.startOffset());
+            }
+        } catch (LogDirectoryOffline | CorruptFileException e) {
+            // The directory's listener has been notified, or the regular repair takes over.
+            LOG.debug("Partition {}: failed to truncate the log: {}", log.partition(), e.getMessage());
         }
     }
 
