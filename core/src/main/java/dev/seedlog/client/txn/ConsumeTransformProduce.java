@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConsumeTransformProduce {
 
+    /** A backlog in one batch could exceed the output topic's size limits, and would then abort every transaction. */
+    private static final int MAX_BATCH_RECORDS = 50;
+
     private final ShardEnv env;
     private final Application application;
     private final GroupConsumer consumer;
@@ -168,9 +171,13 @@ public final class ConsumeTransformProduce {
         fetched.clear();
         hasLostPartitions = false;
         List<ProducerBatch> batches = new ArrayList<>();
-        outputs.forEach((partition, records) -> batches.add(new ProducerBatch(partition, Compression.NONE,
-                env.clock().epochMillis(), records.stream().map(Output::key).toList(),
-                records.stream().map(Output::value).toList())));
+        outputs.forEach((partition, all) -> {
+            for (int first = 0; first < all.size(); first += MAX_BATCH_RECORDS) {
+                List<Output> records = all.subList(first, Math.min(all.size(), first + MAX_BATCH_RECORDS));
+                batches.add(new ProducerBatch(partition, Compression.NONE, env.clock().epochMillis(),
+                        records.stream().map(Output::key).toList(), records.stream().map(Output::value).toList()));
+            }
+        });
         application.onBegin(consumed, batches);
         producer.begin();
         batches.forEach(producer::add);

@@ -22,6 +22,12 @@ public final class CorruptFiles {
                 .anyMatch(marker -> marker != null && !marker.equals(CorruptionMarker.INCOMPLETE));
     }
 
+    /** Whether the broker knows that a log has lost records, and the controller may not know yet. */
+    public static boolean isMarkedIncomplete(SimDisk disk, String directory) {
+        return disk.names(directory, false).stream().map(CorruptionMarker::of)
+                .anyMatch(CorruptionMarker.INCOMPLETE::equals);
+    }
+
     /** Whether the broker's log for the partition contains corrupt bytes or is marked as corrupt. */
     public static boolean isCorrupt(ServerNode server, TopicPartition partition) {
         SimDisk disk = server.node().disk();

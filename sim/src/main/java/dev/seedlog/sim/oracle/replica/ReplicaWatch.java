@@ -387,7 +387,9 @@ public final class ReplicaWatch implements LogObserver {
             // A restarted broker is not the one that caught up; its registration removes it from the ISR.
             boolean joins = !partition.was().isr().containsInt(broker) && server.isRegistered();
             String directory = joins ? server.directoryOf(partition.partition()) : null;
-            if (directory != null) {
+            // The election may overtake the broker's report of a loss. That replica is compared if it starts to lead.
+            if (directory != null && !(broker == partition.is().leader()
+                    && CorruptFiles.isMarkedIncomplete(server.node().disk(), directory))) {
                 change(server.node(), partition.topic().id(), directory).joinedIsr = true;
             }
         }
