@@ -59,7 +59,7 @@ examples() {
     use_checkout
     for ((run = 1; run <= ${1:-20}; run++)); do
         expect '^3 failed, 3 passed in' '^FAILED.*'{once,receipt,rebalance}'.faulty' 'order-8 .* has 2 outputs' \
-            'payment-3 .* has no output' 'status 1.*REBALANCE_IN_PROGRESS' -- pytest sim/examples/python
+            'payment-3 .* has no output' '^E .*REBALANCE_IN_PROGRESS' -- pytest sim/examples/python
         expect '^not ok.*faulty' '^ok.*fixed' 'order-1 .* has 2 outputs' \
             -- env -C "$work/node" node --test-reporter=tap shipping.test.js
         expect 'FAIL.*faulty' 'PASS.*fixed' 'order-1 .* has no output' -- "$work/shipping.test" -test.v

@@ -7,6 +7,12 @@ const { fromJson, toJson } = require('./lib/records');
 
 const WAIT_STEP_MS = 250;
 
+// Spreading would silently ignore a number.
+function named(options = {}) {
+  if (typeof options !== 'object') throw new TypeError(`expected an object with options, but got ${options}`);
+  return options;
+}
+
 class Broker {
   #api;
 
@@ -85,22 +91,23 @@ class Cluster {
   }
 
   async createTopics(names, options) {
-    for (const name of [names].flat()) await this.#api.call('/topics/create', { name, ...options });
+    for (const name of [names].flat()) await this.#api.call('/topics/create', { name, ...named(options) });
   }
 
   async produce(topic, records, options) {
-    await this.#api.call('/records/write', { topic, records: records.map(toJson), ...options });
+    if (!Array.isArray(records)) throw new TypeError('pass an array of records, not a single value');
+    await this.#api.call('/records/write', { topic, records: records.map(toJson), ...named(options) });
   }
 
   async records(topic, options) {
-    return (await this.#wait('/records/read', { topic, ...options })).records.map(fromJson);
+    return (await this.#wait('/records/read', { topic, ...named(options) })).records.map(fromJson);
   }
 
   async fault(api, { broker, ...options } = {}) {
-    const { id } = await this.#api.call('/rules/add', { api, broker: broker?.id ?? broker, ...options });
+    const { id } = await this.#api.call('/rules/add', { api, broker: broker?.id ?? broker, ...named(options) });
     return {
       fired: async () => (await this.#api.call('/rules/wait', { id, times: 0 })).fired,
-      wait: async (limits) => { await this.#wait('/rules/wait', { id, ...limits }); },
+      wait: async (limits) => { await this.#wait('/rules/wait', { id, ...named(limits) }); },
       release: async () => { await this.#api.call('/rules/release', { id }); },
       discard: async () => { await this.#api.call('/rules/discard', { id }); },
     };
@@ -136,29 +143,29 @@ class Cluster {
   }
 
   async expireMembers(group, options) {
-    return (await this.#api.call('/groups/expire', { group, ...options })).expired;
+    return (await this.#api.call('/groups/expire', { group, ...named(options) })).expired;
   }
 
   async injectFaults(durationMs, options) {
-    return (await this.#api.call('/faults/inject', { durationMs, ...options })).faults;
+    return (await this.#api.call('/faults/inject', { durationMs, ...named(options) })).faults;
   }
 
   async awaitStable(group, options) {
-    await this.#wait('/groups/wait-stable', { group, ...options });
+    await this.#wait('/groups/wait-stable', { group, ...named(options) });
   }
 
   async awaitConsumed(group, topic, options) {
-    await this.#wait('/groups/wait-consumed', { group, topic, ...options });
+    await this.#wait('/groups/wait-consumed', { group, topic, ...named(options) });
   }
 
   async assertPipeline(input, output, options) {
-    await this.#wait('/pipeline/check', { input, output, timeoutMs: 10_000, ...options });
+    await this.#wait('/pipeline/check', { input, output, timeoutMs: 10_000, ...named(options) });
   }
 
   process(command, { name = `process-${this.#processes.length + 1}`, env, cwd } = {}) {
     if (!Array.isArray(command)) throw new TypeError('pass the program and its arguments as an array');
     const options = { cwd, env: { ...process.env, KAFKA_BOOTSTRAP_SERVERS: this.bootstrapServers, ...env } };
-    this.#processes.push(new Process(this, this.#api, name, command, options));
+    this.#processes.push(new Process(this, this.#api, name, command, options, this.#processes));
     return this.#processes.at(-1);
   }
 

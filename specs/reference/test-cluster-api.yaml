@@ -186,7 +186,7 @@ paths:
         default: { $ref: "#/components/responses/Error" }
   /rules/verify:
     post:
-      summary: Fails if a rule that is not optional has never fired. Call this at the end of each test.
+      summary: Fails if a broker has crashed, or a required rule has never fired. Call this after each test.
       responses:
         "200": { description: An empty object. }
         default: { $ref: "#/components/responses/Error" }
@@ -354,7 +354,7 @@ paths:
               type: object
               required: [duration_ms]
               properties:
-                duration_ms: { type: integer, minimum: 1 }
+                duration_ms: { type: integer, minimum: 1000 }
                 seed: { type: integer, minimum: 0, description: "Random by default." }
       responses:
         "200":
@@ -465,7 +465,8 @@ components:
     Error:
       description: >
         400 for invalid input, 401 for a wrong token, 403 for a request with an Origin header, 409 if a check or an
-        operation has failed, 413 for a large request, and 504 if a wait has timed out.
+        operation has failed, 413 for a large request, 503 for over 200 concurrent calls, and 504
+        if a wait has timed out.
       content:
         application/json:
           schema:

@@ -19,12 +19,14 @@ class Process {
   #api;
   #command;
   #options;
+  #allProcesses;
   // The child process, its watchdog, and promises for its exit and the end of its output. Null if it is not started.
   #run = null;
   #held = null;
   #lastLines = [];
 
-  constructor(cluster, api, name, command, options) {
+  constructor(cluster, api, name, command, options, allProcesses) {
+    this.#allProcesses = allProcesses;
     this.#cluster = cluster;
     this.#api = api;
     this.name = name;
@@ -93,7 +95,6 @@ class Process {
     await this.check();
     if (this.#run && this.#status() === null) return;
     await this.end();
-    await this.#note('started');
     const [program, ...args] = this.#command;
     const child = spawn(program, args, { ...this.#options, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     await once(child, 'spawn');
@@ -102,10 +103,16 @@ class Process {
       watchdog: spawn('sh', ['-c', WATCHDOG, child.pid], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] }),
       exited: once(child, 'exit'),
       output: Promise.allSettled([child.stdout, child.stderr].map((stream) => this.#forwardOutput(stream))),
+      isPaused: false,
     };
+    await this.#note('started');
   }
 
   async runUntil(api, { timeoutMs, ...selectors } = {}) {
+    const hasSelector = Object.keys(selectors).some((name) => name !== 'skip');
+    if (!hasSelector && this.#allProcesses.some((each) => each !== this && each.#run)) {
+      throw new Error('another process could send this request; add a selector such as clientId');
+    }
     const rule = await this.#cluster.fault(api, { ...selectors, action: 'hold' });
     if (this.#run) await this.resume();
     await this.start();
@@ -121,10 +128,12 @@ class Process {
 
   async pause() {
     await this.#signal('paused', 'SIGSTOP');
+    this.#run.isPaused = true;
   }
 
   async resume() {
-    await this.#signal('resumed', 'SIGCONT');
+    if (this.#requireRun().isPaused) await this.#signal('resumed', 'SIGCONT');
+    this.#run.isPaused = false;
     await this.#endHold('release');
   }
 

@@ -180,7 +180,7 @@ class Cluster:
         encoded = [_to_json(each if isinstance(each, Record) else Record(each)) for each in records]
         self._api.call("/records/write", topic=topic, records=encoded, duration_ms=_ms(duration))
 
-    def records(self, topic: str, *, count: int = 0, timeout: float = 60) -> list[Record]:
+    def records(self, topic: str, count: int = 0, *, timeout: float = 60) -> list[Record]:
         """Waits for at least `count` committed records, and returns all of them by partition and offset."""
         return [_from_json(each) for each in self._wait("/records/read", timeout, topic=topic, count=count)["records"]]
 
@@ -241,15 +241,15 @@ class Cluster:
         """Ends all network partitions."""
         self._api.call("/network/heal")
 
-    def expire_members(self, group: str, *, client_id: str | None = None) -> int:
+    def expire_members(self, group: str, client_id: str | None = None) -> int:
         """Ends the sessions of all members, or of the members with a client id. Returns their number."""
         return self._api.call("/groups/expire", group=group, client_id=client_id)["expired"]
 
-    def inject_faults(self, duration: float, *, seed: int | None = None) -> list[str]:
+    def inject_faults(self, duration: float, seed: int | None = None) -> list[str]:
         """Injects random broker faults, and returns them. The seed repeats the schedule, but not the run."""
         return self._api.call("/faults/inject", duration_ms=_ms(duration), seed=seed)["faults"]
 
-    def await_stable(self, group: str, *, members: int | None = None, timeout: float = 60) -> None:
+    def await_stable(self, group: str, members: int | None = None, *, timeout: float = 60) -> None:
         """Waits until the group has finished rebalancing, with this many members or else at least one."""
         self._wait("/groups/wait-stable", timeout, group=group, members=members)
 
@@ -284,6 +284,8 @@ class Cluster:
         cwd: str | os.PathLike[str] | None = None,
     ) -> Process:
         """Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet."""
+        if isinstance(command, str):
+            raise TypeError("pass the program and its arguments as a list")
         environment = {**os.environ, "KAFKA_BOOTSTRAP_SERVERS": self.bootstrap_servers, "PYTHONUNBUFFERED": "1"}
         name = name or f"process-{len(self._processes) + 1}"
         self._processes.append(Process(self, name, command, {**environment, **(env or {})}, cwd))

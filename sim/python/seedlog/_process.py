@@ -6,6 +6,7 @@ import os
 import signal
 import subprocess
 import threading
+from collections import deque
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Mapping
 
@@ -33,17 +34,19 @@ class Process:
         self._command, self._env, self._cwd = command, env, cwd
         self._child: subprocess.Popen[bytes] | None = None
         self._held: Rule | None = None
-        self._last_line = ""
+        self._last_lines: deque[str] = deque(maxlen=20)
+        self._is_paused = False
 
     def _note(self, line: str, important: bool = True) -> None:
         self._cluster._api.call("/report/add", source=self.name, lines=[line], important=important)
 
     def _forward_output(self, child: Any) -> None:
-        with child.stdout, suppress(SeedlogError):
+        with child.stdout:
             while line := child.stdout.readline(_MAX_LINE_BYTES):
                 if line.strip():
-                    self._last_line = line.decode(errors="replace").rstrip()
-                    self._note(self._last_line, important=False)
+                    self._last_lines.append(line.decode(errors="replace").rstrip())
+                    with suppress(SeedlogError):
+                        self._note(self._last_lines[-1], important=False)
 
     def _require_child(self) -> subprocess.Popen[bytes]:
         if self._child is None:
@@ -58,7 +61,7 @@ class Process:
 
     def _check(self) -> None:
         if self._child and self._child.poll():
-            raise AssertionError(f"{self.name} exited with status {self.wait()}. {self._last_line}".strip())
+            raise AssertionError("\n".join([f"{self.name} exited with status {self.wait()}.", *self._last_lines]))
 
     def _end(self) -> None:
         if self._child:
@@ -79,7 +82,6 @@ class Process:
         if self._child and self._child.poll() is None:
             return self
         self._end()
-        self._note("started")
         self._child = subprocess.Popen(
             self._command,
             env=self._env,
@@ -93,6 +95,8 @@ class Process:
             ["sh", "-c", _WATCHDOG, str(self._child.pid)], stdin=subprocess.PIPE, start_new_session=True
         )
         self._reader = threading.Thread(target=self._forward_output, args=[self._child], daemon=True)
+        self._is_paused = False
+        self._note("started")
         self._reader.start()
         return self
 
@@ -101,6 +105,8 @@ class Process:
 
         The arguments select the request as in `Cluster.fault`. With several clients, select by `client_id`.
         """
+        if selectors.keys() <= {"skip"} and any(each._child for each in self._cluster._processes if each is not self):
+            raise ValueError("another process could send this request; add a selector such as client_id")
         rule = self._cluster.fault(api, action="hold", **selectors)
         if self._child:
             self.resume()
@@ -120,11 +126,14 @@ class Process:
     def pause(self) -> Process:
         """Sends SIGSTOP. The held request stays held until `resume`."""
         self._signal(signal.SIGSTOP, "paused")
+        self._is_paused = True
         return self
 
     def resume(self) -> Process:
         """Sends SIGCONT, and releases the held request."""
-        self._signal(signal.SIGCONT, "resumed")
+        if self._is_paused:
+            self._signal(signal.SIGCONT, "resumed")
+            self._is_paused = False
         self._release()
         return self
 

@@ -94,6 +94,31 @@ def test_a_reset_discards_a_request_that_is_never_released(kafka):
     assert [record.value for record in kafka.records("orders")] == ["first"]
 
 
+@pytest.mark.parametrize("settings", [{"acks": 1}, {"transactional.id": "t"}])
+def test_an_acknowledged_record_is_visible_immediately(kafka, settings):
+    producer = Producer({"bootstrap.servers": kafka.bootstrap_servers, **settings})
+    is_transactional = "transactional.id" in settings
+    if is_transactional:
+        producer.init_transactions()
+    for count in range(1, 30):
+        if is_transactional:
+            producer.begin_transaction()
+        producer.produce("orders", "x")
+        producer.commit_transaction() if is_transactional else producer.flush()
+        assert len(kafka.records("orders")) == count
+
+
+def test_a_reset_succeeds_while_a_client_is_sending(kafka):
+    script = SENDER + "while True: producer.produce('orders', 'x'); producer.flush(0.02)"
+    environment = {**os.environ, "KAFKA_BOOTSTRAP_SERVERS": kafka.bootstrap_servers}
+    with subprocess.Popen([sys.executable, "-c", script], env=environment) as sender:
+        try:
+            kafka.records("orders", 5)
+            kafka.reset()
+        finally:
+            sender.kill()
+
+
 def test_a_port_in_use_is_reported():
     with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(SeedlogError, match="already in use"):
         Cluster(brokers=1, ports=[taken.getsockname()[1]])

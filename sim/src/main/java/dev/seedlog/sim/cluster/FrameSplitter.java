@@ -57,6 +57,10 @@ public final class FrameSplitter {
         }
     }
 
+    public boolean hasNegativeSize() {
+        return sizeBytes < 0;
+    }
+
     private void advance() {
         switch (state) {
             case SIZE -> {

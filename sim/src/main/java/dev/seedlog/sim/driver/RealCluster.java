@@ -196,14 +196,31 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         cutLinks.clear();
     }
 
+    /** @throws ClusterFailure once, if any nodes have exited although the test has not allowed that */
+    public void checkExits() {
+        List<ClusterFailure> failures = new ArrayList<>();
+        for (RealClusterNode node : nodes) {
+            try {
+                node.checkExit();
+            } catch (ClusterFailure e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            // Each failure describes all nodes.
+            throw failures.get(0);
+        }
+    }
+
     /** Heals the network, resumes or starts every node, and waits until all nodes are serving. */
     public void recover() {
         heal();
         for (RealClusterNode node : nodes) {
-            if (node.isRunning()) {
+            // A broker that a test has unregistered only registers again when it restarts.
+            if (node.isRunning() && (!node.isBroker() || metadata().cluster().broker(node.id()) != null)) {
                 node.resume();
             } else {
-                node.start();
+                node.kill().start();
             }
         }
         awaitServing();
@@ -293,7 +310,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         } catch (InterruptedException e) {
             throw interrupted();
         }
-        nodes.forEach(RealClusterNode::checkExit);
+        checkExits();
     }
 
     /** Restores the interrupt of the test's thread, and creates the failure that ends the test. */
@@ -324,7 +341,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         }
         try {
             if (!hasFailed) {
-                nodes.forEach(RealClusterNode::checkExit);
+                checkExits();
             }
         } finally {
             release();

@@ -40,6 +40,7 @@ public final class PipelineMatches {
 
     private final String inputTopic;
     private final String outputTopic;
+    private final String lossHint;
     private final Map<Object, Match> matches = new LinkedHashMap<>();
 
     /**
@@ -59,7 +60,10 @@ public final class PipelineMatches {
         if (matches.isEmpty()) {
             throw new AssertionError("No input of " + inputTopic + " has an id" + advice);
         }
-        for (Identified output : outputs.identify()) {
+        List<Identified> identified = outputs.identify();
+        lossHint = identified.isEmpty() && !outputs.records.isEmpty()
+                ? " (none of its records has an id; see " + idOption + ")" : "";
+        for (Identified output : identified) {
             Match match = matches.get(output.id);
             if (match == null) {
                 throw new AssertionError("The output " + output + " does not match any input" + advice);
@@ -77,7 +81,7 @@ public final class PipelineMatches {
         List<Match> lost = matches().filter(match -> match.outputs.isEmpty()).toList();
         return lost.isEmpty() ? null : "The input " + lost.get(0).input
                 + (lost.size() == 1 ? " has" : " and " + (lost.size() - 1) + " more have") + " no output in "
-                + outputTopic;
+                + outputTopic + lossHint;
     }
 
     /** Checks that some input has an output, and that no input has more than one. */
@@ -100,7 +104,7 @@ public final class PipelineMatches {
             if (earlier != null && !earlier.outputs.get(0).isBefore(match.outputs.get(0))) {
                 throw new AssertionError("The input " + earlier.input + " comes before " + match.input
                         + " with the same key, but its output " + earlier.outputs.get(0) + " does not come before "
-                        + match.outputs.get(0) + ".");
+                        + match.outputs.get(0) + " in the same partition.");
             }
         });
         if (latest.isEmpty()) {

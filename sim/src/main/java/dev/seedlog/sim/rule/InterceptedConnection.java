@@ -39,8 +39,10 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
 
     /** Another thread ends a rule, and cannot wake up the event loop. */
     private static final long POLL_NANOS = Nanos.ofMillis(20);
-    /** Larger than a broker's default limit. Such a size usually means that the client uses TLS or HTTP. */
-    private static final int MAX_FRAME_BYTES = 256 << 20;
+    /** A frame is copied before the broker's memory limits apply to it. */
+    private static final int MAX_FRAME_BYTES = (int) Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 16);
+    /** Larger responses are not shown to the observer, because that needs a copy. */
+    private static final int MAX_OBSERVED_BYTES = 2 << 20;
 
     private enum State {
         OPEN,
@@ -109,6 +111,9 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
         byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         frames.add(bytes);
+        if (frames.hasNegativeSize()) {
+            disconnect();
+        }
         advance();
     }
 
@@ -195,8 +200,9 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
             return socket.trySend(message);
         }
         InterceptedRequest request = oldest.request;
-        WireMessage observed = request != null && interception.observer().wantsResponses(request.api())
-                ? ConnectionCodec.decodeResponse(request, message) : null;
+        WireMessage observed = request != null && message.sizeBytes() <= MAX_OBSERVED_BYTES
+                && interception.observer().wantsResponses(request.api())
+                        ? ConnectionCodec.decodeResponse(request, message) : null;
         if (oldest.claim != null) {
             if (!tryFail(oldest, observed)) {
                 return false;

@@ -35,6 +35,9 @@ final class RequestSelector {
         if (api != null && !apis.contains(api)) {
             throw JsonFields.unknown("API", api, apis);
         }
+        if (group != null && api != null && List.of("Produce", "Fetch", "EndTxn").contains(api)) {
+            throw new IllegalArgumentException(api + " requests do not name a group; select them by client id");
+        }
         if (partition != ANY && topic == null) {
             throw new IllegalArgumentException("a rule with a 'partition' also needs a 'topic'");
         }

@@ -23,7 +23,7 @@ final class CounterReport {
     static void print(PrintWriter out, SeedRange all, LongFunction<Focus> focusOfSeed) {
         out.println("medians: " + Report.seconds(all.medianVirtualNanos()) + " of virtual time, "
                 + all.medianOperations() + " client operations, " + all.medianFaults()
-                + " faults that had an effect, " + all.medianEvents() + " events");
+                + " fault effects, " + all.medianEvents() + " events");
         out.println("speed: " + String.format(Locale.ROOT, "%,.0f events and %,.0f virtual seconds",
                 all.speed().eventsPerSecond(), all.speed().virtualSecondsPerSecond()) + " per second per core");
         printFocuses(out, all.speed().cpuNanosBy(focusOfSeed));

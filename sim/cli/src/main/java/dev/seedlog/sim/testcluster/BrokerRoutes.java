@@ -130,7 +130,7 @@ record BrokerRoutes(TestCluster cluster) {
 
     private JsonObject injectFaults(JsonFields request) {
         int seed = request.integer("seed", 0, ThreadLocalRandom.current().nextInt(1_000_000));
-        int durationMs = request.integer("duration_ms", 1);
+        int durationMs = request.integer("duration_ms", 1_000);
         List<Fault.Scheduled> faults = FaultSchedule.generate(seed, cluster.driver().nodes().size(), durationMs);
         cluster.history().addFault(Timeline.TEST, "injects random faults with seed " + seed);
         new FaultSchedule(cluster).run(faults, durationMs);

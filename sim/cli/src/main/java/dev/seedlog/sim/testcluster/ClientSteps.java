@@ -19,6 +19,7 @@ import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +50,13 @@ record ClientSteps(Supplier<@Nullable TestHistory> history) implements TrafficOb
 
     @Override
     public void onRequest(InterceptedRequest request) {
-        if (request.body() instanceof OffsetCommitRequest commit) {
+        TestHistory current = history.get();
+        if (current != null && request.body() instanceof OffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions().forEach(each -> {
                 TopicPartition partition = partition(request, topic.name(), topic.topicId(), each.partitionIndex());
                 long offset = each.committedOffset();
                 add(request, Kind.STEP, "asks to commit offset " + offset + " of " + partition,
-                        new RecordRange(partition, offset - 1, offset - 1));
+                        current.onCommit(commit.groupId(), partition, offset));
             }));
         } else if (request.body() instanceof EndTxnRequest end) {
             add(request, Kind.STEP, "asks to " + (end.committed() ? "commit" : "abort") + " its transaction", null);
@@ -72,8 +74,10 @@ record ClientSteps(Supplier<@Nullable TestHistory> history) implements TrafficOb
                 ROUTINE.contains(error) ? Kind.DETAIL : request.api() == Api.FETCH ? Kind.STEP : Kind.TURNING_POINT,
                 "gets " + error + " for its " + request.api().apiName() + " request", null));
         if (request.body() instanceof ProduceRequest sent && response instanceof ProduceResponse produced) {
-            ClientMessages.producedRanges(request.topics(), sent, produced)
-                    .forEach(records -> add(request, Kind.STEP, "produced " + records, records));
+            for (RecordRange records : ClientMessages.producedRanges(request.topics(), sent, produced)) {
+                add(request, Kind.STEP, "produced " + records, records);
+                Optional.ofNullable(history.get()).ifPresent(current -> current.onAcknowledged(records));
+            }
         } else if (response instanceof FetchResponse fetched) {
             fetched.responses().forEach(topic -> topic.partitions().forEach(data -> onFetched(request,
                     partition(request, topic.topic(), topic.topicId(), data.partitionIndex()), data.records())));

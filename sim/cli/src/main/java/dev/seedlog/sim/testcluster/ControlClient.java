@@ -18,6 +18,7 @@ import dev.seedlog.sim.driver.AdminResult;
 import dev.seedlog.sim.driver.PendingAdminCall;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireEncodingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,6 +75,13 @@ final class ControlClient {
 
     /** Starts an admin call without waiting. */
     <T> PendingAdminCall<T> send(AdminCall<T> call) {
+        short version = (short) Math.min(call.highestVersion(), call.api().highestVersion());
+        try {
+            // On the event loop, a name that is too long to encode would end the client.
+            call.request(version).sizeBytes(version);
+        } catch (WireEncodingException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
         PendingAdminCall<T> pending = new PendingAdminCall<>(call);
         tasks.add(() -> pending.sendWith(admin));
         return pending;

@@ -14,7 +14,6 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +27,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ControlServer implements AutoCloseable {
 
-    private static final int MAX_CALLS = 256;
+    private static final int MAX_CALLS = 200;
+    /** The additional threads reject calls, and serve a reset. */
+    private static final int MAX_THREADS = 256;
     private static final int MAX_BODY_BYTES = 16 << 20;
 
-    private record Reply(int status, JsonObject body) {
+    private record Reply(int status, byte[] body) {
+        Reply(int status, JsonObject json) {
+            this(status, (json + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+
         Reply(int status, @Nullable String error) {
             this(status, new JsonObject().put("error", error));
         }
@@ -40,8 +45,8 @@ final class ControlServer implements AutoCloseable {
     private final HttpServer server;
     private final String token;
     private final Map<String, Route> routes = new TreeMap<>();
-    private final ExecutorService threads =
-            new ThreadPoolExecutor(0, MAX_CALLS, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
 
     /**
      * Binds the port, but serves nothing until {@link #start}.
@@ -83,10 +88,9 @@ final class ControlServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             Reply reply = replyTo(exchange);
-            byte[] body = (reply.body + "\n").getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(reply.status, body.length);
-            exchange.getResponseBody().write(body);
+            exchange.sendResponseHeaders(reply.status, reply.body.length);
+            exchange.getResponseBody().write(reply.body);
         }
     }
 
@@ -109,6 +113,9 @@ final class ControlServer implements AutoCloseable {
         if (route == null) {
             return new Reply(404, JsonFields.unknown("operation", path, routes.keySet()).getMessage());
         }
+        if (threads.getActiveCount() > MAX_CALLS && !path.equals("/reset")) {
+            return new Reply(503, "too many calls are waiting; a reset ends them");
+        }
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
             // Many clients only read the response after they have sent the entire request.
@@ -127,7 +134,9 @@ final class ControlServer implements AutoCloseable {
             return new Reply(504, e.getMessage());
         } catch (AssertionError e) {
             return new Reply(409, e.getMessage());
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (OutOfMemoryError e) {
+            return new Reply(409, "The result does not fit in the heap; set a larger -Xmx in SEEDLOG_OPTS.");
+        } catch (RuntimeException e) {
             e.printStackTrace();
             return new Reply(500, "Seedlog itself has failed; please report it: " + e);
         }

@@ -17,7 +17,6 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.LeaveGroupRequest;
 import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 record GroupRoutes(TestCluster cluster) {
 
     private static final int LEAVE_EPOCH = -1;
-    /** A transaction's markers reach its output partitions at about the same time as the offsets topic. */
-    private static final Duration SETTLE_TIME = Duration.ofMillis(100);
 
     List<Route> routes() {
         return List.of(Route.returning("/groups/expire", "group client_id", this::expire),
@@ -68,12 +65,12 @@ record GroupRoutes(TestCluster cluster) {
     private void awaitConsumed(JsonFields request) {
         String group = request.text("group");
         String topic = request.text("topic");
+        cluster.awaitHistory();
         cluster.await(request, () -> {
             String unwritten = cluster.client().writer().describePending();
             return unwritten != null ? unwritten : cluster.history().<@Nullable String>readRecords(records -> records
                     .of(topic).isEmpty() ? "Topic '" + topic + "' has no records" : records.describeLag(group, topic));
         });
-        cluster.driver().runFor(SETTLE_TIME);
     }
 
     /** Removes members without notifying them, which has the same effect as a session timeout. */

@@ -24,6 +24,10 @@ final class LogTail {
     /** The position after the last batch that was read from {@link #segment}. */
     private long position;
 
+    long nextOffset() {
+        return nextOffset;
+    }
+
     /** Passes on the new batches below the high watermark. Must be called on the event loop that owns the log. */
     void read(Path directory, long highWatermark, Consumer<RecordBatch> receiver) throws IOException {
         if (highWatermark <= nextOffset) {

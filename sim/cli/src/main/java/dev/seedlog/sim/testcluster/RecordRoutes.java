@@ -30,10 +30,15 @@ record RecordRoutes(TestCluster cluster) {
     }
 
     private void createTopic(JsonFields request) {
+        String topic = request.text("name");
+        if (cluster.driver().metadata().topics().topic(topic) != null) {
+            throw new IllegalArgumentException("topic '" + topic + "' already exists. If this test has not created it,"
+                    + " a client from an earlier test may still be running");
+        }
         Map<String, String> config = new TreeMap<>();
         request.object("config").members().forEach((name, value) -> config.put(name, String.valueOf(value)));
         int partitions = request.integer("partitions", 1, cluster.defaultPartitions());
-        cluster.createTopics(List.of(ClusterSpec.topic(request.text("name"), partitions, config)));
+        cluster.createTopics(List.of(ClusterSpec.topic(topic, partitions, config)));
     }
 
     private void write(JsonFields request) {
@@ -68,6 +73,7 @@ record RecordRoutes(TestCluster cluster) {
             return found >= count ? null : "Topic '" + topic + "' has only " + found + " of " + count + " records";
         });
         cluster.driver().requirePartition(topic, 0);
+        cluster.awaitHistory();
         return new JsonObject().put("records", recordsOf(topic).stream()
                 .map(record -> RecordJson.write(record.partition(), record.offset(), record.content())).toList());
     }
@@ -83,11 +89,15 @@ record RecordRoutes(TestCluster cluster) {
                 throw JsonFields.unknown("check", check, CHECKS);
             }
         }
+        if (checks.isEmpty() || request.text("input").equals(request.text("output")) && !request.has("output_match")) {
+            throw new IllegalArgumentException("a pipeline check needs at least one check, and two different topics");
+        }
         cluster.driver().requirePartition(request.text("input"), 0);
         cluster.await(request.integer("timeout_ms", 0, PIPELINE_TIMEOUT_MS), () -> {
             String unwritten = cluster.client().writer().describePending();
             return unwritten == null && checks.contains("loss") ? match(request).describeLoss() : unwritten;
         });
+        cluster.awaitHistory();
         PipelineMatches matches = match(request);
         if (checks.contains("duplicates")) {
             matches.checkNoDuplicates();
@@ -101,7 +111,7 @@ record RecordRoutes(TestCluster cluster) {
         String inputId = request.text("match", "value");
         // The outputs are read first, so that each of them has its input.
         PipelineMatches.Side outputs = side(request.text("output"), request.text("output_match", inputId));
-        return new PipelineMatches(side(request.text("input"), inputId), outputs, "the 'match' option");
+        return new PipelineMatches(side(request.text("input"), inputId), outputs, "the options match and output_match");
     }
 
     private PipelineMatches.Side side(String topic, String id) {

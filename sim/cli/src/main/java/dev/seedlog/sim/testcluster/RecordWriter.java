@@ -107,8 +107,12 @@ final class RecordWriter implements ProducerListener {
     synchronized @Nullable String describePending(Write write) {
         if (write.error != null) {
             unfinished.remove(write);
-            throw new IllegalArgumentException("failed to write to topic '" + write.topic.name() + "': " + write.error
-                    + ": " + write.error.message());
+            String message = "failed to write to topic '" + write.topic.name() + "': " + write.error + ": "
+                    + write.error.message();
+            if (write.error.isRetriable()) {
+                throw new AssertionError(message);
+            }
+            throw new IllegalArgumentException(message);
         }
         return write.acknowledged == write.records.size() ? null : "Only " + write.acknowledged + " of "
                 + write.records.size() + " input records have been written to topic '" + write.topic.name() + "'";

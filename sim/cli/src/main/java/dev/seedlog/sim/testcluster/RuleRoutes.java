@@ -15,7 +15,12 @@ record RuleRoutes(TestCluster cluster) {
                 Route.returning("/rules/wait", "id times timeout_ms", this::await),
                 Route.running("/rules/release", "id", request -> end(request, "releases", RequestRule::release)),
                 Route.running("/rules/discard", "id", request -> end(request, "discards", RequestRule::discard)),
-                Route.running("/rules/verify", "", request -> cluster.rules().verifyFired()));
+                Route.running("/rules/verify", "", request -> verify()));
+    }
+
+    private void verify() {
+        cluster.driver().checkExits();
+        cluster.rules().verifyFired();
     }
 
     private JsonObject add(JsonFields request) {

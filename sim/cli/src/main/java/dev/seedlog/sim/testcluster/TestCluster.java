@@ -19,6 +19,8 @@ import dev.seedlog.sim.driver.RealClusterNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.sim.rule.Interception;
 import dev.seedlog.sim.rule.JsonFields;
+import dev.seedlog.sim.rule.RequestRule;
+import dev.seedlog.sim.rule.RuleAction;
 import dev.seedlog.sim.rule.RuleSet;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
@@ -38,6 +40,7 @@ final class TestCluster implements AutoCloseable {
 
     static final int DEFAULT_TIMEOUT_MS = 60_000;
     private static final Duration POLL = Duration.ofMillis(10);
+    private static final long MAX_HISTORY_LAG_NANOS = Nanos.ofSeconds(6);
     /** Failure detection and retry intervals that a test would otherwise wait for. */
     private static final Map<String, String> TIMEOUTS = Map.of(
             "replica.fetch.backoff.ms", "50",
@@ -90,14 +93,11 @@ final class TestCluster implements AutoCloseable {
         client.send(GroupCalls.describe("test-cluster"));
     }
 
-    /** Creates topics, and waits until all their leaders are serving them. */
+    /** Creates topics unless they exist, and waits until all their leaders are serving them. */
     void createTopics(List<TopicSpec> topics) {
         int replicas = Topology.combined(spec.brokers()).defaultReplicationFactor();
         for (TopicSpec topic : topics) {
             String action = "create topic '" + topic.name() + "'";
-            if (driver.metadata().topics().topic(topic.name()) != null) {
-                throw new IllegalArgumentException("failed to " + action + ": it already exists");
-            }
             client.callAll(action, List.of(TopicCalls.create(topic.toRequest(replicas))),
                     ErrorCode.TOPIC_ALREADY_EXISTS);
             client.callAll(action, IntStream.range(0, topic.partitionCount()).mapToObj(
@@ -113,14 +113,35 @@ final class TestCluster implements AutoCloseable {
      */
     synchronized void reset() {
         rules.clear();
+        // A client that is still running would otherwise auto-create its topics again.
+        rules.add(new JsonFields(new JsonObject().put("action", RuleAction.DISCONNECT.id())
+                .put("times", (long) RequestRule.UNLIMITED), RequestRule.FIELDS));
         client.close();
         client = new ControlClient(driver);
-        driver.recover();
+        try {
+            driver.checkExits();
+        } finally {
+            driver.recover();
+            deleteTopics();
+            beginTest();
+            rules.clear();
+        }
+    }
+
+    private void deleteTopics() {
         List<Uuid> ids = driver.metadata().topics().byId().values().stream().map(TopicImage::id).toList();
         client.callAll("delete the topics", ids.stream().map(TopicCalls::delete).toList(), ErrorCode.UNKNOWN_TOPIC_ID);
         driver.awaitUntil("all brokers have deleted the topics", () -> driver.nodes().stream()
                 .allMatch(node -> ids.stream().allMatch(id -> node.metadata().topics().topic(id) == null)));
-        beginTest();
+    }
+
+    /**
+     * Waits until the history has all records that clients were told about. Gives up after a failover's time, because
+     * a fault may keep those records from ever being committed.
+     */
+    void awaitHistory() {
+        long deadlineNanos = System.nanoTime() + MAX_HISTORY_LAG_NANOS;
+        driver.awaitUntil(() -> history().isUpToDate() || System.nanoTime() - deadlineNanos >= 0);
     }
 
     /**

@@ -4,7 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.change.MetadataChange;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -23,24 +26,31 @@ import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
+import dev.seedlog.txn.TransactionState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records one test's events and committed records. The brokers' event loops add to the history, and API calls read it.
- * A record is copied before its producer gets the acknowledgement, so checks see it even if its broker is then killed.
+ * A record is copied as soon as it is committed, so checks see it even if its broker is then killed.
  */
 final class TestHistory {
 
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
     /** The approximate heap usage of a copied record, or of a header, apart from its data. */
     private static final int OVERHEAD_BYTES = 400;
+    /** The events after the last highlight, which show how the application reacted. */
+    private static final int LATER_LINES = 3;
 
     private final long startNanos = System.nanoTime();
     private final Supplier<MetadataImage> metadata;
@@ -49,6 +59,12 @@ final class TestHistory {
     private final RecordEvents recordEvents = new RecordEvents(this::onEvent, new RecordEvents.RecordObserver() {
     });
     private final Map<Map.Entry<Uuid, TopicPartition>, LogTail> tails = new HashMap<>();
+    /** The last offset that was acknowledged to a client, by partition, while that record is not committed yet. */
+    private final Map<TopicPartition, Long> unreplicated = new HashMap<>();
+    /** The transactions that are committed, but whose markers are still being written. */
+    private final Set<Subject> committing = new HashSet<>();
+    /** The last offset that each group tried to commit for each partition. */
+    private final Map<Map.Entry<String, TopicPartition>, Long> commits = new HashMap<>();
     private long sizeBytes;
     /** Why some committed records were not copied, or null if all were. */
     private @Nullable String incompleteReason;
@@ -76,9 +92,35 @@ final class TestHistory {
 
     synchronized void onEvent(String broker, Event event) {
         memberNames.learn(event);
+        if (event instanceof RecordEvent.Transition transition) {
+            committing.remove(transition.subject());
+            if (transition.state() == TransactionState.PREPARE_COMMIT) {
+                committing.add(transition.subject());
+            }
+        } else if (event instanceof MetadataChange.OfPartition change
+                && change.is().recovery() == LeaderRecoveryState.RECOVERING) {
+            incompleteReason = "an unclean leader election may have removed records from " + change.partition();
+        }
         boolean isTurningPoint = Journal.isRebalance(event) || event instanceof CoordinatorEvent.TimedOut;
         journal.add(new TimedEvent(nowNanos(), broker, event), isTurningPoint ? Kind.TURNING_POINT
                 : event instanceof RecordEvent.OffsetCommitted ? Kind.STEP : Kind.DETAIL);
+    }
+
+    /** Returns the records that an offset commit covers for the first time, or null. */
+    synchronized @Nullable RecordRange onCommit(String group, TopicPartition partition, long offset) {
+        long previous = Objects.requireNonNullElse(commits.put(Map.entry(group, partition), offset), 0L);
+        return offset > previous ? new RecordRange(partition, previous, offset - 1) : null;
+    }
+
+    synchronized void onAcknowledged(RecordRange records) {
+        unreplicated.put(records.partition(), records.last());
+    }
+
+    /** Whether the copy has everything that clients were told about. EndTxn and {@code acks=1} respond earlier. */
+    synchronized boolean isUpToDate() {
+        tails.forEach((log, tail) -> unreplicated.computeIfPresent(log.getValue(),
+                (partition, last) -> last < tail.nextOffset() ? null : last));
+        return incompleteReason != null || unreplicated.isEmpty() && committing.isEmpty();
     }
 
     synchronized void onHighWatermark(String broker, Uuid topicId, String directory, long highWatermark) {
@@ -131,6 +173,15 @@ final class TestHistory {
 
     /** The events that best explain a failure message. */
     synchronized List<Line> highlights(String failure) {
-        return new Highlights(journal, failure).lines();
+        List<Line> lines = new ArrayList<>(new Highlights(journal, failure).lines());
+        long lastNanos = lines.isEmpty() ? 0 : lines.get(lines.size() - 1).nanos();
+        List<Journal.Entry> later =
+                journal.entries(kind -> kind != Kind.DETAIL).stream().filter(each -> each.nanos() > lastNanos).toList();
+        later.stream().limit(LATER_LINES).forEach(entry -> lines.add(entry.line()));
+        if (later.size() > LATER_LINES) {
+            int omitted = later.size() - LATER_LINES;
+            lines.add(new Line(nowNanos(), "", "(later events in the full report: " + omitted + ")", 1));
+        }
+        return lines;
     }
 }

@@ -132,6 +132,8 @@ class TestClusterTest {
         expect(400, "already exists", post("/topics/create", "'name': 'in'"));
         expect(400, "MESSAGE_TOO_LARGE",
                 post("/records/write", "'topic': 'in', 'records': [{'value': '" + "x".repeat(1_100_000) + "'}]"));
+        expect(400, "", post("/groups/expire", "'group': '" + "x".repeat(40_000) + "'"));
+        expect(400, "two different topics", post("/pipeline/check", "'input': 'in', 'output': 'in'"));
         write("in", "small");
         assertThrows(IllegalArgumentException.class, () -> new ControlServer(new InetSocketAddress(0), ""));
     }
