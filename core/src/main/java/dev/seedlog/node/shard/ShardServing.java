@@ -39,7 +39,6 @@ import dev.seedlog.server.share.ShareCoordinators;
 import dev.seedlog.server.share.ShareService;
 import dev.seedlog.server.telemetry.TelemetryService;
 import dev.seedlog.server.txn.TransactionService;
-import dev.seedlog.wire.Api;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.frame.PeerVersions;
 import java.util.ArrayList;
@@ -122,9 +121,9 @@ public final class ShardServing {
         work = new ShardWork(shard.mailbox(), requests, incoming, clients);
     }
 
-    @Nullable ApiDefinition<?> definitionOf(Api api) {
-        ApiTable.Row<?> row = forClients.find(api);
-        return row == null ? null : row.definition();
+    /** The APIs that this shard serves to clients. */
+    ApiTable apis() {
+        return forClients;
     }
 
     /** Applies committed metadata, after the replicas have applied it. */

@@ -17,6 +17,7 @@ import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.server.pipeline.ApiDefinition;
+import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.Api;
@@ -73,7 +74,8 @@ public final class WorkerShard implements ShardProgram {
 
     /** The definition of an API that this shard serves to clients, or null. Test clusters use it to inject errors. */
     public @Nullable ApiDefinition<?> definitionOf(Api api) {
-        return serving == null ? null : serving.definitionOf(api);
+        ApiTable.Row<?> row = serving == null ? null : serving.apis().find(api);
+        return row == null ? null : row.definition();
     }
 
     @Override

@@ -19,7 +19,7 @@ enum BrokerAction {
     }
 
     /** Performs the action, and records it in the history. Does not wait until a started broker is serving. */
-    void apply(TestCluster cluster, RealClusterNode node) {
+    void apply(ControlledCluster cluster, RealClusterNode node) {
         synchronized (cluster) {
             if (this == PAUSE && !node.isRunning()) {
                 throw new IllegalArgumentException("broker " + node.id() + " cannot be paused: it is not running");

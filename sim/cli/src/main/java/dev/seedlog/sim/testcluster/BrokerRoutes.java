@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that inject faults into brokers and the network between them. */
-record BrokerRoutes(TestCluster cluster) {
+record BrokerRoutes(ControlledCluster cluster) {
 
     private static final List<String> ROLES =
             List.of("id", "leader_of", "coordinator_of", "transaction_coordinator_of", "controller");

@@ -32,10 +32,10 @@ final class FaultSchedule {
     private static final int MAX_FAULT_MS = 5_000;
     private static final int MAX_DURATION_MS = 86_400_000;
 
-    private final TestCluster cluster;
+    private final ControlledCluster cluster;
     private final ControlClient owner;
 
-    FaultSchedule(TestCluster cluster) {
+    FaultSchedule(ControlledCluster cluster) {
         this.cluster = cluster;
         this.owner = cluster.client();
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on classic, consumer, share and streams groups. */
-record GroupRoutes(TestCluster cluster) {
+record GroupRoutes(ControlledCluster cluster) {
 
     private static final int LEAVE_EPOCH = -1;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The operations that create topics, and write, read and check records. */
-record RecordRoutes(TestCluster cluster) {
+record RecordRoutes(ControlledCluster cluster) {
 
     private static final List<String> RECORD_FIELDS = List.of("key", "key_base64", "value", "value_base64", "headers",
             "partition", "timestamp");

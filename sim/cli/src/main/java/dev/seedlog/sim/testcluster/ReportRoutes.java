@@ -7,7 +7,7 @@ import dev.seedlog.sim.rule.JsonFields;
 import java.util.List;
 
 /** The operations that add the application's events to the test's history, and explain a failure. */
-record ReportRoutes(TestCluster cluster) {
+record ReportRoutes(ControlledCluster cluster) {
 
     List<Route> routes() {
         return List.of(Route.running("/report/add", "source lines important", this::add),

@@ -28,7 +28,7 @@ record Route(String path, List<String> fields, Function<JsonFields, JsonObject> 
         });
     }
 
-    static List<Route> allOf(TestCluster cluster) {
+    static List<Route> allOf(ControlledCluster cluster) {
         return Stream.of(
                 List.of(returning("/cluster", "", request -> cluster.describe()),
                         running("/reset", "", request -> cluster.reset())),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The operations on fault rules. */
-record RuleRoutes(TestCluster cluster) {
+record RuleRoutes(ControlledCluster cluster) {
 
     List<Route> routes() {
         return List.of(new Route("/rules/add", RequestRule.FIELDS, this::add),

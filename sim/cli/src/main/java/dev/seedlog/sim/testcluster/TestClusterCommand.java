@@ -102,7 +102,7 @@ public final class TestClusterCommand implements Callable<Integer> {
         String token = System.getenv().getOrDefault(TOKEN_VARIABLE, "").strip();
         try (ControlServer server = new ControlServer(new InetSocketAddress(host, httpPort), token);
                 ClientAddresses addresses = new ClientAddresses(brokers, host, ports, advertised);
-                TestCluster cluster = new TestCluster(clusterSpec, addresses)) {
+                ControlledCluster cluster = new ControlledCluster(clusterSpec, addresses)) {
             server.start(Route.allOf(cluster));
             HostPort api = new HostPort(addresses.advertised(1).host(), server.port());
             spec.commandLine().getOut().println(cluster.describe().put("url", "http://" + api));

@@ -38,8 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestClusterTest {
 
     private final ClientAddresses addresses = new ClientAddresses(3, ClientAddresses.LOOPBACK, List.of(), List.of());
-    private final TestCluster cluster =
-            new TestCluster(new ClusterSpec(3, List.of("in", "out"), 1, Map.of()), addresses);
+    private final ControlledCluster cluster =
+            new ControlledCluster(new ClusterSpec(3, List.of("in", "out"), 1, Map.of()), addresses);
     private final ControlServer server =
             new ControlServer(new InetSocketAddress(ClientAddresses.LOOPBACK, 0), "secret");
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

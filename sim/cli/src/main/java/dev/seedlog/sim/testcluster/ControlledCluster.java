@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any thread may use the cluster. Changes to the brokers' processes synchronize on this object, and waits do not.
  */
-final class TestCluster implements AutoCloseable {
+final class ControlledCluster implements AutoCloseable {
 
     static final int DEFAULT_TIMEOUT_MS = 60_000;
     private static final Duration POLL = Duration.ofMillis(10);
@@ -62,7 +62,7 @@ final class TestCluster implements AutoCloseable {
     private volatile ControlClient client;
 
     /** Starts the brokers, and waits until they are serving and the topics exist. */
-    TestCluster(ClusterSpec spec, ClientAddresses addresses) {
+    ControlledCluster(ClusterSpec spec, ClientAddresses addresses) {
         this.spec = spec;
         this.addresses = addresses;
         RealCluster.Builder builder = ClusterDriver.real().configs(ClusterSpec.REAL_TIMEOUTS).configs(TIMEOUTS);
