@@ -15,6 +15,7 @@ import dev.seedlog.controller.call.ControllerSettings;
 import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.DelegationTokenSettings;
 import dev.seedlog.controller.call.DelegationTokens;
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.call.Voters;
 import dev.seedlog.controller.node.BrokerHeartbeatHandler;
 import dev.seedlog.controller.node.EarlyFencing;
@@ -70,6 +71,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     private Predicate<ClientInfo> isAdministrator = client -> true;
     private Voters voters = Voters.NONE;
     private MetadataImage image = MetadataImage.EMPTY;
+    private PartitionIndex partitions = new PartitionIndex(image.topics());
     private @Nullable MetadataImage beforeTransaction;
     private MetadataUsage usage = MetadataUsage.EMPTY;
     @LateInit
@@ -114,7 +116,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
      * @param goneSinceNanos the last time the process was known to be alive; a later heartbeat prevents the fencing
      */
     public Command<MetadataRecord, Boolean> fenceEarly(int brokerId, long brokerEpoch, long goneSinceNanos) {
-        return at -> new EarlyFencing(image, schema, sessions).decide(brokerId, brokerEpoch, goneSinceNanos, at);
+        return at -> new EarlyFencing(this).decide(brokerId, brokerEpoch, goneSinceNanos, at);
     }
 
     @Override
@@ -123,8 +125,14 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     }
 
     @Override
+    public PartitionIndex partitions() {
+        return partitions;
+    }
+
+    @Override
     public void reset() {
         image = MetadataImage.EMPTY;
+        partitions = new PartitionIndex(image.topics());
         usage = MetadataUsage.EMPTY;
         beforeTransaction = null;
         sessions.clear();
@@ -148,10 +156,12 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
                 usage = beforeTransaction == null ? usage : usageBeforeTransaction;
                 image = beforeTransaction == null ? image : beforeTransaction;
                 beforeTransaction = null;
+                partitions = new PartitionIndex(image.topics());
             }
             default -> {
                 image = applier.apply(before, record, offset);
                 usage = usage.after(before, record);
+                partitions.onApplied(record, image.topics());
             }
         }
         if (active) {
@@ -210,7 +220,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     public Decision<MetadataRecord, ?> onDeadline(DecisionPoint at) {
         for (int stale = sessions.stale(image.cluster(), at.nowNanos()); stale >= 0; stale =
                 sessions.stale(image.cluster(), at.nowNanos())) {
-            List<MetadataRecord> records = new BrokerHeartbeatHandler(image, schema, sessions)
+            List<MetadataRecord> records = new BrokerHeartbeatHandler(this)
                     .fenceBroker(requireNonNull(image.cluster().broker(stale)), at);
             if (!records.isEmpty()) {
                 return Decision.splittable(records, null);
@@ -231,7 +241,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
             decision.change(() -> scheduleNoOp(at));
             return decision.atomic(null);
         }
-        LeadershipChanges changes = new LeadershipChanges(image, schema);
+        LeadershipChanges changes = new LeadershipChanges(this);
         if (at.nowNanos() >= nextUncleanElectionNanos) {
             return elect(changes.uncleanLeaders(MAX_ELECTIONS_AT_ONCE), decision, () -> scheduleUncleanElections(at));
         }

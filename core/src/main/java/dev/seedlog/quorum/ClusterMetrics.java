@@ -3,8 +3,6 @@ package dev.seedlog.quorum;
 import dev.seedlog.env.Clock;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 
@@ -16,10 +14,6 @@ final class ClusterMetrics {
 
     private final MetadataQuorum quorum;
     private final Clock clock;
-    private MetadataImage counted = MetadataImage.EMPTY;
-    private int partitions;
-    private int offline;
-    private int imbalanced;
     private long newControllers;
     private int lastController = -1;
 
@@ -40,7 +34,6 @@ final class ClusterMetrics {
     /** Reports the current state. */
     void report(MetricReport report) {
         MetadataImage image = quorum.image();
-        count(image);
         int fenced = 0;
         int stopping = 0;
         for (BrokerImage broker : image.cluster().brokers().values()) {
@@ -52,12 +45,9 @@ final class ClusterMetrics {
         report.gauge(controller("FencedBrokerCount"), fenced);
         report.gauge(controller("ControlledShutdownBrokerCount"), stopping);
         report.gauge(controller("GlobalTopicCount"), image.topics().byId().size());
-        report.gauge(controller("GlobalPartitionCount"), partitions);
-        report.gauge(controller("OfflinePartitionsCount"), offline);
-        report.gauge(controller("PreferredReplicaImbalanceCount"), imbalanced);
         report.gauge(controller("NewActiveControllersCount"), newControllers);
         reportLog(report);
-        quorum.elections().report(report);
+        quorum.partitionMetrics().report(report);
     }
 
     private void reportLog(MetricReport report) {
@@ -71,25 +61,7 @@ final class ClusterMetrics {
         report.gauge(controller("IgnoredStaticVoters"), quorum.ignoresStaticVoters() ? 1 : 0);
     }
 
-    /** Counts all partitions, if they have changed since the last report. */
-    private void count(MetadataImage image) {
-        if (image.topics() == counted.topics()) {
-            return;
-        }
-        counted = image;
-        partitions = 0;
-        offline = 0;
-        imbalanced = 0;
-        for (TopicImage topic : image.topics().byId().values()) {
-            for (PartitionImage partition : topic.partitions().values()) {
-                partitions++;
-                offline += partition.hasLeader() ? 0 : 1;
-                imbalanced += partition.leader() == partition.preferredLeader() ? 0 : 1;
-            }
-        }
-    }
-
-    private static MetricName controller(String name) {
+    static MetricName controller(String name) {
         return MetricName.of("kafka.controller", "KafkaController", name);
     }
 }

@@ -52,7 +52,7 @@ public final class MetadataQuorum implements ControllerLocation {
     private final RecordReader recordReader;
     private final RaftDriver driver;
     private final MetadataLoader loader;
-    private final ElectionMetrics elections;
+    private final ClusterPartitionMetrics partitionMetrics;
     private final Consumer<String> onFatal;
     private final List<Runnable> onLeaderChange = new ArrayList<>();
     private final List<Runnable> onMetadataChange = new ArrayList<>();
@@ -77,14 +77,14 @@ public final class MetadataQuorum implements ControllerLocation {
         this.builder = new BatchBuilder(codecs);
         this.recordReader = new RecordReader(codecs);
         this.driver = new RaftDriver(env, directory, settings, builder, recordReader, observer, new Events());
-        this.elections = new ElectionMetrics(env.clock());
+        this.partitionMetrics = new ClusterPartitionMetrics(env.clock());
         this.loader = new MetadataLoader(env, driver, builder, recordReader, observer, SupportedFeatures.CURRENT,
                 (image, delta) -> {
                     // Skip the first image after startup: earlier controllers have already logged its changes.
                     if (leads() && !delta.before().isEmpty()) {
                         ClusterChanges.forEachChange(delta, change -> env.probes().report(CHANGES, change));
                     }
-                    elections.count(delta);
+                    partitionMetrics.count(delta);
                     listeners.metadata().onMetadata(image, delta);
                     onMetadataChange.forEach(Runnable::run);
                 });
@@ -161,8 +161,8 @@ public final class MetadataQuorum implements ControllerLocation {
         return loader;
     }
 
-    ElectionMetrics elections() {
-        return elections;
+    ClusterPartitionMetrics partitionMetrics() {
+        return partitionMetrics;
     }
 
     /** The controller of this node, if it has the role. */

@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -74,7 +75,7 @@ final class GoalRequest {
             case CANCEL -> withoutTopicGoals(state).withBalanceRequested(false);
             case DECOMMISSION -> {
                 requireBroker(controller, state);
-                yield withDecommission(image, field.keepsVoter() ? state.withKeptVoter(id) : state);
+                yield withDecommission(controller, field.keepsVoter() ? state.withKeptVoter(id) : state);
             }
             case CANCEL_DECOMMISSION -> {
                 requireBroker(controller, state);
@@ -115,7 +116,8 @@ final class GoalRequest {
         }
     }
 
-    private BalancerImage withDecommission(MetadataImage image, BalancerImage state) {
+    private BalancerImage withDecommission(ControllerState controller, BalancerImage state) {
+        MetadataImage image = controller.image();
         int id = field.brokerId();
         BalancerImage next = state.withDecommission(id, field.isForced() || state.isForced(id));
         int staying = staying(image, next);
@@ -126,11 +128,17 @@ final class GoalRequest {
         if (staying == 0) {
             throw invalid(remain + ".");
         }
-        Map<Uuid, Integer> factors = state.replicationFactors();
-        for (TopicImage topic : image.topics().byId().values()) {
-            int factor = factors.getOrDefault(topic.id(), topic.partitions().values().stream()
-                    .mapToInt(each -> each.assignment().target().size()).max().orElse(0));
-            if (factor > staying) {
+        // A partition with too many replicas must have one of them on a broker that does not stay.
+        Map<Uuid, Integer> factors = new TreeMap<>();
+        controller.replicaCapacity().holders().stream()
+                .filter(broker -> next.isDecommissioning(broker) || image.cluster().broker(broker) == null)
+                .flatMap(controller.partitions()::on).forEach(each -> factors.merge(each.topic().id(),
+                        each.partition().assignment().target().size(), Math::max));
+        factors.putAll(state.replicationFactors());
+        for (Map.Entry<Uuid, Integer> entry : factors.entrySet()) {
+            TopicImage topic = image.topics().topic(entry.getKey());
+            int factor = entry.getValue();
+            if (topic != null && factor > staying) {
                 throw invalidFactor(remain + ", but topic " + topic.name() + " has " + factor
                         + " replicas; add a broker, or lower the replication factor first.");
             }
@@ -146,7 +154,7 @@ final class GoalRequest {
         if (factor < 1 || factor > staying) {
             throw invalidFactor("The replication factor must be between 1 and " + staying + ", the number of brokers.");
         }
-        int minIsr = new LeadershipChanges(image, controller.schema()).minIsr(topic.name());
+        int minIsr = new LeadershipChanges(controller).minIsr(topic.name());
         if (factor < minIsr
                 && topic.partitions().values().stream().anyMatch(each -> each.assignment().target().size() > factor)) {
             throw invalidFactor("Topic " + topic.name() + " has min.insync.replicas=" + minIsr + "; lower that setting"

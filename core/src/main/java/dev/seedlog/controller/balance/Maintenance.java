@@ -4,10 +4,8 @@ import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,21 +22,15 @@ record Maintenance(List<MetadataRecord> elections, List<String> notes) {
     /** @param next has the brokers that are in maintenance after the change */
     static Maintenance of(ControllerState controller, BalancerImage next, int brokerId) {
         List<MetadataRecord> elections =
-                new LeadershipChanges(controller.image(), controller.schema(), next)
+                new LeadershipChanges(controller, next)
                         .avoidingUnhealthy(controller.sessions()).maintenanceChanged(brokerId);
         Set<TopicPartitionId> moved = new TreeSet<>();
         for (MetadataRecord election : elections) {
             PartitionChangeRecord change = (PartitionChangeRecord) election.value();
             moved.add(new TopicPartitionId(change.topicId(), change.partitionId()));
         }
-        List<String> kept = new ArrayList<>();
-        for (TopicImage topic : controller.image().topics().byId().values()) {
-            topic.partitions().forEach((number, partition) -> {
-                if (partition.leader() == brokerId && !moved.contains(new TopicPartitionId(topic.id(), number))) {
-                    kept.add(topic.name() + "-" + number);
-                }
-            });
-        }
+        List<String> kept = controller.partitions().ledBy(brokerId).filter(each -> !moved.contains(each.id()))
+                .map(each -> each.topic().name() + "-" + each.number()).toList();
         return new Maintenance(elections, kept.isEmpty() || !next.isInMaintenance(brokerId) ? List.of()
                 : List.of("Broker " + brokerId + " still leads " + kept.get(0)
                         + (kept.size() == 1 ? "" : " and " + (kept.size() - 1) + " more")

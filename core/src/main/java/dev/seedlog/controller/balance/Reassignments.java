@@ -2,6 +2,7 @@ package dev.seedlog.controller.balance;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.partition.Election;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.controller.plan.Availability;
@@ -10,6 +11,7 @@ import dev.seedlog.controller.plan.LogSizes;
 import dev.seedlog.controller.plan.Move;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.ReplicaChange;
@@ -64,7 +66,7 @@ final class Reassignments {
     /** @param records receives the changes of partitions */
     Reassignments(ClusterSurvey survey, List<MetadataRecord> records) {
         this.survey = survey;
-        this.changes = new LeadershipChanges(survey.image(), survey.controller().schema());
+        this.changes = new LeadershipChanges(survey.controller());
         this.sizes = survey.sizes();
         this.records = records;
         this.state = survey.state();
@@ -196,7 +198,7 @@ final class Reassignments {
     private boolean hasSpace(int broker, Move move) {
         if (!hasCountedManualCopies) {
             hasCountedManualCopies = true;
-            survey.image().topics().byId().values().forEach(this::countManualCopies);
+            survey.controller().partitions().in(PartitionCondition.REASSIGNING).forEach(this::countManualCopies);
         }
         BrokerCapacity capacity = capacities.computeIfAbsent(broker, survey::capacity);
         return survey.controller().replicaCapacity().replicasOf(broker) + inflow(broker).startedNow < capacity
@@ -240,17 +242,13 @@ final class Reassignments {
     }
 
     /** Other clients' reassignments need disk space too, but do not count towards the concurrency limits. */
-    private void countManualCopies(TopicImage topic) {
-        topic.partitions().forEach((number, partition) -> {
-            if (partition.assignment().isChanging()) {
-                TopicPartitionId id = new TopicPartitionId(topic.id(), number);
-                if (!continuing.containsKey(id)) {
-                    long sizeBytes = sizes.sizeBytes(partition.replicas(), id);
-                    partition.assignment().adding()
-                            .forEach(to -> inflow(to).missingBytes += sizeBytes - sizes.sizeBytes(to, id));
-                }
-            }
-        });
+    private void countManualCopies(PartitionIndex.Entry reassigning) {
+        TopicPartitionId id = reassigning.id();
+        if (!continuing.containsKey(id)) {
+            long sizeBytes = sizes.sizeBytes(reassigning.partition().replicas(), id);
+            reassigning.partition().assignment().adding()
+                    .forEach(to -> inflow(to).missingBytes += sizeBytes - sizes.sizeBytes(to, id));
+        }
     }
 
     private Inflow inflow(int broker) {

@@ -13,6 +13,9 @@ public interface ControllerState {
     /** The latest image, which may contain uncommitted changes. */
     MetadataImage image();
 
+    /** The partitions of the latest image, by broker and by condition. */
+    PartitionIndex partitions();
+
     ControllerSettings settings();
 
     ConfigSchema schema();

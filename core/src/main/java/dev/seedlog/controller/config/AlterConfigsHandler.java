@@ -7,6 +7,7 @@ import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.controller.call.CallContext;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.call.PolicyDecisions;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.TopicNames;
@@ -55,6 +56,7 @@ public final class AlterConfigsHandler {
     private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
 
     private final MetadataImage image;
+    private final PartitionIndex partitions;
     private final ConfigSchema schema;
     private final @Nullable PolicyDecisions policies;
     private final RecordList records = new RecordList();
@@ -65,6 +67,7 @@ public final class AlterConfigsHandler {
 
     private AlterConfigsHandler(CallContext call) {
         this.image = call.controller().image();
+        this.partitions = call.controller().partitions();
         this.schema = call.controller().schema();
         this.policies = call.policies();
         this.validated = image.configs();
@@ -364,7 +367,7 @@ public final class AlterConfigsHandler {
 
     /** A new min.insync.replicas makes the current eligible leader replicas invalid. */
     private List<MetadataRecord> withClearedElr() {
-        ElrReset reset = new ElrReset(image);
+        ElrReset reset = new ElrReset(image, partitions);
         for (MetadataRecord record : records.list()) {
             ConfigRecord config = (ConfigRecord) record.value();
             ConfigResource resource = new ConfigResource(config.resourceType(), config.resourceName());

@@ -1,14 +1,15 @@
 package dev.seedlog.controller.config;
 
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.ClearElrRecord;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
-import java.util.Map;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,22 +20,26 @@ import org.jspecify.annotations.Nullable;
 final class ElrReset {
 
     private final MetadataImage image;
+    private final PartitionIndex partitions;
     private final RecordList records = new RecordList();
 
-    ElrReset(MetadataImage image) {
+    ElrReset(MetadataImage image, PartitionIndex partitions) {
         this.image = image;
+        this.partitions = partitions;
     }
 
     /** Clears a topic's ELRs. A null topic means all topics, for a change of the cluster-wide value. */
     void minimumChanged(@Nullable String topic) {
-        boolean enabled = image.features().eligibleLeaderReplicasEnabled();
-        if (mustKeepSome(topic)) {
-            for (TopicImage each : image.topics().byId().values()) {
-                if (topic == null || each.name().equals(topic)) {
-                    forget(each);
-                }
-            }
-        } else if (enabled || anyEligible(topic)) {
+        // ELRs can remain after the feature is disabled.
+        List<PartitionIndex.Entry> withElr = (topic == null ? partitions.in(PartitionCondition.HAS_ELR)
+                : Stream.ofNullable(image.topics().topic(topic))
+                        .flatMap(found -> partitions.in(PartitionCondition.HAS_ELR, found)))
+                .toList();
+        List<PartitionIndex.Entry> cleared =
+                withElr.stream().filter(each -> !each.partition().isr().isEmpty()).toList();
+        if (cleared.size() < withElr.size()) {
+            cleared.forEach(this::clear);
+        } else if (image.features().eligibleLeaderReplicasEnabled() || !withElr.isEmpty()) {
             records.add(ClearElrRecord.builder().topicName(topic == null ? "" : topic).build());
         }
     }
@@ -43,43 +48,9 @@ final class ElrReset {
         return records;
     }
 
-    private boolean mustKeepSome(@Nullable String topic) {
-        return any(topic, true);
-    }
-
-    /** Whether any partition has an ELR or last known ELR. These can remain after the feature is disabled. */
-    private boolean anyEligible(@Nullable String topic) {
-        return any(topic, false);
-    }
-
-    private boolean any(@Nullable String topic, boolean leaderless) {
-        for (TopicImage each : image.topics().byId().values()) {
-            if (topic == null || each.name().equals(topic)) {
-                for (Map.Entry<Integer, PartitionImage> partition : each.partitions().entrySet()) {
-                    if (hasEligible(partition.getValue()) && (!leaderless || isKept(partition.getValue()))) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
-    }
-
-    private void forget(TopicImage topic) {
-        for (Map.Entry<Integer, PartitionImage> partition : topic.partitions().entrySet()) {
-            if (hasEligible(partition.getValue()) && !isKept(partition.getValue())) {
-                records.add(MetadataRecord.of(PartitionChangeRecord.builder().topicId(topic.id())
-                        .partitionId(partition.getKey()).eligibleLeaderReplicas(IntList.empty())
-                        .lastKnownElr(IntList.empty()).build(), image.metadataVersion().partitionRecordVersion()));
-            }
-        }
-    }
-
-    private static boolean hasEligible(PartitionImage partition) {
-        return !partition.elr().isEmpty() || !partition.lastKnownElr().isEmpty();
-    }
-
-    private static boolean isKept(PartitionImage partition) {
-        return partition.isr().isEmpty();
+    private void clear(PartitionIndex.Entry entry) {
+        records.add(MetadataRecord.of(PartitionChangeRecord.builder().topicId(entry.topic().id())
+                .partitionId(entry.number()).eligibleLeaderReplicas(IntList.empty())
+                .lastKnownElr(IntList.empty()).build(), image.metadataVersion().partitionRecordVersion()));
     }
 }

@@ -3,8 +3,8 @@ package dev.seedlog.controller.node;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.controller.partition.LeaderReachability;
 import dev.seedlog.controller.partition.LeadershipChanges;
@@ -16,8 +16,6 @@ import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.storage.DirectoryEpochs;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.extension.DirectoryEpochsField;
@@ -47,8 +45,7 @@ public final class BrokerHeartbeatHandler {
     public static final ControllerCall<BrokerHeartbeatRequest, BrokerHeartbeatResponse> CALL =
             new SimpleControllerCall<>(Api.BROKER_HEARTBEAT, BrokerHeartbeatRequest::read,
                     BrokerHeartbeatResponse::read,
-                    (call, request) -> new BrokerHeartbeatHandler(call.controller().image(),
-                            call.controller().schema(), call.controller().sessions())
+                    (call, request) -> new BrokerHeartbeatHandler(call.controller())
                             .decide(request, call.controller().registrationOffset(request.brokerId()), call.at()),
                     rejection -> BrokerHeartbeatResponse.ofError(rejection.error()),
                     BrokerHeartbeatResponse::errorCode) {
@@ -67,15 +64,17 @@ public final class BrokerHeartbeatHandler {
      */
     private static final long STALL_WINDOW_MS = 2_500;
 
+    private final ControllerState controller;
     private final MetadataImage image;
     private final BrokerSessions sessions;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    public BrokerHeartbeatHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions) {
-        this.image = image;
-        this.sessions = sessions;
-        this.changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
+    public BrokerHeartbeatHandler(ControllerState controller) {
+        this.controller = controller;
+        this.image = controller.image();
+        this.sessions = controller.sessions();
+        this.changes = new LeadershipChanges(controller).avoidingUnhealthy(sessions);
     }
 
     /**
@@ -165,7 +164,7 @@ public final class BrokerHeartbeatHandler {
         session.recordUnreachable(report == null ? List.of()
                 : report.brokerIds().stream().filter(image.cluster()::isActive).toList(), at.nowNanos());
         if (report != null && records.isEmpty()) {
-            records.addAll(new LeaderReachability(image, changes, sessions).elect(request.brokerId(), at.nowNanos()));
+            records.addAll(new LeaderReachability(controller, changes).elect(request.brokerId(), at.nowNanos()));
         }
     }
 
@@ -264,14 +263,7 @@ public final class BrokerHeartbeatHandler {
     }
 
     private boolean leads(int broker) {
-        for (TopicImage topic : image.topics().byId().values()) {
-            for (PartitionImage partition : topic.partitions().values()) {
-                if (partition.leader() == broker) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return controller.partitions().ledBy(broker).findAny().isPresent();
     }
 
     private static BrokerRegistrationChangeRecord.Builder change(BrokerImage broker) {

@@ -3,9 +3,9 @@ package dev.seedlog.controller.node;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.ControllerSettings;
+import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.controller.partition.LogAdoption;
@@ -55,8 +55,7 @@ public final class BrokerRegistrationHandler {
     public static final ControllerCall<BrokerRegistrationRequest, BrokerRegistrationResponse> CALL =
             new SimpleControllerCall<>(Api.BROKER_REGISTRATION, BrokerRegistrationRequest::read,
                     BrokerRegistrationResponse::read,
-                    (call, request) -> new BrokerRegistrationHandler(call.controller().image(),
-                            call.controller().settings(), call.controller().schema(), call.controller().sessions())
+                    (call, request) -> new BrokerRegistrationHandler(call.controller())
                             .decide(request, call.at()),
                     rejection -> BrokerRegistrationResponse.ofError(rejection.error()),
                     BrokerRegistrationResponse::errorCode);
@@ -65,15 +64,14 @@ public final class BrokerRegistrationHandler {
 
     private final MetadataImage image;
     private final ControllerSettings settings;
-    private final ConfigSchema schema;
+    private final ControllerState controller;
     private final BrokerSessions sessions;
 
-    BrokerRegistrationHandler(MetadataImage image, ControllerSettings settings, ConfigSchema schema,
-            BrokerSessions sessions) {
-        this.image = image;
-        this.settings = settings;
-        this.schema = schema;
-        this.sessions = sessions;
+    BrokerRegistrationHandler(ControllerState controller) {
+        this.controller = controller;
+        this.image = controller.image();
+        this.settings = controller.settings();
+        this.sessions = controller.sessions();
     }
 
     Decision<MetadataRecord, BrokerRegistrationResponse> decide(BrokerRegistrationRequest request, DecisionPoint at) {
@@ -96,7 +94,7 @@ public final class BrokerRegistrationHandler {
         List<BrokerFeature> features = features(request);
         List<MetadataRecord> records = new ArrayList<>();
         if (!sameProcess) {
-            LeadershipChanges changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
+            LeadershipChanges changes = new LeadershipChanges(controller).avoidingUnhealthy(sessions);
             sessions.registering(at.nowNanos());
             List<Uuid> restored = existing == null ? List.of() : restoredDirectories(request, existing);
             records.addAll(hasLostNothing(request, existing) && restored.isEmpty()

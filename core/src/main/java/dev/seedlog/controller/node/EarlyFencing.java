@@ -2,13 +2,12 @@ package dev.seedlog.controller.node;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.metadata.BrokerImage;
-import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 
 /**
@@ -25,14 +24,12 @@ import dev.seedlog.metadata.MetadataRecord;
  */
 public final class EarlyFencing {
 
-    private final MetadataImage image;
-    private final ConfigSchema schema;
+    private final ControllerState controller;
     private final BrokerSessions sessions;
 
-    public EarlyFencing(MetadataImage image, ConfigSchema schema, BrokerSessions sessions) {
-        this.image = image;
-        this.schema = schema;
-        this.sessions = sessions;
+    public EarlyFencing(ControllerState controller) {
+        this.controller = controller;
+        this.sessions = controller.sessions();
     }
 
     /**
@@ -42,15 +39,15 @@ public final class EarlyFencing {
      */
     public Decision<MetadataRecord, Boolean> decide(int brokerId, long brokerEpoch, long goneSinceNanos,
             DecisionPoint at) {
-        BrokerImage broker = image.cluster().broker(brokerId);
+        BrokerImage broker = controller.image().cluster().broker(brokerId);
         boolean fences = broker != null && broker.epoch() == brokerEpoch && !broker.fenced()
                 && !sessions.heardSince(brokerId, goneSinceNanos) && sessions.mayFenceEarly(at.nowNanos())
-                && !new LeadershipChanges(image, schema).costsMoreThanAnElection(brokerId);
+                && !new LeadershipChanges(controller).costsMoreThanAnElection(brokerId);
         if (!fences) {
             return Decision.immediate(false);
         }
         sessions.fencedEarly(at.nowNanos());
         return Decision.splittable(
-                new BrokerHeartbeatHandler(image, schema, sessions).fenceBroker(requireNonNull(broker), at), true);
+                new BrokerHeartbeatHandler(controller).fenceBroker(requireNonNull(broker), at), true);
     }
 }

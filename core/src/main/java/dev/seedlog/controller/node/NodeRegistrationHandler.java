@@ -1,6 +1,5 @@
 package dev.seedlog.controller.node;
 
-import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.RecordList;
@@ -47,7 +46,7 @@ public final class NodeRegistrationHandler {
     public static final ControllerCall<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_CALL =
             new SimpleControllerCall<>(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read,
                     UnregisterBrokerResponse::read,
-                    (call, request) -> unregister(call.controller().image(), call.controller().schema(), request),
+                    (call, request) -> unregister(call.controller(), request),
                     rejection -> UnregisterBrokerResponse.builder().errorCode(rejection.error().code())
                             .errorMessage(rejection.message()).build(),
                     UnregisterBrokerResponse::errorCode);
@@ -88,15 +87,16 @@ public final class NodeRegistrationHandler {
         return Decision.atomic(List.of(MetadataRecord.of(record)), ControllerRegistrationResponse.builder().build());
     }
 
-    static Decision<MetadataRecord, UnregisterBrokerResponse> unregister(MetadataImage image, ConfigSchema schema,
+    static Decision<MetadataRecord, UnregisterBrokerResponse> unregister(ControllerState controller,
             UnregisterBrokerRequest request) {
+        MetadataImage image = controller.image();
         BrokerImage broker = image.cluster().broker(request.brokerId());
         if (broker == null) {
             throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "Broker " + request.brokerId() + " is not registered.");
         }
         RecordList records = new RecordList();
-        new LeadershipChanges(image, schema).brokerUnregistered(broker.id()).forEach(records::add);
+        new LeadershipChanges(controller).brokerUnregistered(broker.id()).forEach(records::add);
         BalancerImage balancer = BalancerImage.of(image);
         balancer.recordsTo(balancer.withMaintenance(broker.id(), false)).forEach(records::add);
         records.add(UnregisterBrokerRecord.builder().brokerId(broker.id()).brokerEpoch(broker.epoch()).build());

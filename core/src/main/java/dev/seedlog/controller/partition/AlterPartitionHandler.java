@@ -3,8 +3,8 @@ package dev.seedlog.controller.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.controller.session.BrokerEpochs;
 import dev.seedlog.controller.session.BrokerSessions;
@@ -44,8 +44,7 @@ public final class AlterPartitionHandler {
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<AlterPartitionRequest, AlterPartitionResponse> CALL =
             new SimpleControllerCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
-                    (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema(),
-                            call.controller().sessions(),
+                    (call, request) -> new AlterPartitionHandler(call.controller(),
                             call.controller().supported().hasExtensions()).decide(request),
                     rejection -> AlterPartitionResponse.ofError(rejection.error()),
                     AlterPartitionResponse::errorCode);
@@ -60,12 +59,11 @@ public final class AlterPartitionHandler {
     /** Whether a leader proposed its current ISR, to confirm that it still is the leader. */
     private boolean wantsProof;
 
-    AlterPartitionHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions,
-            boolean hasExtensions) {
-        this.sessions = sessions;
+    AlterPartitionHandler(ControllerState controller, boolean hasExtensions) {
+        this.sessions = controller.sessions();
         this.hasExtensions = hasExtensions;
-        this.image = image;
-        this.changes = new LeadershipChanges(image, schema).avoidingUnhealthy(sessions);
+        this.image = controller.image();
+        this.changes = new LeadershipChanges(controller).avoidingUnhealthy(sessions);
     }
 
     Decision<MetadataRecord, AlterPartitionResponse> decide(AlterPartitionRequest request) {

@@ -2,10 +2,12 @@ package dev.seedlog.controller.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.BalancerRequests;
 import dev.seedlog.controller.call.CallContext;
-import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.controller.call.TopicNames;
@@ -15,6 +17,7 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -35,6 +38,7 @@ import dev.seedlog.wire.message.ListPartitionReassignmentsResponse;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,13 +75,15 @@ public final class AlterPartitionReassignmentsHandler {
                             ListPartitionReassignmentsResponse::errorCode);
 
     private final MetadataImage image;
+    private final PartitionIndex index;
     private final LeadershipChanges changes;
     private final RecordList records = new RecordList();
     private final Set<TopicPartitionId> requested = new TreeSet<>();
 
-    AlterPartitionReassignmentsHandler(MetadataImage image, ConfigSchema schema) {
-        this.image = image;
-        this.changes = new LeadershipChanges(image, schema);
+    AlterPartitionReassignmentsHandler(ControllerState controller) {
+        this.image = controller.image();
+        this.index = controller.partitions();
+        this.changes = new LeadershipChanges(controller);
     }
 
     Decision<MetadataRecord, AlterPartitionReassignmentsResponse> decide(AlterPartitionReassignmentsRequest request) {
@@ -163,7 +169,7 @@ public final class AlterPartitionReassignmentsHandler {
     private static Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(CallContext call,
             ListPartitionReassignmentsRequest request) {
         return BalancerStatusWantedField.isIn(request) ? call.controller().balancer().describe(call.at())
-                : new AlterPartitionReassignmentsHandler(call.controller().image(), call.controller().schema())
+                : new AlterPartitionReassignmentsHandler(call.controller())
                         .list(request);
     }
 
@@ -171,13 +177,10 @@ public final class AlterPartitionReassignmentsHandler {
             ListPartitionReassignmentsRequest request) {
         List<OngoingTopicReassignment> topics = new ArrayList<>();
         if (request.topics() == null) {
-            for (TopicImage topic : image.topics().byId().values()) {
-                List<Integer> all = new ArrayList<>();
-                for (Map.Entry<Integer, PartitionImage> partition : topic.partitions().entrySet()) {
-                    all.add(partition.getKey());
-                }
-                list(topic, all, topics);
-            }
+            Map<Uuid, List<Integer>> byTopic = new LinkedHashMap<>();
+            index.in(PartitionCondition.REASSIGNING).forEach(
+                    each -> byTopic.computeIfAbsent(each.topic().id(), id -> new ArrayList<>()).add(each.number()));
+            byTopic.forEach((id, numbers) -> list(requireNonNull(image.topics().topic(id)), numbers, topics));
         } else {
             for (ListPartitionReassignmentsTopics asked : request.topics()) {
                 TopicImage topic = image.topics().topic(asked.name());
@@ -229,7 +232,7 @@ public final class AlterPartitionReassignmentsHandler {
             if (toBalancer != null) {
                 return call.controller().balancer().submit(toBalancer, call.at());
             }
-            return new AlterPartitionReassignmentsHandler(call.controller().image(), call.controller().schema())
+            return new AlterPartitionReassignmentsHandler(call.controller())
                     .decide(request);
         }
 

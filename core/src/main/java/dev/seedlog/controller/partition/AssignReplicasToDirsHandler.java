@@ -70,7 +70,7 @@ public final class AssignReplicasToDirsHandler {
         this.image = controller.image();
         this.sessions = controller.sessions();
         this.knowsIncomplete = controller.supported().hasExtensions();
-        this.changes = new LeadershipChanges(image, controller.schema()).avoidingUnhealthy(controller.sessions());
+        this.changes = new LeadershipChanges(controller).avoidingUnhealthy(controller.sessions());
     }
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> decide(AssignReplicasToDirsRequest request) {

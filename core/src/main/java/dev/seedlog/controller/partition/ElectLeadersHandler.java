@@ -3,8 +3,9 @@ package dev.seedlog.controller.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.controller.call.CallContext;
-import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.machine.Decision;
@@ -12,6 +13,7 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -39,14 +41,16 @@ public final class ElectLeadersHandler {
     private static final byte UNCLEAN = 1;
 
     private final MetadataImage image;
+    private final PartitionIndex index;
     private final LeadershipChanges changes;
     private final UncleanRecovery recovery;
     private final RecordList records = new RecordList();
 
-    ElectLeadersHandler(MetadataImage image, ConfigSchema schema, UncleanRecovery recovery) {
-        this.image = image;
+    ElectLeadersHandler(ControllerState controller, UncleanRecovery recovery) {
+        this.image = controller.image();
+        this.index = controller.partitions();
         this.recovery = recovery;
-        this.changes = new LeadershipChanges(image, schema);
+        this.changes = new LeadershipChanges(controller);
     }
 
     Decision<MetadataRecord, ElectLeadersResponse> decide(ElectLeadersRequest request) {
@@ -57,14 +61,8 @@ public final class ElectLeadersHandler {
         List<ReplicaElectionResult> results = new ArrayList<>();
         if (request.topicPartitions() == null) {
             for (TopicImage topic : image.topics().byId().values()) {
-                List<PartitionResult> ofTopic = new ArrayList<>();
-                for (int partition : topic.partitions().keySet()) {
-                    PartitionResult result = elect(topic.name(), partition, type);
-                    if (result.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code()) {
-                        ofTopic.add(result);
-                    }
-                }
-                results.add(result(topic.name(), ofTopic));
+                results.add(result(topic.name(), index.in(neededIf(type), topic)
+                        .map(each -> elect(topic.name(), each.number(), type)).toList()));
             }
         } else {
             for (TopicPartitions asked : request.topicPartitions()) {
@@ -79,6 +77,10 @@ public final class ElectLeadersHandler {
                 ElectLeadersResponse.builder().replicaElectionResults(results).build());
     }
 
+    private static PartitionCondition neededIf(byte type) {
+        return type == PREFERRED ? PartitionCondition.IMBALANCED : PartitionCondition.OFFLINE;
+    }
+
     private PartitionResult elect(String name, int partitionId, byte type) {
         TopicImage topic = image.topics().topic(name);
         PartitionImage partition = topic == null ? null : topic.partition(partitionId);
@@ -86,9 +88,7 @@ public final class ElectLeadersHandler {
             return result(partitionId, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "There is no partition " + TopicNames.abbreviate(name) + "-" + partitionId);
         }
-        boolean satisfied = type == PREFERRED ? partition.leader() == partition.preferredLeader()
-                : partition.hasLeader();
-        if (satisfied) {
+        if (!neededIf(type).appliesTo(partition)) {
             return result(partitionId, ErrorCode.ELECTION_NOT_NEEDED);
         }
         MetadataRecord record = change(requireNonNull(topic), partitionId, partition, type);
@@ -139,7 +139,7 @@ public final class ElectLeadersHandler {
         @Override
         protected Decision<MetadataRecord, ElectLeadersResponse> decide(CallContext call, ElectLeadersRequest request) {
             MetadataImage image = call.controller().image();
-            return new ElectLeadersHandler(image, call.controller().schema(),
+            return new ElectLeadersHandler(call.controller(),
                     new UncleanRecovery(image.cluster(), call.controller().sessions(), call.at().nowNanos()))
                     .decide(request);
         }

@@ -9,6 +9,7 @@ import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.machine.ReplicatedStateMachine;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -56,9 +57,8 @@ public final class LastKnownLeaderElections {
     /** Finds the waiting partitions when the controller becomes active. */
     public void activate(long nowNanos) {
         deadlinesNanos.clear();
-        for (TopicImage topic : controller.image().topics().byId().values()) {
-            topic.partitions().forEach((number, partition) -> track(topic.id(), number, partition));
-        }
+        controller.partitions().in(PartitionCondition.HAS_ELR)
+                .forEach(each -> track(each.topic().id(), each.number(), each.partition()));
         isCheckNeeded = !deadlinesNanos.isEmpty();
         nextCheckNanos = nowNanos;
     }
@@ -89,7 +89,7 @@ public final class LastKnownLeaderElections {
     /** Returns the elections for at most {@code limit} partitions whose wait is over. */
     public List<MetadataRecord> elect(int limit, long nowNanos) {
         MetadataImage image = controller.image();
-        var changes = new LeadershipChanges(image, controller.schema());
+        var changes = new LeadershipChanges(controller);
         var recovery = new UncleanRecovery(image.cluster(), controller.sessions(), nowNanos);
         long newDeadlineNanos = nowNanos + controller.settings().intervals().logComparisonNanos();
         List<MetadataRecord> elections = new ArrayList<>();

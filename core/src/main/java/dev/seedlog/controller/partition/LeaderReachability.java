@@ -1,6 +1,8 @@
 package dev.seedlog.controller.partition;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -39,13 +41,15 @@ public final class LeaderReachability {
     private static final long MIN_REACHABLE_NANOS = Nanos.ofSeconds(30);
 
     private final MetadataImage image;
+    private final PartitionIndex partitions;
     private final LeadershipChanges changes;
     private final BrokerSessions sessions;
 
-    public LeaderReachability(MetadataImage image, LeadershipChanges changes, BrokerSessions sessions) {
-        this.image = image;
+    public LeaderReachability(ControllerState controller, LeadershipChanges changes) {
+        this.image = controller.image();
+        this.partitions = controller.partitions();
         this.changes = changes;
-        this.sessions = sessions;
+        this.sessions = controller.sessions();
     }
 
     /** Elects new leaders where possible, for the partitions whose leaders a broker has just reported. */
@@ -53,17 +57,16 @@ public final class LeaderReachability {
         IntPredicate isHealthy = id -> sessions.isHealthySince(id, nowNanos - MAX_HEARTBEAT_AGE_NANOS);
         List<MetadataRecord> records = new ArrayList<>();
         Set<Integer> replaced = new TreeSet<>();
-        for (TopicImage topic : image.topics().byId().values()) {
-            topic.partitions().forEach((number, partition) -> {
-                if (sessions.cannotReach(reporter, partition.leader()) && isHealthy.test(partition.leader())) {
-                    MetadataRecord record = replaceLeader(topic, number, partition, isHealthy, nowNanos);
+        image.cluster().brokers().keySet().stream()
+                .filter(leader -> sessions.cannotReach(reporter, leader) && isHealthy.test(leader))
+                .flatMap(partitions::ledBy).forEach(each -> {
+                    MetadataRecord record =
+                            replaceLeader(each.topic(), each.number(), each.partition(), isHealthy, nowNanos);
                     if (record != null) {
                         records.add(record);
-                        replaced.add(partition.leader());
+                        replaced.add(each.partition().leader());
                     }
-                }
-            });
-        }
+                });
         if (!records.isEmpty()) {
             LOG.warn("Electing new leaders for {} partitions, because no follower can connect to brokers {}. Check"
                     + " their advertised listeners, DNS and firewalls.", records.size(), replaced);

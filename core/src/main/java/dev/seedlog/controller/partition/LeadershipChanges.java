@@ -4,21 +4,29 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +43,7 @@ public final class LeadershipChanges {
     private static final String UNCLEAN_LEADER_ELECTION = "unclean.leader.election.enable";
 
     private final MetadataImage image;
+    private final PartitionIndex partitions;
     private final ConfigSchema schema;
     private final PartitionChangeBuilder.Rules rules;
     private final Set<Integer> inMaintenance;
@@ -47,15 +56,16 @@ public final class LeadershipChanges {
     private record TopicRules(String topic, int minIsr, boolean uncleanElectionEnabled) {
     }
 
-    public LeadershipChanges(MetadataImage image, ConfigSchema schema) {
-        this(image, schema, BalancerImage.of(image));
+    public LeadershipChanges(ControllerState controller) {
+        this(controller, BalancerImage.of(controller.image()));
     }
 
     /** @param balancer supplies the brokers in maintenance, including changes that are not in the image yet */
-    public LeadershipChanges(MetadataImage image, ConfigSchema schema, BalancerImage balancer) {
+    public LeadershipChanges(ControllerState controller, BalancerImage balancer) {
         this.inMaintenance = balancer.inMaintenance();
-        this.image = image;
-        this.schema = schema;
+        this.image = controller.image();
+        this.partitions = controller.partitions();
+        this.schema = controller.schema();
         this.rules = new PartitionChangeBuilder.Rules(image.metadataVersion(),
                 image.features().eligibleLeaderReplicasEnabled());
         this.awaitsLogEnds = rules.elrEnabled()
@@ -76,7 +86,7 @@ public final class LeadershipChanges {
 
     /** Removes a broker from all ISRs, because it is fenced or shuts down. */
     public List<MetadataRecord> brokerGone(int broker) {
-        return changes(partition -> partition.isr().containsInt(broker), broker, -1, List.of());
+        return remove(broker, partition -> partition.isr().containsInt(broker), List.of());
     }
 
     /**
@@ -102,17 +112,13 @@ public final class LeadershipChanges {
 
     /** Removes a stalled broker from each ISR that has {@code min.insync.replicas} healthy members without it. */
     public List<MetadataRecord> brokerStalled(int broker, IntPredicate isHealthy) {
-        List<MetadataRecord> records = new ArrayList<>();
-        for (TopicImage topic : image.topics().byId().values()) {
-            topic.partitions().forEach((number, partition) -> {
-                if (partition.isr().containsInt(broker) && partition.isr().stream()
-                        .filter(inOnlineDirectory(partition, isHealthy)::test).count() >= minIsr(topic.name())) {
-                    add(records, changer(topic, partition, isHealthy.or(id -> id != broker && id == partition.leader()))
-                            .isr(without(partition.isr(), broker)).change(topic.id(), number));
-                }
-            });
-        }
-        return records;
+        return changeEach(partitions.on(broker), (topic, partition) -> {
+            boolean isDispensable = partition.isr().containsInt(broker) && partition.isr().stream()
+                    .filter(inOnlineDirectory(partition, isHealthy)::test).count() >= minIsr(topic.name());
+            return !isDispensable ? null
+                    : changer(topic, partition, isHealthy.or(id -> id != broker && id == partition.leader()))
+                            .isr(without(partition.isr(), broker));
+        }).toList();
     }
 
     /** Removes an unregistered broker from all ISRs and ELRs. */
@@ -122,7 +128,7 @@ public final class LeadershipChanges {
 
     /** Removes a broker that lost unflushed data from all ISRs and ELRs. */
     List<MetadataRecord> uncleanShutdown(int broker) {
-        return changes(partition -> partition.isInSyncOrEligible(broker), broker, -1, List.of(broker));
+        return remove(broker, partition -> partition.isInSyncOrEligible(broker), List.of(broker));
     }
 
     /**
@@ -132,15 +138,11 @@ public final class LeadershipChanges {
     public List<MetadataRecord> directoriesRestored(int broker, List<Uuid> restored) {
         Predicate<PartitionImage> isRestored =
                 partition -> partition.replicas().size() > 1 && restored.contains(partition.directoryOf(broker));
-        List<MetadataRecord> records = changes(isRestored.negate()
-                .and(partition -> partition.isInSyncOrEligible(broker)), broker, -1, List.of(broker));
-        for (TopicImage topic : image.topics().byId().values()) {
-            topic.partitions().forEach((number, partition) -> {
-                if (isRestored.test(partition)) {
-                    add(records, inDirectory(topic, number, broker, DirectoryIds.INCOMPLETE, true));
-                }
-            });
-        }
+        List<MetadataRecord> records = new ArrayList<>(remove(broker,
+                isRestored.negate().and(partition -> partition.isInSyncOrEligible(broker)), List.of(broker)));
+        partitions.on(broker).filter(each -> isRestored.test(each.partition()))
+                .map(each -> inDirectory(each.topic(), each.number(), broker, DirectoryIds.INCOMPLETE, true))
+                .filter(Objects::nonNull).forEach(records::add);
         return records;
     }
 
@@ -152,28 +154,20 @@ public final class LeadershipChanges {
     public List<MetadataRecord> brokerRestarted(BrokerImage before, List<Uuid> directories) {
         int broker = before.id();
         boolean hasAll = directories.containsAll(before.logDirs());
-        List<MetadataRecord> records = new ArrayList<>();
         IntPredicate active = id -> id != broker && image.cluster().isActive(id);
-        for (TopicImage topic : image.topics().byId().values()) {
-            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
-                PartitionImage partition = entry.getValue();
-                Uuid directory = partition.assignment().directory(broker);
-                boolean kept = directory == null || directories.isEmpty() || directories.contains(directory)
-                        || hasAll && DirectoryIds.isOnline(directory, directories);
-                if (kept ? partition.leader() == broker : partition.isInSyncOrEligible(broker)) {
-                    // The broker will be back soon, so no unclean election is done in the meantime.
-                    PartitionChangeBuilder changer = changer(topic, partition, active);
-                    if (!kept) {
-                        boolean mayReturn = !DirectoryIds.isReserved(requireNonNull(directory))
-                                || requireNonNull(directory).equals(DirectoryIds.LOST);
-                        changer.election(election(topic, partition)).isr(without(partition.isr(), broker))
-                                .uncleanShutdown(mayReturn ? List.of() : List.of(broker));
-                    }
-                    add(records, changer.change(topic.id(), entry.getKey()));
-                }
+        return changeEach(partitions.on(broker), (topic, partition) -> {
+            Uuid directory = partition.assignment().directory(broker);
+            if (directory == null || directories.isEmpty() || directories.contains(directory)
+                    || hasAll && DirectoryIds.isOnline(directory, directories)) {
+                // The broker will be back soon, so no unclean election is done in the meantime.
+                return partition.leader() == broker ? changer(topic, partition, active) : null;
             }
-        }
-        return records;
+            boolean mayReturn = !DirectoryIds.isReserved(directory) || directory.equals(DirectoryIds.LOST);
+            return !partition.isInSyncOrEligible(broker) ? null
+                    : changer(topic, partition, active).election(election(topic, partition))
+                            .isr(without(partition.isr(), broker))
+                            .uncleanShutdown(mayReturn ? List.of() : List.of(broker));
+        }).toList();
     }
 
     /**
@@ -185,60 +179,45 @@ public final class LeadershipChanges {
                 : Election.ONLINE;
     }
 
-    private static void add(List<MetadataRecord> records, @Nullable MetadataRecord record) {
-        if (record != null) {
-            records.add(record);
-        }
-    }
-
     /**
      * Holds elections after a broker has become available: for partitions that have no leader, whose leader is in
      * maintenance, or whose reassignment may be waiting for this broker to lead.
      */
     public List<MetadataRecord> brokerLive(int broker) {
-        return changes(partition -> !partition.hasLeader() || inMaintenance.contains(partition.leader())
-                || partition.assignment().isChanging() && partition.isr().containsInt(broker), -1, broker, List.of());
+        Map<TopicPartitionId, PartitionIndex.Entry> waiting = new TreeMap<>();
+        Consumer<PartitionIndex.Entry> add = each -> waiting.put(each.id(), each);
+        partitions.in(PartitionCondition.OFFLINE).forEach(add);
+        inMaintenance.stream().flatMap(partitions::ledBy).forEach(add);
+        partitions.in(PartitionCondition.REASSIGNING).filter(each -> each.partition().isr().containsInt(broker))
+                .forEach(add);
+        IntPredicate active = id -> id == broker || image.cluster().isActive(id);
+        return changeEach(waiting.values().stream(),
+                (topic, partition) -> changer(topic, partition, active).election(election(topic, partition))).toList();
     }
 
     /** Moves leaderships off brokers in maintenance, and back to a broker whose maintenance has ended. */
     public List<MetadataRecord> maintenanceChanged(int broker) {
-        List<MetadataRecord> records = new ArrayList<>();
-        for (TopicImage topic : image.topics().byId().values()) {
-            topic.partitions().forEach((number, partition) -> {
-                if (partition.hasLeader() && partition.isr().containsInt(broker)) {
-                    add(records, changer(topic, partition, image.cluster()::isActive)
-                            .election(partition.preferredLeader() == broker ? Election.PREFERRED : Election.ONLINE)
-                            .change(topic.id(), number));
-                }
-            });
-        }
-        return records;
+        return changeEach(partitions.on(broker)
+                .filter(each -> each.partition().hasLeader() && each.partition().isr().containsInt(broker)),
+                (topic, partition) -> changer(topic, partition, image.cluster()::isActive)
+                        .election(partition.preferredLeader() == broker ? Election.PREFERRED : Election.ONLINE))
+                .toList();
     }
 
     /** Handles the loss of a log directory. */
     public List<MetadataRecord> directoryOffline(int broker, Uuid directory) {
-        return changes(partition -> directory.equals(partition.assignment().directory(broker))
-                && partition.isr().containsInt(broker), broker, -1, List.of());
+        return remove(broker, partition -> directory.equals(partition.assignment().directory(broker))
+                && partition.isr().containsInt(broker), List.of());
     }
 
     /** Elects preferred leaders, for at most {@code limit} partitions, unless a follower cannot reach them. */
     public List<MetadataRecord> preferredLeaders(int limit, BrokerSessions sessions) {
-        List<MetadataRecord> records = new ArrayList<>();
-        for (TopicImage topic : image.topics().byId().values()) {
-            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
-                PartitionImage partition = entry.getValue();
-                if (records.size() < limit && partition.leader() != partition.preferredLeader()
-                        && partition.isr().stream()
-                                .noneMatch(id -> sessions.cannotReach(id, partition.preferredLeader()))) {
-                    MetadataRecord record = changer(topic, partition, image.cluster()::isActive)
-                            .election(Election.PREFERRED).change(topic.id(), entry.getKey());
-                    if (record != null) {
-                        records.add(record);
-                    }
-                }
-            }
-        }
-        return records;
+        return changeEach(partitions.in(PartitionCondition.IMBALANCED), (topic, partition) -> {
+            boolean isReachable =
+                    partition.isr().stream().noneMatch(id -> sessions.cannotReach(id, partition.preferredLeader()));
+            return !isReachable ? null
+                    : changer(topic, partition, image.cluster()::isActive).election(Election.PREFERRED);
+        }).limit(limit).toList();
     }
 
     /**
@@ -246,36 +225,29 @@ public final class LeadershipChanges {
      * the last leader was lost.
      */
     public List<MetadataRecord> uncleanLeaders(int limit) {
-        List<MetadataRecord> records = new ArrayList<>();
-        for (TopicImage topic : image.topics().byId().values()) {
-            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
-                if (records.size() < limit && !entry.getValue().hasLeader()
-                        && election(topic, entry.getValue()) == Election.UNCLEAN) {
-                    add(records, changer(topic, entry.getValue(), image.cluster()::isActive).election(Election.UNCLEAN)
-                            .change(topic.id(), entry.getKey()));
-                }
-            }
-        }
-        return records;
+        return changeEach(partitions.in(PartitionCondition.OFFLINE)
+                .filter(each -> election(each.topic(), each.partition()) == Election.UNCLEAN),
+                (topic, partition) -> changer(topic, partition, image.cluster()::isActive).election(Election.UNCLEAN))
+                .limit(limit).toList();
     }
 
-    private List<MetadataRecord> changes(Predicate<PartitionImage> affected, int gone, int live,
+    /** Removes a broker from the ISRs of the affected partitions, and replaces it as their leader. */
+    private List<MetadataRecord> remove(int broker, Predicate<PartitionImage> isAffected,
             List<Integer> uncleanShutdown) {
-        List<MetadataRecord> records = new ArrayList<>();
-        IntPredicate active = id -> id != gone && (id == live || image.cluster().isActive(id));
-        for (TopicImage topic : image.topics().byId().values()) {
-            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
-                if (!affected.test(entry.getValue())) {
-                    continue;
-                }
-                add(records, changer(topic, entry.getValue(), active)
-                        .election(election(topic, entry.getValue()))
-                        .uncleanShutdown(uncleanShutdown)
-                        .isr(without(entry.getValue().isr(), gone))
-                        .change(topic.id(), entry.getKey()));
-            }
-        }
-        return records;
+        IntPredicate active = id -> id != broker && image.cluster().isActive(id);
+        return changeEach(partitions.on(broker).filter(each -> isAffected.test(each.partition())),
+                (topic, partition) -> changer(topic, partition, active).election(election(topic, partition))
+                        .uncleanShutdown(uncleanShutdown).isr(without(partition.isr(), broker)))
+                .toList();
+    }
+
+    /** Returns the records for the partitions that change. The function returns null to skip a partition. */
+    private static Stream<MetadataRecord> changeEach(Stream<PartitionIndex.Entry> candidates,
+            BiFunction<TopicImage, PartitionImage, @Nullable PartitionChangeBuilder> changeOf) {
+        return candidates.flatMap(each -> {
+            PartitionChangeBuilder change = changeOf.apply(each.topic(), each.partition());
+            return Stream.ofNullable(change == null ? null : change.change(each.topic().id(), each.number()));
+        });
     }
 
     /** Elects the winner of an {@link UncleanRecovery}; null if it cannot lead now. */

@@ -1,9 +1,13 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -13,32 +17,42 @@ import dev.seedlog.metric.MetricReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts partition leader elections that chose a replica outside the ISR
- * ({@code kafka.controller:type=ControllerStats}). Every controller counts these elections, regardless of which
- * controller performed them.
+ * Counts the cluster's partitions by condition, and the leader elections that chose a replica outside the ISR. The
+ * counts are updated from each published metadata delta, so a report never scans the partitions.
  */
-final class ElectionMetrics {
+final class ClusterPartitionMetrics {
 
     private final Meter unclean;
     private final Meter eligible;
+    private int partitions;
+    private int offline;
+    private int imbalanced;
 
-    ElectionMetrics(Clock clock) {
+    ClusterPartitionMetrics(Clock clock) {
         this.unclean = new Meter("elections", clock::nanoTime);
         this.eligible = new Meter("elections", clock::nanoTime);
     }
 
-    /** Counts the elections in a metadata delta. Skips the first image, whose elections predate this process. */
+    /** Must be called for every delta, starting with the first image. */
     void count(MetadataDelta delta) {
-        if (delta.before().isEmpty()) {
-            return;
+        for (Uuid topicId : delta.removedTopics()) {
+            requireNonNull(delta.before().topics().topic(topicId)).partitions().values().forEach(was -> add(-1, was));
         }
         for (TopicPartitionId id : delta.partitions()) {
             PartitionImage was = find(delta.before(), id);
             PartitionImage is = find(delta.after(), id);
+            add(-1, was);
+            add(1, is);
             if (was != null && is != null && is.hasLeader() && is.leaderEpoch() != was.leaderEpoch()) {
                 count(was, is);
             }
         }
+    }
+
+    private void add(int sign, @Nullable PartitionImage partition) {
+        partitions += partition != null ? sign : 0;
+        offline += PartitionCondition.OFFLINE.appliesTo(partition) ? sign : 0;
+        imbalanced += PartitionCondition.IMBALANCED.appliesTo(partition) ? sign : 0;
     }
 
     private void count(PartitionImage was, PartitionImage is) {
@@ -55,6 +69,9 @@ final class ElectionMetrics {
     }
 
     void report(MetricReport report) {
+        report.gauge(ClusterMetrics.controller("GlobalPartitionCount"), partitions);
+        report.gauge(ClusterMetrics.controller("OfflinePartitionsCount"), offline);
+        report.gauge(ClusterMetrics.controller("PreferredReplicaImbalanceCount"), imbalanced);
         report.add(name("UncleanLeaderElectionsPerSec"), unclean);
         report.add(name("ElectionFromEligibleLeaderReplicasPerSec"), eligible);
     }
