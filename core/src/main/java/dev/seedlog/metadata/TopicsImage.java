@@ -40,7 +40,9 @@ public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid
     }
 
     public TopicsImage with(TopicImage topic) {
-        return new TopicsImage(byId.plus(topic.id(), topic), idByName.plus(topic.name(), topic.id()));
+        TreePMap<Uuid, TopicImage> changed = byId.plus(topic.id(), topic);
+        boolean isNew = changed.size() > byId.size();
+        return new TopicsImage(changed, isNew ? idByName.plus(topic.name(), topic.id()) : idByName);
     }
 
     TopicsImage without(TopicImage topic) {

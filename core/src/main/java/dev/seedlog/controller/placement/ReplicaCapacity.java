@@ -4,9 +4,9 @@ import dev.seedlog.controller.budget.MetadataAccount;
 import dev.seedlog.controller.budget.MetadataBudget;
 import dev.seedlog.controller.budget.MetadataUsage;
 import dev.seedlog.wire.IntList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongUnaryOperator;
@@ -16,7 +16,9 @@ public final class ReplicaCapacity {
     private final IntToLongFunction limits;
     private final MetadataUsage usage;
     private final IntPredicate hasFullDisks;
-    private final Map<Integer, Long> placed = new TreeMap<>();
+    /** The replica counts, including new partitions, and the limits of the brokers that have been looked up. */
+    private final Map<Integer, Long> replicaCounts = new LinkedHashMap<>();
+    private final Map<Integer, Long> knownLimits = new LinkedHashMap<>();
 
     /** @param limits the limit of replicas, by broker id */
     public ReplicaCapacity(IntToLongFunction limits, MetadataUsage usage, IntPredicate hasFullDisks) {
@@ -26,8 +28,15 @@ public final class ReplicaCapacity {
     }
 
     /** Counts a new partition. */
-    public void take(IntList replicas) {
-        replicas.forEach(broker -> placed.merge(broker, 1L, Long::sum));
+    void take(IntList replicas) {
+        replicas.forEach(broker -> replicaCounts.put(broker, replicasOf(broker) + 1));
+    }
+
+    /** Whether a broker's last replica has reached a limit, which may change the result of {@link #select}. */
+    boolean hasJustFilled(int broker) {
+        long replicas = replicasOf(broker);
+        long limit = limitOf(broker);
+        return replicas == limit || replicas == MetadataBudget.withoutReserve(limit);
     }
 
     /**
@@ -56,7 +65,7 @@ public final class ReplicaCapacity {
 
     /** The number of replicas that a broker can hold. */
     public long limitOf(int broker) {
-        return limits.applyAsLong(broker);
+        return knownLimits.computeIfAbsent(broker, limits::applyAsLong);
     }
 
     /** The brokers that have replicas, registered or not. */
@@ -66,7 +75,7 @@ public final class ReplicaCapacity {
 
     /** The replicas of a broker, including those that reassignments add and remove. */
     public long replicasOf(int broker) {
-        return usage.of(MetadataAccount.replicasOf(broker)) + placed.getOrDefault(broker, 0L);
+        return replicaCounts.computeIfAbsent(broker, id -> usage.of(MetadataAccount.replicasOf(id)));
     }
 
     private static boolean isAsSafe(List<UsableBroker> some, List<UsableBroker> all, int replicationFactor) {

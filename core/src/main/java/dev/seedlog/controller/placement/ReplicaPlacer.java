@@ -8,52 +8,73 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * Assigns a topic's new partitions to brokers. Each replica goes to the rack with the fewest replicas of the partition,
- * and within that rack to the broker with the fewest replicas of the topic. Replicas that cannot be divided evenly go
- * to the brokers with the fewest replicas overall. Remaining ties are broken randomly, so that a failed leader's
- * followers are spread over many brokers. Fenced brokers are chosen last within their rack, and never as leaders.
+ * Assigns one request's new partitions to brokers. Each replica goes to the rack with the fewest replicas of the
+ * partition, and within that rack to the broker with the fewest replicas of the topic. A topic's last replicas, which
+ * cannot be divided evenly, go to the brokers with the fewest replicas overall. Remaining ties are broken randomly, so
+ * that a failed leader's followers are spread over many brokers. Fenced brokers are chosen last within their rack, and
+ * never as leaders.
+ *
+ * <p>Placing a partition updates only the chosen brokers in the {@link BrokerRanking}. All brokers are ranked again
+ * when a broker becomes full, when the replication factor changes, and twice for a topic that covers all brokers.
  */
 public final class ReplicaPlacer {
-    private final ReplicaCapacity headroom;
-    private final RandomSource random;
-    private final Map<Integer, Integer> replicas = new TreeMap<>();
-    private final Map<Integer, Integer> leaders = new TreeMap<>();
 
-    /** @param existing the partitions that the topic has already */
-    public ReplicaPlacer(Collection<PartitionImage> existing, ReplicaCapacity headroom, RandomSource random) {
-        this.headroom = headroom;
+    private static final int OUTDATED = 0;
+
+    private final List<UsableBroker> usable;
+    private final ReplicaCapacity capacity;
+    private final RandomSource random;
+    /** The current topic's replica and leader counts, by broker id. */
+    private final Map<Integer, Integer> replicas = new LinkedHashMap<>();
+    private final Map<Integer, Integer> leaders = new LinkedHashMap<>();
+    private BrokerRanking ranking = new BrokerRanking();
+    /** The replication factor for which the candidates were selected, or {@link #OUTDATED}. */
+    private int rankedFactor = OUTDATED;
+    /** Whether the ranking is for a topic's last replicas, and therefore considers other topics. */
+    private boolean isRemainder = true;
+
+    public ReplicaPlacer(MetadataImage image, ReplicaCapacity capacity, RandomSource random) {
+        this.usable = UsableBroker.of(image);
+        this.capacity = capacity;
         this.random = random;
-        existing.forEach(partition -> count(partition.assignment().target()));
+    }
+
+    /** Reserves broker capacity for a partition whose replicas have been chosen. */
+    public void reserve(IntList brokers) {
+        capacity.take(brokers);
+        for (int broker : brokers) {
+            rankedFactor = capacity.hasJustFilled(broker) ? OUTDATED : rankedFactor;
+            rankAgain(broker);
+        }
     }
 
     /**
-     * Places partitions, and reserves broker capacity for them.
+     * Places a topic's new partitions, and reserves broker capacity for them.
      *
+     * @param existing the partitions that the topic has already
      * @return the brokers of each partition, leader first
      * @throws RejectedException with INVALID_REPLICATION_FACTOR if there are not enough brokers
      */
-    public List<IntList> place(MetadataImage image, int partitions, int replicationFactor) {
-        List<UsableBroker> all = UsableBroker.of(image);
-        requireEnoughBrokers(all, replicationFactor);
+    public List<IntList> place(Collection<PartitionImage> existing, int partitions, int replicationFactor) {
+        requireEnoughBrokers(usable, replicationFactor);
+        beginTopic(existing);
         List<IntList> placed = new ArrayList<>(partitions);
         for (int left = partitions; left > 0; left--) {
-            List<UsableBroker> brokers = new ArrayList<>(headroom.select(all, replicationFactor));
-            Shuffle.shuffle(brokers, random);
-            Comparator<UsableBroker> byLoad = Comparator.comparingInt(broker -> replicas.getOrDefault(broker.id(), 0));
-            boolean isRemainder = (long) (left - 1) * replicationFactor < brokers.size();
-            IntList next = next(brokers, replicationFactor,
-                    isRemainder ? byLoad.thenComparingLong(broker -> headroom.replicasOf(broker.id())) : byLoad);
-            assert next.stream().distinct().count() == replicationFactor : "each replica needs its own broker";
-            count(next);
-            headroom.take(next);
-            placed.add(next);
+            long laterReplicas = (long) (left - 1) * replicationFactor;
+            if (rankedFactor != replicationFactor || isRemainder != laterReplicas < ranking.size()) {
+                rankAll(replicationFactor, laterReplicas);
+            }
+            List<BrokerRanking.Load> chosen = ranking.take(replicationFactor);
+            IntList brokers = IntList.of(chosen.stream().mapToInt(load -> load.broker().id()).toArray());
+            count(brokers);
+            reserve(brokers);
+            chosen.forEach(load -> rank(load.broker()));
+            placed.add(brokers);
         }
         return placed;
     }
@@ -74,30 +95,38 @@ public final class ReplicaPlacer {
         }
     }
 
-    /** @param shuffled the candidate brokers in random order, which is used to break ties */
-    private IntList next(List<UsableBroker> shuffled, int replicationFactor, Comparator<UsableBroker> byLoad) {
-        Comparator<UsableBroker> asLeader = Comparator.comparing(UsableBroker::fenced)
-                .thenComparingInt(broker -> leaders.getOrDefault(broker.id(), 0));
-        List<UsableBroker> chosen = new ArrayList<>(List.of(Collections.min(shuffled, asLeader.thenComparing(byLoad))));
-        Map<String, Integer> inRack = new TreeMap<>();
-        Comparator<UsableBroker> asFollower =
-                Comparator.<UsableBroker>comparingInt(broker -> inRack.getOrDefault(broker.rack(), 0))
-                        .thenComparing(UsableBroker::fenced).thenComparing(byLoad);
-        List<UsableBroker> rest = new ArrayList<>(shuffled);
-        while (chosen.size() < replicationFactor) {
-            UsableBroker last = chosen.get(chosen.size() - 1);
-            rest.remove(last);
-            inRack.merge(last.rack(), 1, Integer::sum);
-            chosen.add(Collections.min(rest, asFollower));
-        }
-        // Pick the leader again, ignoring load, so that an empty broker does not lead every new single-partition topic.
-        Collections.swap(chosen, 0, chosen.indexOf(
-                Collections.min(chosen, asLeader.thenComparingInt(shuffled::indexOf))));
-        return IntList.of(chosen.stream().mapToInt(UsableBroker::id).toArray());
+    private void beginTopic(Collection<PartitionImage> existing) {
+        List<Integer> changed = new ArrayList<>(replicas.keySet());
+        replicas.clear();
+        leaders.clear();
+        existing.forEach(partition -> count(partition.assignment().target()));
+        changed.addAll(replicas.keySet());
+        changed.forEach(this::rankAgain);
     }
 
     private void count(IntList brokers) {
         brokers.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
         leaders.merge(brokers.getInt(0), 1, Integer::sum);
+    }
+
+    private void rankAll(int replicationFactor, long laterReplicas) {
+        List<UsableBroker> candidates = capacity.select(usable, replicationFactor);
+        rankedFactor = replicationFactor;
+        isRemainder = laterReplicas < candidates.size();
+        ranking = new BrokerRanking();
+        candidates.forEach(this::rank);
+    }
+
+    private void rankAgain(int brokerId) {
+        UsableBroker candidate = ranking.remove(brokerId);
+        if (candidate != null) {
+            rank(candidate);
+        }
+    }
+
+    private void rank(UsableBroker broker) {
+        int id = broker.id();
+        ranking.add(new BrokerRanking.Load(broker, leaders.getOrDefault(id, 0), replicas.getOrDefault(id, 0),
+                isRemainder ? capacity.replicasOf(id) : 0, random.nextInt(Integer.MAX_VALUE)));
     }
 }

@@ -8,9 +8,7 @@ import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.placement.NewPartitions;
-import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.placement.ReplicaPlacer;
-import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -42,15 +40,13 @@ public final class CreatePartitionsHandler {
     private static final short FIRST_WITH_QUOTA_ERROR = 3;
 
     private final MetadataImage image;
-    private final RandomSource random;
     private final MutationQuota quota;
-    private final ReplicaCapacity headroom;
+    private final ReplicaPlacer placer;
     private final RecordList records = new RecordList();
 
     CreatePartitionsHandler(ControllerState controller, MutationQuota quota) {
         this.image = controller.image();
-        this.random = controller.random();
-        this.headroom = controller.replicaCapacity();
+        this.placer = new ReplicaPlacer(image, controller.replicaCapacity(), controller.random());
         this.quota = quota;
     }
 
@@ -120,7 +116,7 @@ public final class CreatePartitionsHandler {
     }
 
     private List<IntList> place(TopicImage topic, int count) {
-        return new ReplicaPlacer(topic.partitions().values(), headroom, random).place(image,
+        return placer.place(topic.partitions().values(),
                 count - topic.partitionCount(), replicationFactor(topic));
     }
 
@@ -133,7 +129,7 @@ public final class CreatePartitionsHandler {
         List<IntList> placed = new ArrayList<>();
         for (CreatePartitionsAssignment assignment : asked.assignments()) {
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), replicationFactor(topic));
-            headroom.take(assignment.brokerIds());
+            placer.reserve(assignment.brokerIds());
             placed.add(assignment.brokerIds());
         }
         return placed;

@@ -15,7 +15,6 @@ import dev.seedlog.controller.call.RecordList;
 import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.controller.config.SeedlogFeature;
 import dev.seedlog.controller.placement.NewPartitions;
-import dev.seedlog.controller.placement.ReplicaCapacity;
 import dev.seedlog.controller.placement.ReplicaPlacer;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.plugin.PolicyPlugin;
@@ -64,7 +63,7 @@ public final class CreateTopicsHandler {
     private final ConfigSchema schema;
     private final RandomSource random;
     private final MutationQuota quota;
-    private final ReplicaCapacity headroom;
+    private final ReplicaPlacer placer;
     private final @Nullable PolicyDecisions policies;
     private final RecordList records = new RecordList();
 
@@ -74,7 +73,7 @@ public final class CreateTopicsHandler {
         this.settings = controller.settings();
         this.schema = controller.schema();
         this.random = controller.random();
-        this.headroom = controller.replicaCapacity();
+        this.placer = new ReplicaPlacer(image, controller.replicaCapacity(), controller.random());
         this.quota = quota;
     }
 
@@ -194,7 +193,7 @@ public final class CreateTopicsHandler {
         records.reservePartitions(count);
         quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
-        for (IntList replicas : new ReplicaPlacer(List.of(), headroom, random).place(image, count, factor)) {
+        for (IntList replicas : placer.place(List.of(), count, factor)) {
             int id = partitions.size();
             partitions.put(id, NewPartitions.create(image, replicas, ErrorCode.INVALID_REPLICATION_FACTOR, id));
         }
@@ -220,7 +219,7 @@ public final class CreateTopicsHandler {
                         "Partition " + id + " has more than one manual assignment.");
             }
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), factor);
-            headroom.take(assignment.brokerIds());
+            placer.reserve(assignment.brokerIds());
             factor = assignment.brokerIds().size();
             partitions.put(id, NewPartitions.create(image, assignment.brokerIds(),
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT, id));

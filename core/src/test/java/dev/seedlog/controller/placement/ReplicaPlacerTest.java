@@ -20,6 +20,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
 class ReplicaPlacerTest {
@@ -163,6 +165,33 @@ class ReplicaPlacerTest {
         assertEquals(List.of(110L, 110L, 110L, 11L), IntStream.range(0, 4).mapToObj(headroom::replicasOf).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 50})
+    void theTopicsOfOneRequestShareReplicasAndLeadersEvenly(int partitions) {
+        IntStream.range(0, 30).forEach(id -> add(id, "r" + id % 3, false));
+        ReplicaCapacity headroom = headroom();
+        ReplicaPlacer placer = placer(headroom);
+        int[] led = new int[30];
+        for (int placed = 0; placed < 10_500; placed += partitions) {
+            placer.place(List.of(), partitions, 3).forEach(replicas -> led[replicas.getInt(0)]++);
+        }
+        for (int id = 0; id < 30; id++) {
+            assertEquals(1_050, headroom.replicasOf(id), 5);
+            assertEquals(350, led[id], 60);
+        }
+    }
+
+    @Test
+    void aBrokerThatFillsUpDuringARequestGetsNoMoreReplicas() {
+        IntStream.range(0, 3).forEach(id -> add(id, null, false));
+        var headroom = new ReplicaCapacity(broker -> broker == 0 ? 16 : 1_000, MetadataUsage.EMPTY, broker -> false);
+        ReplicaPlacer placer = placer(headroom);
+        placer.place(List.of(), 3, 2);
+        placer.reserve(IntList.of(0, 1));
+        placer.place(List.of(), 100, 2);
+        assertEquals(15, headroom.replicasOf(0));
+    }
+
     private ErrorCode rejected(int factor) {
         return assertThrows(RejectedException.class, () -> place(1, factor)).rejection().error();
     }
@@ -177,11 +206,14 @@ class ReplicaPlacerTest {
     }
 
     private List<IntList> place(int partitions, int factor, ReplicaCapacity headroom) {
+        return placer(headroom).place(List.of(), partitions, factor);
+    }
+
+    private ReplicaPlacer placer(ReplicaCapacity headroom) {
         MetadataImage empty = MetadataImage.EMPTY;
-        return new ReplicaPlacer(List.of(), headroom, new SeededRandom(7 + headroom.replicasOf(1))).place(
-                new MetadataImage(empty.features(), new ClusterImage(brokers, TreePMap.empty()), empty.topics(),
-                        empty.configs(), -1, empty.security(), empty.storage()),
-                partitions, factor);
+        var image = new MetadataImage(empty.features(), new ClusterImage(brokers, TreePMap.empty()), empty.topics(),
+                empty.configs(), -1, empty.security(), empty.storage());
+        return new ReplicaPlacer(image, headroom, new SeededRandom(7 + headroom.replicasOf(1)));
     }
 
     private void add(int id, String rack, boolean fenced) {
