@@ -12,8 +12,10 @@ import dev.seedlog.wire.metadata.ProducerIdsRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import dev.seedlog.wire.metadata.ZkMigrationStateRecord;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
@@ -27,6 +29,20 @@ public final class ImageSnapshot {
     }
 
     public static List<MetadataRecord> records(MetadataImage image) {
+        List<MetadataRecord> all = new ArrayList<>();
+        iterate(image).forEachRemaining(all::add);
+        return all;
+    }
+
+    /** Like {@link #records}, but creates each topic's records only when they are needed. */
+    public static Iterator<MetadataRecord> iterate(MetadataImage image) {
+        Stream<MetadataRecord> topics = image.topics().byId().values().stream()
+                .flatMap(topic -> ofTopic(topic, image.metadataVersion()).stream());
+        return Stream.concat(beforeTopics(image).stream(), Stream.concat(topics, afterTopics(image).stream()))
+                .iterator();
+    }
+
+    private static List<MetadataRecord> beforeTopics(MetadataImage image) {
         List<MetadataRecord> out = new ArrayList<>();
         MetadataVersion version = image.metadataVersion();
         features(image.features(), out);
@@ -36,10 +52,18 @@ public final class ImageSnapshot {
         for (ControllerImage controller : image.cluster().controllers().values()) {
             out.add(MetadataRecord.of(controller.registration()));
         }
-        for (TopicImage topic : image.topics().byId().values()) {
-            out.add(MetadataRecord.of(TopicRecord.builder().name(topic.name()).topicId(topic.id()).build()));
-            topic.partitions().forEach((id, partition) -> out.add(partition.toRecord(topic.id(), id, version)));
-        }
+        return out;
+    }
+
+    private static List<MetadataRecord> ofTopic(TopicImage topic, MetadataVersion version) {
+        List<MetadataRecord> out = new ArrayList<>();
+        out.add(MetadataRecord.of(TopicRecord.builder().name(topic.name()).topicId(topic.id()).build()));
+        topic.partitions().forEach((id, partition) -> out.add(partition.toRecord(topic.id(), id, version)));
+        return out;
+    }
+
+    private static List<MetadataRecord> afterTopics(MetadataImage image) {
+        List<MetadataRecord> out = new ArrayList<>();
         image.configs().byResource().forEach((resource, configs) -> configs(resource, configs, out));
         StorageRecords.addTo(out, image.storage());
         image.security().quotas().forEach((entity, quotas) -> quotas(entity, quotas, out));

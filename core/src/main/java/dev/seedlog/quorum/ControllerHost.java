@@ -33,7 +33,7 @@ import java.util.function.Function;
  *
  * <p>A new leader must apply all metadata records from earlier leaders before it handles requests. After an election,
  * this class therefore replays the latest snapshot and the rest of the log into the controller. Only a bounded part of
- * the log is read per event loop iteration, so that other work can continue. The controller accepts commands once all
+ * either is read per event loop iteration, so that other work can continue. The controller accepts commands once all
  * replayed records are committed. If the controller fails to start, the node resigns as the quorum leader.
  */
 public final class ControllerHost implements ControllerGateway {
@@ -62,6 +62,10 @@ public final class ControllerHost implements ControllerGateway {
     private ControllerGateway requests = this::submitRequest;
     /** The offset of the next record to replay into the controller. */
     private long loadedOffset;
+    /** The snapshot that is being replayed, or {@link SnapshotId#NONE} once the log follows. */
+    private SnapshotId snapshot = SnapshotId.NONE;
+    /** The file position of the snapshot's next batch. */
+    private long snapshotPosition;
     /** The id of the leader that this node last followed, or -1 if it has not been a follower since it last led. */
     private int followedId = -1;
 
@@ -103,12 +107,11 @@ public final class ControllerHost implements ControllerGateway {
         end();
         host.begin(epoch);
         loadedOffset = driver.log().logStartOffset();
-        SnapshotId snapshot = driver.snapshots().upTo(driver.log().logEndOffset());
+        snapshot = driver.snapshots().upTo(driver.log().logEndOffset());
+        snapshotPosition = 0;
         if (snapshot.isPresent()) {
-            long offset = Math.max(0, snapshot.endOffset() - 1);
-            new SnapshotReader(env.disk(), recordReader).readState(driver.snapshots().path(snapshot), snapshot)
-                    .records()
-                    .forEach(record -> host.replay(record, offset));
+            // Verifies that the file is complete, which is much faster than decoding its records.
+            new SnapshotReader(env.disk(), recordReader).readControls(driver.snapshots().path(snapshot));
             loadedOffset = Math.max(loadedOffset, snapshot.endOffset());
         }
         load();
@@ -118,11 +121,18 @@ public final class ControllerHost implements ControllerGateway {
         if (host.state() != StateMachineStatus.LOADING) {
             return;
         }
-        if (loadedOffset < driver.log().logStartOffset()) {
+        if (loadedOffset < driver.log().logStartOffset()
+                || snapshot.isPresent() && driver.snapshots().sizeBytes(snapshot) < 0) {
             // Retention deleted the next records while we were loading. Start again from the newer snapshot.
             begin(host.epoch());
             return;
         }
+        // The snapshot at offset 0 only has bootstrap records, which the first leader appends to the log (KIP-1170).
+        if (snapshot.endOffset() > 0 && !replaySnapshotPart()) {
+            next.startIn(0);
+            return;
+        }
+        snapshot = SnapshotId.NONE;
         long end = driver.log().logEndOffset();
         for (int reads = 0; reads < READS_PER_TURN && loadedOffset < end; reads++) {
             loadedOffset = driver.reader().readSome(loadedOffset, end, this::replay);
@@ -135,14 +145,25 @@ public final class ControllerHost implements ControllerGateway {
         resignIfIdle();
     }
 
-    private void replay(RecordBatch batch) {
-        if (batch.isControl()) {
-            return;
-        }
+    /** Returns whether the snapshot has been replayed completely. */
+    private boolean replaySnapshotPart() {
+        long offset = snapshot.endOffset() - 1;
+        snapshotPosition = new SnapshotReader(env.disk(), recordReader).readSome(driver.snapshots().path(snapshot),
+                snapshotPosition, batch -> decode(batch, offset).forEach(record -> host.replay(record, offset)));
+        return snapshotPosition >= driver.snapshots().sizeBytes(snapshot);
+    }
+
+    private List<MetadataRecord> decode(RecordBatch batch, long errorOffset) {
         List<MetadataRecord> records = new ArrayList<>(batch.recordCount());
-        SnapshotReader.decode(recordReader, batch, batch.baseOffset(), records);
+        if (!batch.isControl()) {
+            SnapshotReader.decode(recordReader, batch, errorOffset, records);
+        }
+        return records;
+    }
+
+    private void replay(RecordBatch batch) {
         long offset = batch.baseOffset();
-        for (MetadataRecord record : records) {
+        for (MetadataRecord record : decode(batch, offset)) {
             host.replay(record, offset);
             offset++;
         }

@@ -1,5 +1,8 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.QuorumEvent;
@@ -21,7 +24,9 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +35,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Nothing is published until the replica has caught up with the quorum, so that a restarted node does not act on an
  * outdated image. The loader also writes a snapshot whenever the byte or time threshold in {@link SnapshotPolicy} is
- * reached, but never in the middle of a metadata transaction.
+ * reached, but never in the middle of a metadata transaction. A large snapshot is encoded over several event loop
+ * iterations, from an immutable image.
  */
 public final class MetadataLoader {
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataLoader.class);
     private static final long NANOS_PER_MS = 1_000_000L;
+    private static final int SNAPSHOT_RECORDS_PER_TURN = 5_000;
 
     private final ShardEnv env;
     private final RaftDriver driver;
@@ -46,15 +53,19 @@ public final class MetadataLoader {
     private final SnapshotPolicy policy;
     private final ImageLoader loader;
     private final Timer interval;
+    private final Timer nextSlice;
     private final LoaderMetrics metrics;
     /** The size of the batches applied since {@link #lastSnapshot}. */
     private long bytesSinceSnapshot;
     /** Whether there are applied changes that have not been published. */
     private boolean changed;
-    /** Whether a snapshot write is in progress. */
-    private boolean writing;
+    /** The snapshot that is being encoded or flushed; null if there is none. */
+    private @Nullable PendingSnapshot pending;
     /** The snapshot that this loader most recently loaded or started to write. */
     private SnapshotId lastSnapshot = SnapshotId.NONE;
+
+    private record PendingSnapshot(SnapshotId id, SnapshotEncoder encoder, Iterator<MetadataRecord> remaining) {
+    }
 
     MetadataLoader(ShardEnv env, RaftDriver driver, BatchBuilder builder, RecordReader recordReader,
             QuorumObserver observer, SupportedFeatures supported,
@@ -69,6 +80,7 @@ public final class MetadataLoader {
         this.loader = new ImageLoader(supported);
         this.metrics = new LoaderMetrics(env.clock());
         this.interval = env.timers().create("metadata snapshot", () -> driver.guarded(this::onInterval));
+        this.nextSlice = env.timers().create("metadata snapshot slice", () -> driver.guarded(this::encodeSlice));
     }
 
     /** Replaces the metadata with the contents of a snapshot, unless the metadata is already at least as recent. */
@@ -161,20 +173,40 @@ public final class MetadataLoader {
     /** Writes a snapshot of the last published image, unless one exists or a metadata transaction is open. */
     void writeSnapshot() {
         SnapshotId id = new SnapshotId(loader.nextOffset(), loader.lastEpoch());
-        if (writing || !driver.caughtUp() || loader.inTransaction() || id.compareTo(driver.snapshots().latest()) <= 0
-                || id.endOffset() == 0 || id.equals(lastSnapshot)) {
+        if (pending != null || !isWritable(id) || loader.inTransaction() || id.endOffset() == 0
+                || id.equals(lastSnapshot)) {
             return;
         }
-        byte[] bytes = SnapshotEncoder.encode(builder, id.epoch(), env.clock().epochMillis(),
-                loader.lastTimestampMs(), driver.controls().lastVersion(),
-                driver.controls().votersBefore(id.endOffset()), ImageSnapshot.records(loader.published()));
-        writing = true;
+        var encoder = new SnapshotEncoder(builder, id.epoch(), env.clock().epochMillis(), loader.lastTimestampMs(),
+                driver.controls().lastVersion(), driver.controls().votersBefore(id.endOffset()));
+        pending = new PendingSnapshot(id, encoder, ImageSnapshot.iterate(loader.published()));
         env.probes().hit("quorum.snapshot.written");
         env.probes().report(LOG, new QuorumEvent.BeganSnapshot(id.endOffset(), id.epoch()));
-        metrics.written(bytes.length);
         lastSnapshot = id;
         bytesSinceSnapshot = 0;
-        driver.writeSnapshot(id, bytes, () -> writing = false);
+        encodeSlice();
+    }
+
+    /** False while the log is being repaired, or after a newer snapshot has been fetched from the leader. */
+    private boolean isWritable(SnapshotId id) {
+        return driver.caughtUp() && id.compareTo(driver.snapshots().latest()) > 0;
+    }
+
+    private void encodeSlice() {
+        PendingSnapshot snapshot = requireNonNull(pending);
+        if (!isWritable(snapshot.id)) {
+            pending = null;
+            return;
+        }
+        snapshot.encoder.append(snapshot.remaining,
+                env.faults().at("quorum.snapshot.slice") ? 1 : SNAPSHOT_RECORDS_PER_TURN);
+        if (snapshot.remaining.hasNext()) {
+            nextSlice.startIn(0);
+        } else {
+            BufferSlice bytes = snapshot.encoder.finish();
+            metrics.written(bytes.lengthBytes());
+            driver.writeSnapshot(snapshot.id, bytes, () -> pending = null);
+        }
     }
 
     /** The last published image. */
@@ -198,5 +230,6 @@ public final class MetadataLoader {
 
     void stop() {
         interval.stop();
+        nextSlice.stop();
     }
 }

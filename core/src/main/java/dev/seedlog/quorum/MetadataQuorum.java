@@ -11,7 +11,6 @@ import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.change.ClusterChanges;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.quorum.raft.RaftDriver;
 import dev.seedlog.quorum.raft.RaftListener;
@@ -45,7 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class MetadataQuorum implements ControllerLocation {
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataQuorum.class);
-    private static final Logger CHANGES = LoggerFactory.getLogger(ClusterChanges.class);
 
     private final ShardEnv env;
     private final BatchBuilder builder;
@@ -82,7 +80,7 @@ public final class MetadataQuorum implements ControllerLocation {
                 (image, delta) -> {
                     // Skip the first image after startup: earlier controllers have already logged its changes.
                     if (leads() && !delta.before().isEmpty()) {
-                        ClusterChanges.forEachChange(delta, change -> env.probes().report(CHANGES, change));
+                        MetadataChangeLog.write(delta, env.probes());
                     }
                     partitionMetrics.count(delta);
                     listeners.metadata().onMetadata(image, delta);

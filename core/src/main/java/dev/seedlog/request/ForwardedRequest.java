@@ -22,6 +22,10 @@ public final class ForwardedRequest extends RequestOrigin {
 
         /** The client's connection must be closed. */
         void onDisconnect(CloseReason why);
+
+        /** See {@link RequestOrigin#expectResponse}. */
+        default void onResponseExpected(long estimatedBytes) {
+        }
     }
 
     private final ClientInfo client;
@@ -90,6 +94,15 @@ public final class ForwardedRequest extends RequestOrigin {
     public long maxRequestBytes() {
         return whole != null ? whole.connection().maxRequestBytes()
                 : budget != null ? budget.maxRequestBytes() : super.maxRequestBytes();
+    }
+
+    @Override
+    public void expectResponse(long estimatedBytes) {
+        if (whole != null) {
+            whole.connection().expectResponse(estimatedBytes);
+        } else if (!closed) {
+            requireSender().onResponseExpected(estimatedBytes);
+        }
     }
 
     private void end() {

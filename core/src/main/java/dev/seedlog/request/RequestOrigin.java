@@ -157,4 +157,12 @@ public abstract class RequestOrigin {
 
     /** A request is complete. */
     public abstract void onResponse(RequestContext context);
+
+    /**
+     * Announces a large response that is built in later event loop iterations, so that the same user's next requests
+     * can wait for it. May be called once per request.
+     */
+    public void expectResponse(long estimatedBytes) {
+        // A connection limits its own requests in flight.
+    }
 }

@@ -19,8 +19,8 @@ final class EvenBytes {
 
     private final PartitionsByBroker held;
 
-    private EvenBytes(ClusterModel cluster) {
-        held = new PartitionsByBroker(cluster, cluster.partitions(), PartitionModel::replicas);
+    private EvenBytes(PartitionsByBroker held) {
+        this.held = held;
     }
 
     /**
@@ -33,8 +33,9 @@ final class EvenBytes {
         }
         long meanBytes = cluster.open().stream().mapToLong(BrokerModel::sizeBytes).sum()
                 / Math.max(1, cluster.open().size());
-        return new Leveling(cluster, BrokerModel::sizeBytes, BrokerModel::replicas,
-                Math.max(MIN_GAP_BYTES, meanBytes / GAP_PART), new EvenBytes(cluster)::tryShift);
+        return PartitionsByBroker.build(cluster, cluster.partitions(), PartitionModel::replicas,
+                held -> new Leveling(cluster, BrokerModel::sizeBytes, BrokerModel::replicas,
+                        Math.max(MIN_GAP_BYTES, meanBytes / GAP_PART), new EvenBytes(held)::tryShift));
     }
 
     /**

@@ -66,7 +66,10 @@ abstract class EvenCounts {
         if (max - min < MIN_GAP) {
             return Pass.NONE;
         }
-        PartitionsByBroker held = new PartitionsByBroker(cluster, partitions, this::holders);
+        return PartitionsByBroker.build(cluster, partitions, this::holders, held -> level(held, quantity));
+    }
+
+    private Pass level(PartitionsByBroker held, ToLongFunction<BrokerModel> quantity) {
         return new Leveling(cluster, quantity, this::count, MIN_GAP, (from, to) -> {
             PartitionModel chosen = held.find(from, partition -> canShift(partition, from, to)
                     && count(from, partition.topic()) > count(to, partition.topic()), preference(from, to));

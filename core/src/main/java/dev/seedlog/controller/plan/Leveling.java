@@ -12,6 +12,8 @@ import java.util.function.ToLongFunction;
  * shifted between any two brokers whose loads differ significantly.
  */
 final class Leveling implements Pass {
+
+    private static final int MAX_STEP_WORK = 10_000;
     /** Narrows the gap between two brokers by one change. */
     @FunctionalInterface
     interface Shift {
@@ -59,7 +61,12 @@ final class Leveling implements Pass {
             return false;
         }
         BrokerModel from = ascending.get(top);
+        long workLimit = cluster.work() + MAX_STEP_WORK;
         for (int i = 0; hasGap(from, ascending.get(i)); i++) {
+            if (cluster.work() > workLimit) {
+                // The next step skips the pairs that have failed.
+                return true;
+            }
             BrokerModel to = ascending.get(i);
             int pair = from.index() * quantities.length + to.index();
             if (!failedPairs.get(pair) && shift.tryShift(from, to)) {

@@ -20,18 +20,26 @@ final class PartitionsByBroker {
     /** Where each broker's last search ended, so that successive searches cover all of its partitions. */
     private final int[] cursors;
 
-    /** @param holders the brokers that count as having a partition */
-    PartitionsByBroker(ClusterModel cluster, List<PartitionModel> partitions,
-            Function<PartitionModel, List<BrokerModel>> holders) {
+    private PartitionsByBroker(ClusterModel cluster) {
         this.cluster = cluster;
         this.cursors = new int[cluster.brokers().size()];
         cluster.brokers().forEach(broker -> held.add(new ArrayList<>()));
-        cluster.charge(partitions.size() + cursors.length);
-        for (PartitionModel partition : partitions) {
+        cluster.charge(cursors.length);
+    }
+
+    /**
+     * Returns a pass that builds the index and then runs the pass that uses it.
+     *
+     * @param holders the brokers that count as having a partition
+     */
+    static Pass build(ClusterModel cluster, List<PartitionModel> partitions,
+            Function<PartitionModel, List<BrokerModel>> holders, Function<PartitionsByBroker, Pass> then) {
+        PartitionsByBroker index = new PartitionsByBroker(cluster);
+        return Pass.sequence(List.of(() -> Pass.forEach(partitions, partition -> {
             if (partition.isMovable()) {
-                holders.apply(partition).forEach(broker -> held.get(broker.index()).add(partition));
+                holders.apply(partition).forEach(broker -> index.held.get(broker.index()).add(partition));
             }
-        }
+        }), () -> then.apply(index)));
     }
 
     /** A broker's partitions, for a caller that visits all of them. */

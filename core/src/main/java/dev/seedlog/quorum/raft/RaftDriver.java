@@ -2,6 +2,7 @@ package dev.seedlog.quorum.raft;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
@@ -398,7 +399,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     /** Writes a snapshot of committed state durably. */
-    public void writeSnapshot(SnapshotId id, byte[] bytes, Runnable done) {
+    public void writeSnapshot(SnapshotId id, BufferSlice bytes, Runnable done) {
         snapshots.write(id, bytes, failure -> {
             if (failure != null) {
                 diskFailed(failure);

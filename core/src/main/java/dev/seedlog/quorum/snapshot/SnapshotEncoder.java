@@ -12,6 +12,7 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.message.SnapshotFooterRecord;
 import dev.seedlog.wire.message.SnapshotHeaderRecord;
+import java.util.Iterator;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -35,14 +36,8 @@ public final class SnapshotEncoder {
     private long nextOffset;
     private int open;
 
-    private SnapshotEncoder(BatchBuilder builder, int epoch, long nowMs) {
-        this.builder = builder;
-        this.epoch = epoch;
-        this.nowMs = nowMs;
-    }
-
     /**
-     * Encodes a snapshot.
+     * Starts a snapshot. Others may use the builder between the calls of this encoder.
      *
      * @param epoch the epoch of the snapshot
      * @param nowMs the timestamp of its records
@@ -50,16 +45,20 @@ public final class SnapshotEncoder {
      * @param kraftVersion 0 or 1
      * @param voters the voters, written since kraft.version 1
      */
+    public SnapshotEncoder(BatchBuilder builder, int epoch, long nowMs, long lastContainedTimestampMs,
+            int kraftVersion, VoterSet voters) {
+        this.builder = builder;
+        this.epoch = epoch;
+        this.nowMs = nowMs;
+        header(lastContainedTimestampMs, kraftVersion, voters);
+    }
+
+    /** Encodes a small snapshot in one step. The constructor describes the parameters. */
     public static byte[] encode(BatchBuilder builder, int epoch, long nowMs, long lastContainedTimestampMs,
-            int kraftVersion,
-            VoterSet voters, List<MetadataRecord> records) {
-        SnapshotEncoder encoder = new SnapshotEncoder(builder, epoch, nowMs);
-        encoder.header(lastContainedTimestampMs, kraftVersion, voters);
-        encoder.records(records);
-        encoder.footer();
-        byte[] bytes = new byte[encoder.sizeBytes];
-        encoder.out.getBytes(0, bytes);
-        return bytes;
+            int kraftVersion, VoterSet voters, List<MetadataRecord> records) {
+        var encoder = new SnapshotEncoder(builder, epoch, nowMs, lastContainedTimestampMs, kraftVersion, voters);
+        encoder.append(records.iterator(), records.size());
+        return encoder.finish().toByteArray();
     }
 
     private void header(long lastContainedTimestampMs, int kraftVersion, VoterSet voters) {
@@ -75,8 +74,10 @@ public final class SnapshotEncoder {
         end();
     }
 
-    private void records(List<MetadataRecord> records) {
-        for (MetadataRecord record : records) {
+    /** Encodes the next records, at most {@code maxRecords}. */
+    public void append(Iterator<MetadataRecord> records, int maxRecords) {
+        for (int count = 0; count < maxRecords && records.hasNext(); count++) {
+            MetadataRecord record = records.next();
             int length = MetadataRecordCodec.sizeBytes(record);
             if (open > 0 && builder.sizeBytesWith(nowMs, -1, length) > BATCH_BYTES) {
                 end();
@@ -93,10 +94,12 @@ public final class SnapshotEncoder {
         }
     }
 
-    private void footer() {
+    /** Appends the footer, and returns the contents of the file. */
+    public BufferSlice finish() {
         begin();
         control(ControlRecordType.SNAPSHOT_FOOTER, bytes(SnapshotFooterRecord.builder().version(VERSION).build()));
         end();
+        return new BufferSlice(out, 0, sizeBytes);
     }
 
     private void begin() {

@@ -189,12 +189,25 @@ public final class SnapshotReader {
      * @throws CorruptFileException at the first batch that is corrupt or incomplete
      */
     public void forEachBatch(String path, long from, BatchVisitor visitor) {
+        readBatches(path, from, Long.MAX_VALUE, visitor);
+    }
+
+    /** Like {@link #forEachBatch}, but stops after about 1 MiB, and returns the position of the next batch. */
+    public long readSome(String path, long from, BatchVisitor visitor) {
+        long next = readBatches(path, from, from + 1, visitor);
+        if (next == from) {
+            throw new CorruptFileException(path, "its last record is missing");
+        }
+        return next;
+    }
+
+    private long readBatches(String path, long from, long until, BatchVisitor visitor) {
         DiskFile file = open(disk, path);
         try {
             long size = file.size();
             UnsafeBuffer window = new UnsafeBuffer(new byte[(int) Math.min(size, WINDOW_BYTES)]);
             long position = from;
-            while (position < size) {
+            while (position < Math.min(size, until)) {
                 int length = (int) Math.min(window.capacity(), size - position);
                 readFully(file, position, window, length);
                 int used = visit(path, window, length, visitor);
@@ -203,6 +216,7 @@ public final class SnapshotReader {
                 }
                 position += used;
             }
+            return position;
         } catch (BadBatchException e) {
             throw new CorruptFileException(path, String.valueOf(e.getMessage()));
         } finally {

@@ -111,9 +111,9 @@ public final class SnapshotStore {
     }
 
     /** Writes a snapshot, and calls {@code done} asynchronously once the snapshot is durable. */
-    public void write(SnapshotId id, byte[] bytes, DiskDone done) {
+    public void write(SnapshotId id, BufferSlice bytes, DiskDone done) {
         DiskFile file = create(id);
-        file.write(0, new BufferSlice[] {BufferSlice.of(bytes)}, 1);
+        file.write(0, new BufferSlice[] {bytes}, 1);
         finish(id, file, done);
     }
 

@@ -66,6 +66,10 @@ public final class AdminApis {
         this.budget = budget;
     }
 
+    TurnBudget turns() {
+        return budget;
+    }
+
     /** Adds the rows. */
     public void register(ApiTable apis) {
         registerChanges(apis);

@@ -46,8 +46,8 @@ public final class AdminService implements BrokerService {
 
     @Override
     public void register(ApiTable apis) {
-        MetadataApis.register(apis, quorum::image, config, cluster, autoCreation,
-                coordinatorTopics);
+        MetadataApis.register(apis, quorum::image, config, cluster, autoCreation, coordinatorTopics,
+                adminApis.turns());
         adminApis.register(apis);
     }
 }

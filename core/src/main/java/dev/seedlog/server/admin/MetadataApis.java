@@ -4,6 +4,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
@@ -28,8 +29,8 @@ final class MetadataApis {
     }
 
     static void register(ApiTable apis, MetadataView metadata, Config config, ClusterIdentity cluster,
-            TopicAutoCreation autoCreation, List<CoordinatorTopic> coordinatorTopics) {
-        MetadataHandler topics = new MetadataHandler(metadata, autoCreation, cluster, config);
+            TopicAutoCreation autoCreation, List<CoordinatorTopic> coordinatorTopics, TurnBudget turns) {
+        MetadataHandler topics = new MetadataHandler(metadata, autoCreation, cluster, config, turns);
         apis.serve(Api.METADATA, MetadataHandler::read)
                 .filteredBy(topics.filter())
                 .failsWith(MetadataHandler::failed).handledBy(topics::handle);

@@ -11,6 +11,8 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicsImage;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.ClusterIdentity;
@@ -21,9 +23,11 @@ import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,19 +37,29 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the request auto-creates a topic, the response waits briefly for the topic to appear, which saves the client a
  * retry.
+ *
+ * <p>A response with many partitions is built over several event loop iterations, so that it does not delay heartbeats.
+ * The {@link TurnBudget} builds one such response at a time, which limits the memory of partial responses.
  */
 final class MetadataHandler {
 
     private static final short FIRST_VERSION_WITH_ERROR = 13;
     private static final short FIRST_VERSION_WITH_NULL_FOR_ALL = 1;
     private static final int NO_LEADER = -1;
+    /** The cost of describing a partition, in units of the {@link TurnBudget}. */
+    private static final int PARTITION_WORK = 400;
+    /** The heap usage of a partition's description. */
+    private static final int PARTITION_BYTES = 140;
 
     private final MetadataView metadata;
     private final TopicAutoCreation autoCreation;
     private final ClusterIdentity cluster;
     private final boolean autoCreateEnabled;
+    private final TurnBudget turns;
 
-    MetadataHandler(MetadataView metadata, TopicAutoCreation autoCreation, ClusterIdentity cluster, Config config) {
+    MetadataHandler(MetadataView metadata, TopicAutoCreation autoCreation, ClusterIdentity cluster, Config config,
+            TurnBudget turns) {
+        this.turns = turns;
         this.metadata = metadata;
         this.autoCreation = autoCreation;
         this.cluster = cluster;
@@ -77,41 +91,99 @@ final class MetadataHandler {
             }
         }
         if (missing.isEmpty()) {
-            context.respond(respond(context, request));
+            respond(context, request);
         } else {
             autoCreation.create(context, List.copyOf(missing),
-                    context.guardTask(() -> context.respond(respond(context, request))));
+                    context.guardTask(() -> respond(context, request)));
         }
     }
 
-    private MetadataResponse respond(RequestContext context, MetadataRequest request) {
-        MetadataImage image = metadata.image();
-        List<MetadataResponse.MetadataResponseBroker> brokers = new ArrayList<>();
-        String listener = context.connection().listenerName();
-        for (ClusterNodes.Node node : ClusterNodes.active(image, listener)) {
-            brokers.add(MetadataResponse.MetadataResponseBroker.builder().nodeId(node.id()).host(node.host())
-                    .port(node.port()).rack(node.broker().rack()).build());
+    private void respond(RequestContext context, MetadataRequest request) {
+        ResponseTask task = new ResponseTask(context, request);
+        turns.deferRequest(context, task, task.attempt());
+    }
+
+    /** Builds one response, from the image that is current when the first topic is described. */
+    private final class ResponseTask implements TurnBudget.Task {
+        private final RequestContext context;
+        private final MetadataRequest request;
+        private final List<MetadataResponse.MetadataResponseTopic> described = new ArrayList<>();
+        private MetadataImage image = MetadataImage.EMPTY;
+        /** Null until the first slice. */
+        private @Nullable Iterator<MetadataResponse.MetadataResponseTopic> remaining;
+
+        ResponseTask(RequestContext context, MetadataRequest request) {
+            this.context = context;
+            this.request = request;
         }
-        List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
-        boolean operations = request.includeTopicAuthorizedOperations();
-        if (request.topics() == null) {
-            for (TopicImage topic : image.topics().byId().values()) {
-                topics.add(describe(image, listener, topic, operations));
+
+        @Override
+        public TurnBudget.Progress attempt() {
+            TopicsImage topics = metadata.image().topics();
+            Stream<TopicImage> requested = request.topics() == null ? topics.byId().values().stream()
+                    : distinctTopics().flatMap(asked -> Stream.ofNullable(lookUp(topics, asked)));
+            long partitions = requested.mapToLong(TopicImage::partitionCount).sum();
+            if (PARTITION_WORK * partitions < turns.sliceWork()) {
+                return slice();
             }
-        } else {
-            // As in Kafka, a duplicate topic is described once.
-            Set<String> described = new LinkedHashSet<>();
-            for (MetadataRequest.MetadataRequestTopic topic : requireNonNull(request.topics())) {
-                if (described.add(topic.topicId().isZero() ? "name " + topic.name() : "id " + topic.topicId())) {
-                    topics.add(find(image, listener, topic, context.version(), operations));
-                }
+            context.connection().expectResponse(PARTITION_BYTES * partitions);
+            return TurnBudget.Progress.NEXT_SLICE;
+        }
+
+        @Override
+        public TurnBudget.Progress slice() {
+            context.resume(this::describeSome);
+            return context.responded() ? TurnBudget.Progress.COMPLETE : TurnBudget.Progress.NEXT_SLICE;
+        }
+
+        private void describeSome() {
+            String listener = context.connection().listenerName();
+            if (remaining == null) {
+                image = metadata.image();
+                remaining = descriptions(listener).iterator();
+            }
+            long work = 0;
+            while (work < turns.sliceWork() && remaining.hasNext()) {
+                MetadataResponse.MetadataResponseTopic topic = remaining.next();
+                described.add(topic);
+                work += (long) PARTITION_WORK * topic.partitions().size();
+            }
+            if (!remaining.hasNext()) {
+                context.respond(response(listener));
             }
         }
-        return MetadataResponse.builder().brokers(brokers).clusterId(cluster.clusterId())
-                .controllerId(cluster.controllerFor(image)).topics(topics)
-                .clusterAuthorizedOperations(
-                        AuthorizedOperations.onCluster(request.includeClusterAuthorizedOperations()))
-                .build();
+
+        private Stream<MetadataResponse.MetadataResponseTopic> descriptions(String listener) {
+            boolean operations = request.includeTopicAuthorizedOperations();
+            return request.topics() == null
+                    ? image.topics().byId().values().stream().map(topic -> describe(image, listener, topic, operations))
+                    : distinctTopics().map(asked -> find(image, listener, asked, context.version(), operations));
+        }
+
+        /** As in Kafka, a duplicate topic is described once. */
+        private Stream<MetadataRequest.MetadataRequestTopic> distinctTopics() {
+            Set<String> seen = new LinkedHashSet<>();
+            return requireNonNull(request.topics()).stream().filter(
+                    topic -> seen.add(topic.topicId().isZero() ? "name " + topic.name() : "id " + topic.topicId()));
+        }
+
+        private MetadataResponse response(String listener) {
+            List<MetadataResponse.MetadataResponseBroker> brokers = new ArrayList<>();
+            for (ClusterNodes.Node node : ClusterNodes.active(image, listener)) {
+                brokers.add(MetadataResponse.MetadataResponseBroker.builder().nodeId(node.id()).host(node.host())
+                        .port(node.port()).rack(node.broker().rack()).build());
+            }
+            return MetadataResponse.builder().brokers(brokers).clusterId(cluster.clusterId())
+                    .controllerId(cluster.controllerFor(image)).topics(described)
+                    .clusterAuthorizedOperations(
+                            AuthorizedOperations.onCluster(request.includeClusterAuthorizedOperations()))
+                    .build();
+        }
+    }
+
+    private static @Nullable TopicImage lookUp(TopicsImage topics, MetadataRequest.MetadataRequestTopic asked) {
+        return asked.topicId().isZero() && asked.name() != null ? topics.topic(asked.name())
+                : topics.topic(asked.topicId());
     }
 
     private static MetadataResponse.MetadataResponseTopic find(
@@ -120,14 +192,12 @@ final class MetadataHandler {
         if (!MetadataFilter.isSupported(asked, version)) {
             return missing(nameFor(asked, version), asked.topicId(), ErrorCode.INVALID_REQUEST);
         }
-        if (!asked.topicId().isZero() || asked.name() == null) {
-            TopicImage topic = image.topics().topic(asked.topicId());
-            return topic == null ? missing(null, asked.topicId(), ErrorCode.UNKNOWN_TOPIC_ID)
-                    : describe(image, listener, topic, operations);
-        }
-        TopicImage topic = image.topics().topic(asked.name());
+        TopicImage topic = lookUp(image.topics(), asked);
         if (topic != null) {
             return describe(image, listener, topic, operations);
+        }
+        if (!asked.topicId().isZero() || asked.name() == null) {
+            return missing(null, asked.topicId(), ErrorCode.UNKNOWN_TOPIC_ID);
         }
         boolean allowed = TopicNames.problem(asked.name()) == null;
         return missing(asked.name(), Uuid.ZERO,

@@ -287,6 +287,8 @@ public final class IncomingRequests {
         /** Both are set when the response enters the gate. */
         private Runnable leaveGate = () -> {};
         private @Nullable Retainable gatedMemory;
+        /** Counts as a response in transit while a large response is still being built. */
+        private @Nullable Retainable expectedResponse;
 
         Call(Source source, RequestMessage.Request request) {
             this.source = source;
@@ -341,6 +343,22 @@ public final class IncomingRequests {
         }
 
         @Override
+        public void onResponseExpected(long estimatedBytes) {
+            if (source.calls.containsKey(number)) {
+                expectedResponse =
+                        new ResponseInTransit(source.queueOf(origin.client()), new MemoryCharge(null), estimatedBytes);
+                expectedResponse.retain();
+            }
+        }
+
+        private void releaseExpectedResponse() {
+            if (expectedResponse != null) {
+                expectedResponse.release();
+                expectedResponse = null;
+            }
+        }
+
+        @Override
         public void onResponse(@Nullable WireMessage response) {
             if (!source.calls.containsKey(number)) {
                 ResponseRegions.release(response);
@@ -369,6 +387,7 @@ public final class IncomingRequests {
         }
 
         private void send(RequestMessage result) {
+            releaseExpectedResponse();
             source.calls.remove(number);
             mailbox.send(source.shard, result);
         }
@@ -376,6 +395,7 @@ public final class IncomingRequests {
         /** Drops a request that has started, or its response if that waits in the gate. */
         void drop() {
             origin.abandon();
+            releaseExpectedResponse();
             leaveGate.run();
             if (gatedMemory != null) {
                 gatedMemory.release();
