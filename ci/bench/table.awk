@@ -1,4 +1,4 @@
-# Prints the table of partitions.sh and groups.sh: a line for each case and measure, with the median of each target's rounds, and its
+# Prints the table of groups.sh: a line for each case and measure, with the median of each target's rounds, and its
 # ratio to the first target. Input: round, target, case, measure, value, separated by tabs.
 # labels: the targets, in order.
 BEGIN { FS = "\t"; targets = split(labels, label, " ") }

@@ -3,6 +3,7 @@ package dev.seedlog.ci.bench;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The figures as an SVG of bars: a column for each number of nodes, a panel for each figure. Each panel has a linear
@@ -17,6 +18,9 @@ final class Chart {
     private static final int VALUE_WIDTH = 96;
     static final int LINE_HEIGHT = 18;
     private static final int BAR_HEIGHT = 13;
+    /** Readable on both light and dark backgrounds. */
+    private static final List<String> COLORS =
+            List.of("#818b98", "#2da44e", "#218bff", "#e16f24", "#a475f9", "#e85aad");
     private static final List<Measure> HIGHER_IS_BETTER =
             List.of(Measure.THROUGHPUT, Measure.SUSTAINED_RATE, Measure.TRANSACTIONS, Measure.RECORDS);
     private static final String STYLE = """
@@ -132,6 +136,40 @@ final class Chart {
             body.append("<path class=\"range\" d=\"M%.1f %.1f v6 m0 -3 h%.1f m0 -3 v6\"/>\n".formatted(
                     x + spread.min() * scale, y + BAR_HEIGHT / 2.0 - 3, (spread.max() - spread.min()) * scale));
         }
+    }
+
+    /** Draws the targets' colors at the top, and defines the styles for line plots. */
+    void legend() {
+        int x = MARGIN;
+        for (String target : figures.targets) {
+            element("<style>.%s { fill: %s }</style>", legendStyleOf(target), colorOf(target));
+            element("<circle class=\"%s\" cx=\"%d\" cy=\"26\" r=\"6\"/>", legendStyleOf(target), x + 6);
+            text(x + 18, 30, "label", target);
+            x += 40 + 7 * target.length();
+        }
+        element("<style>.end { text-anchor: end } .middle { text-anchor: middle }</style>");
+    }
+
+    String legendStyleOf(String target) {
+        return "system" + List.copyOf(figures.targets).indexOf(target);
+    }
+
+    String colorOf(String target) {
+        return COLORS.get(List.copyOf(figures.targets).indexOf(target) % COLORS.size());
+    }
+
+    void gridLine(int left, int y, int width, String label) {
+        element("<path d=\"M%d %d h%d\" stroke=\"#818b98\" opacity=\"0.25\"/>", left, y, width);
+        text(left - 8, y + 4, "note end", label);
+    }
+
+    /** Draws a target's line through points that are given as x and y. */
+    void line(String target, List<int[]> points) {
+        points.forEach(point -> element("<circle class=\"%s\" cx=\"%d\" cy=\"%d\" r=\"3\"/>", legendStyleOf(target),
+                point[0], point[1]));
+        element("<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"2\"/>",
+                points.stream().map(point -> point[0] + "," + point[1]).collect(Collectors.joining(" ")),
+                colorOf(target));
     }
 
     void element(String format, Object... arguments) {

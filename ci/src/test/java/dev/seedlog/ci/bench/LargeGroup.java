@@ -1,10 +1,6 @@
 package dev.seedlog.ci.bench;
 
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +13,6 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 
 /**
  * Prints a broker's CPU time for a consumer group of 10,000 members on 4,000 partitions: until it is stable, and for 30
@@ -114,10 +106,10 @@ public final class LargeGroup {
 
     /** Sends ApiVersions every 10 ms. Its latency is an upper bound for the turns of the shard that serves it. */
     private void probe() {
-        try (Socket socket = connect()) {
+        try (RawConnection socket = new RawConnection(port)) {
             while (!isOver) {
                 long startNanos = System.nanoTime();
-                ask(socket, ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData());
+                socket.call(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData());
                 longestProbeNanos.accumulateAndGet(System.nanoTime() - startNanos, Math::max);
                 Thread.sleep(10);
             }
@@ -128,7 +120,7 @@ public final class LargeGroup {
 
     /** Sends the heartbeats of some members, evenly over each interval. In the end they leave. */
     private void serve(List<Member> own) {
-        try (Socket socket = connect()) {
+        try (RawConnection socket = new RawConnection(port)) {
             long dueNanos = System.nanoTime();
             for (int turn = 0; !isOver; turn++) {
                 Thread.sleep(Math.max(0, dueNanos - System.nanoTime()) / 1_000_000);
@@ -141,7 +133,7 @@ public final class LargeGroup {
         }
     }
 
-    private void heartbeat(Socket socket, Member member) {
+    private void heartbeat(RawConnection socket, Member member) {
         ConsumerGroupHeartbeatRequestData request = request(member);
         if (member.epoch == 0) {
             request.setRebalanceTimeoutMs(300_000).setSubscribedTopicNames(TOPICS).setTopicPartitions(List.of());
@@ -166,31 +158,12 @@ public final class LargeGroup {
                 .setMemberEpoch(member.epoch);
     }
 
-    private static ConsumerGroupHeartbeatResponseData send(Socket socket, ConsumerGroupHeartbeatRequestData request) {
-        var response = (ConsumerGroupHeartbeatResponseData) ask(socket, ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, request);
+    private static ConsumerGroupHeartbeatResponseData send(RawConnection socket,
+            ConsumerGroupHeartbeatRequestData request) {
+        var response = (ConsumerGroupHeartbeatResponseData) socket.call(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, request);
         if (response.errorCode() != 0) {
             throw new IllegalStateException("a heartbeat has failed: " + response);
         }
         return response;
-    }
-
-    private Socket connect() throws IOException {
-        Socket socket = new Socket("localhost", port);
-        socket.setTcpNoDelay(true);
-        return socket;
-    }
-
-    private static ApiMessage ask(Socket socket, ApiKeys api, int version, ApiMessage request) {
-        RequestHeader header = new RequestHeader(api, (short) version, "bench", 1);
-        ByteBuffer body = RequestUtils.serialize(header.data(), header.headerVersion(), request, (short) version);
-        try {
-            socket.getOutputStream()
-                    .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(body.remaining()).put(body)
-                            .array());
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header).data();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -31,6 +31,12 @@ enum Measure {
     CPU_PER_RECORD("CPU time per record", "µs"),
     TRANSACTIONS("transactions", "1/s"),
     RECORDS("records", "1/s"),
+    IDLE_CORES("idle CPU usage excluding JIT compilation", "cores"),
+    CREATION("time to create the partitions", "s"),
+    RECOVERY("time until a killed broker is in sync", "s"),
+    PLACEMENT("partitions placed", "1/s"),
+    HEARTBEAT_WAIT("longest heartbeat wait", "ms"),
+    FENCING("time to fence a broker", "ms"),
     DECRYPTION("time to decrypt", "s/GB"),
     ENCRYPTION("time to encrypt", "s/GB");
 

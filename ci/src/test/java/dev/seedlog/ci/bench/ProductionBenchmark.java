@@ -100,18 +100,23 @@ public final class ProductionBenchmark {
         return settings;
     }
 
-    /** Starts nodes that also replicate over TLS, and returns the client settings. */
+    /** Starts the nodes, and returns the client settings. */
     private Map<String, Object> startCluster() throws Exception {
-        List<String> settings = new ArrayList<>(List.of("inter.broker.listener.name=SSL", "ssl.truststore.type=PKCS12",
-                "ssl.truststore.location=" + TlsEngine.keyStore(), "ssl.truststore.password=" + TlsEngine.PASSWORD));
-        // Later settings take precedence, so --config can override the TLS settings.
-        settings.addAll(options.target.settings());
-        cluster = new BrokerCluster(options.target.with(options.label, settings), REPLICAS, options.partitions,
-                Files.createTempDirectory(Benchmark.WORK, "cluster"));
+        cluster = newCluster(options);
         cluster.start();
         System.err.println("Started the nodes in " + Benchmark.WORK + " with process ids "
                 + String.join(",", cluster.processes.pids()));
         return cluster.withConnection(options.clientProperties);
+    }
+
+    /** Configures nodes that also replicate over TLS. */
+    static BrokerCluster newCluster(ProductionOptions options) throws Exception {
+        List<String> settings = new ArrayList<>(List.of("inter.broker.listener.name=SSL", "ssl.truststore.type=PKCS12",
+                "ssl.truststore.location=" + TlsEngine.keyStore(), "ssl.truststore.password=" + TlsEngine.PASSWORD));
+        // Later settings take precedence, so --config can override the TLS settings.
+        settings.addAll(options.target.settings());
+        return new BrokerCluster(options.target.with(options.label, settings), REPLICAS, options.partitions,
+                Files.createTempDirectory(Benchmark.WORK, "cluster"));
     }
 
     /** Synchronized, so that a signal during topic creation does not leave the topic behind. */

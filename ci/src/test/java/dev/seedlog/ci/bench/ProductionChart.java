@@ -23,9 +23,6 @@ final class ProductionChart {
     private static final int PLOT_WIDTH = COLUMN_WIDTH - AXIS_WIDTH - 30;
     private static final int PLOT_TOP = 98;
     private static final int PLOT_HEIGHT = 180;
-    /** Readable on both light and dark backgrounds. */
-    private static final List<String> COLORS =
-            List.of("#818b98", "#2da44e", "#218bff", "#e16f24", "#a475f9", "#e85aad");
 
     private final Figures figures;
     private final Chart chart;
@@ -49,14 +46,7 @@ final class ProductionChart {
     }
 
     String svg() {
-        int x = MARGIN;
-        for (String target : targets) {
-            chart.element("<style>.%s { fill: %s }</style>", styleOf(target), colorOf(target));
-            chart.element("<circle class=\"%s\" cx=\"%d\" cy=\"26\" r=\"6\"/>", styleOf(target), x + 6);
-            chart.text(x + 18, 30, "label", target);
-            x += 40 + 7 * target.length();
-        }
-        chart.element("<style>.end { text-anchor: end } .middle { text-anchor: middle }</style>");
+        chart.legend();
         int left = column(STEADY, "Steady state", MARGIN,
                 List.of(Measure.BROKER_CORES, Measure.MEMORY, Measure.SYSTEM_CALLS, Measure.CONTEXT_SWITCHES));
         int right = column(CATCH_UP, "While a consumer reads a backlog", 2 * MARGIN + COLUMN_WIDTH,
@@ -78,7 +68,7 @@ final class ProductionChart {
         for (Measure measure : bars) {
             Figures.Row row = new Figures.Row(nodes, phase, measure);
             if (rows.contains(row)) {
-                y = chart.panel(row, x, y + LINE_HEIGHT + 10, COLUMN_WIDTH, this::styleOf);
+                y = chart.panel(row, x, y + LINE_HEIGHT + 10, COLUMN_WIDTH, chart::legendStyleOf);
             }
         }
         return y;
@@ -89,9 +79,7 @@ final class ProductionChart {
             boolean hasMinorTicks = exponent < maxExponent && maxExponent - minExponent <= 3;
             for (int digit : hasMinorTicks ? List.of(1, 2, 5) : List.of(1)) {
                 BigDecimal tick = BigDecimal.valueOf(digit, -exponent);
-                int y = yOf(tick.doubleValue());
-                chart.element("<path d=\"M%d %d h%d\" stroke=\"#818b98\" opacity=\"0.25\"/>", left, y, PLOT_WIDTH);
-                chart.text(left - 8, y + 4, "note end", tick.toPlainString());
+                chart.gridLine(left, yOf(tick.doubleValue()), PLOT_WIDTH, tick.toPlainString());
             }
         }
         for (var percentile : PERCENTILES) {
@@ -101,20 +89,17 @@ final class ProductionChart {
     }
 
     private void curve(String section, String target, int left) {
-        List<String> points = new ArrayList<>();
+        List<int[]> points = new ArrayList<>();
         for (var percentile : PERCENTILES) {
             Spread latency = figures.spread(new Figures.Row(nodes, section, percentile.measure()), target);
             if (latency != null) {
                 int x = left + xOf(percentile.rank());
-                int y = yOf(latency.median());
-                points.add(x + "," + y);
-                chart.element("<circle class=\"%s\" cx=\"%d\" cy=\"%d\" r=\"3\"/>", styleOf(target), x, y);
+                points.add(new int[] {x, yOf(latency.median())});
                 chart.element("<path d=\"M%d %d V%d\" stroke=\"%s\"/>", x, yOf(latency.min()), yOf(latency.max()),
-                        colorOf(target));
+                        chart.colorOf(target));
             }
         }
-        chart.element("<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"2\"/>",
-                String.join(" ", points), colorOf(target));
+        chart.line(target, points);
     }
 
     /** Maps p50 to the left edge and p99.99 to the right edge, with equal space for each additional nine. */
@@ -125,13 +110,5 @@ final class ProductionChart {
     private int yOf(double latencyMs) {
         double fraction = (maxExponent - Math.log10(latencyMs)) / (maxExponent - minExponent);
         return PLOT_TOP + (int) Math.round(PLOT_HEIGHT * fraction);
-    }
-
-    private String styleOf(String target) {
-        return "system" + targets.indexOf(target);
-    }
-
-    private String colorOf(String target) {
-        return COLORS.get(targets.indexOf(target) % COLORS.size());
     }
 }

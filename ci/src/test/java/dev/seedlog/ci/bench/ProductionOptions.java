@@ -124,11 +124,11 @@ final class ProductionOptions {
     }
 
     /** Resolves a path against the directory from which the script was called. */
-    private static Path path(String name) {
+    static Path path(String name) {
         return Path.of(System.getProperty("bench.caller")).resolve(name).normalize();
     }
 
-    private static int number(String option, String value, int min) {
+    static int number(String option, String value, int min) {
         require(value.matches("\\d{1,8}") && Integer.parseInt(value) >= min,
                 option + " takes an integer of at least " + min + ", not '" + value + "'");
         return Integer.parseInt(value);

@@ -49,7 +49,7 @@ final class ProductionReport {
         System.err.println("\nWrote " + tableFile + " and " + chartFile);
     }
 
-    private static List<Path> runsIn(Path directory) throws IOException {
+    static List<Path> runsIn(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".tsv")).sorted().toList();
         }

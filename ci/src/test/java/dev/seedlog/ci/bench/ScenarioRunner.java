@@ -77,13 +77,10 @@ final class ScenarioRunner {
 
     private void run(String scenario, List<String> parameters) throws IOException {
         switch (scenario) {
-            case "curves" -> System.out.print(runClient("-Xmx1g", Curve.class, broker.address().host(),
-                    broker.address().port(), broker.pid(), parameters.get(0), parameters.get(1), parameters.get(2)));
             case "tiering" ->
                     System.out.print(
                             runClient("-Xmx1g", Tiering.class, broker.address(), broker.pid(), parameters.get(0)));
             case "groups" -> measureGroups();
-            case "partitions" -> measurePartitions(parameters.get(0), parameters.get(1));
             case "failover" ->
                     measureFailovers(Integer.parseInt(parameters.get(0)), parameters.subList(1, parameters.size()));
             default -> throw new IllegalArgumentException("unknown scenario " + scenario);
@@ -95,28 +92,6 @@ final class ScenarioRunner {
             printFigures(protocol, runClient("-Xmx1500m", Rebalances.class, broker.address(), protocol));
         }
         printFigures("large", runClient("-Xmx1500m", LargeGroup.class, broker.address().port(), broker.pid()));
-    }
-
-    private void measurePartitions(String topics, String partitions) throws IOException {
-        printFigures("created",
-                runClient("-Xmx1g", ManyPartitions.class, broker.address(), "create", topics, partitions, 1));
-        printResourceUsage("created");
-        broker.kill();
-        long startNanos = System.nanoTime();
-        broker.start().awaitServing();
-        printFigures("back", "ready-ms " + (System.nanoTime() - startNanos) / 1_000_000);
-        printFigures("back",
-                runClient("-Xmx1g", ManyPartitions.class, broker.address(), "await", topics, partitions, 1));
-        printResourceUsage("back");
-    }
-
-    private void printResourceUsage(String phase) throws IOException {
-        NodeProcesses process = new NodeProcesses();
-        process.add(broker.pid());
-        try (Stream<Path> files = Files.list(Path.of("/proc/" + broker.pid(), "fd"))) {
-            printFigures(phase, "cpu-s %.2f%nresident-MB %.0f%nopen-files %d".formatted(process.cpuSeconds(),
-                    process.residentMegabytes(), files.count()));
-        }
     }
 
     /** The client kills the node, because the kill starts the client's measurement. */
