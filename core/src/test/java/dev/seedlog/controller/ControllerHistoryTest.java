@@ -4,6 +4,7 @@ import static dev.seedlog.controller.ControllerFixture.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.config.AlterConfigsHandler;
 import dev.seedlog.controller.node.BrokerHeartbeatHandler;
 import dev.seedlog.controller.node.BrokerRegistrationHandler;
@@ -13,6 +14,7 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.ErrorCode;
@@ -22,6 +24,7 @@ import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
@@ -44,6 +47,21 @@ class ControllerHistoryTest {
             // Each step checks that a broker that reads the log, and one that reads a snapshot, see the same image.
             step(cluster, random);
             check(cluster.image());
+            checkIndex(cluster.image(), cluster.controller.partitions());
+        }
+    }
+
+    private static void checkIndex(MetadataImage image, PartitionIndex index) {
+        List<PartitionIndex.Entry> all = new ArrayList<>();
+        image.topics().byId().values().forEach(topic -> topic.partitions()
+                .forEach((number, partition) -> all.add(new PartitionIndex.Entry(topic, number, partition))));
+        for (PartitionCondition condition : PartitionCondition.values()) {
+            assertEquals(all.stream().filter(each -> condition.appliesTo(each.partition())).toList(),
+                    index.in(condition).toList(), condition.name());
+        }
+        for (int broker : image.cluster().brokers().keySet()) {
+            assertEquals(all.stream().filter(each -> each.partition().replicas().contains(broker)).toList(),
+                    index.on(broker).toList());
         }
     }
 

@@ -60,11 +60,12 @@ final class BrokerRanking {
         leaders.add(load);
         NavigableSet<Load> rack =
                 followersByRack.computeIfAbsent(load.broker.rack(), any -> new TreeSet<>(AS_FOLLOWER));
-        if (!rack.isEmpty()) {
-            bestOfEachRack.remove(rack.first());
-        }
+        Load best = rack.isEmpty() ? load : rack.first();
         rack.add(load);
-        bestOfEachRack.add(rack.first());
+        if (AS_FOLLOWER.compare(load, best) <= 0) {
+            bestOfEachRack.remove(best);
+            bestOfEachRack.add(load);
+        }
     }
 
     /** Removes and returns a broker; null if it is not a candidate. */

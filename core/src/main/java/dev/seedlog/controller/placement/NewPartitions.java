@@ -11,6 +11,7 @@ import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -30,8 +31,9 @@ public final class NewPartitions {
     public static PartitionImage create(MetadataImage image, IntList replicas, ErrorCode ifNoneLive, int partitionId) {
         requireStaying(image, replicas);
         BalancerImage balancer = BalancerImage.of(image);
-        List<Integer> isr = replicas.stream().filter(image.cluster()::isActive)
-                .sorted(Comparator.comparing(balancer::isInMaintenance)).toList();
+        List<Integer> isr = new ArrayList<>(replicas);
+        isr.removeIf(broker -> !image.cluster().isActive(broker));
+        isr.sort(Comparator.comparing(balancer::isInMaintenance));
         if (isr.isEmpty()) {
             throw new RejectedException(ifNoneLive, "All brokers of partition " + partitionId + ", " + replicas
                     + ", are fenced or in controlled shutdown.");

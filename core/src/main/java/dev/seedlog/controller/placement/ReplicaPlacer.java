@@ -1,6 +1,7 @@
 package dev.seedlog.controller.placement;
 
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
@@ -41,7 +42,8 @@ public final class ReplicaPlacer {
     public ReplicaPlacer(MetadataImage image, ReplicaCapacity capacity, RandomSource random) {
         this.usable = UsableBroker.of(image);
         this.capacity = capacity;
-        this.random = random;
+        // The production source is cryptographic, which is too slow for tie breakers.
+        this.random = new SeededRandom(random.nextLong());
     }
 
     /** Reserves broker capacity for a partition whose replicas have been chosen. */
