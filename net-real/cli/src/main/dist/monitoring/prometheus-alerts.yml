@@ -191,6 +191,14 @@ groups:
           description: >-
             Check for batches with extreme compression ratios, and for topics whose compression.type forces
             recompression. See specs/guides/alerts.md.
+      - alert: SeedlogShardSaturated
+        expr: avg_over_time(kafka_network_processor_idlepercent{networkProcessor!="control"}[5m]) < 0.2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Shard {{ $labels.networkProcessor }} of {{ $labels.instance }} is more than 80% busy"
+          description: >-
+            If all shards are busy and the host has idle cores, raise seedlog.shards. See specs/guides/alerts.md.
       - alert: SeedlogBalancerStalled
         expr: kafka_controller_balancer_stalls > 0
         for: 30m

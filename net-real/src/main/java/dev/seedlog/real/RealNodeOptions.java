@@ -25,7 +25,7 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
     private static final int KIBI = 1024;
     /** With so much memory, a shard's shares hold its pools, a part of an upload, and a follower's response. */
     private static final long SHARD_MEMORY_BYTES = 244L * KIBI * KIBI;
-    private static final int SMALL_MACHINE_CORES = 4;
+    private static final int CORES_PER_SHARD = 4;
     /**
      * File systems commit concurrent flushes together: 8,000 small flushes take 2.9 s with 2 threads, 0.5 s with 16.
      */
@@ -51,7 +51,8 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
         Config config = node.config();
         // Without seedlog.shards, the number of shards depends on the host.
         return named("node-" + node.nodeId())
-                .withShards(node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine))
+                .withShards(node.shards().orElseGet(
+                        () -> defaultShards(Runtime.getRuntime().availableProcessors(), ProcessMemory.maxBytes())))
                 .withFileAccess(FileAccess.of(config))
                 .withSockets(new SocketSettings(
                         bufferBytes(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES)),
@@ -64,11 +65,13 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
         return configured == KAFKA_BUFFER_BYTES ? SocketSettings.UNSET : Math.max(-1, configured);
     }
 
-    /** The default shard count: half the cores on a small host, otherwise all but two; fewer if the heap is small. */
-    private static int shardsOfThisMachine() {
-        int cores = Runtime.getRuntime().availableProcessors();
-        int ofCores = cores > SMALL_MACHINE_CORES ? cores - 2 : cores / 2;
-        return (int) Math.max(1, Math.min(ofCores, ProcessMemory.maxBytes() / SHARD_MEMORY_BYTES));
+    /**
+     * One shard per four cores, but two from four cores on; fewer if the heap is small. A shard handles hundreds of
+     * MB/s, and each additional shard makes a light load more expensive (specs/results/scale.md).
+     */
+    static int defaultShards(int cores, long memoryBytes) {
+        int ofCores = cores < CORES_PER_SHARD ? 1 : Math.max(2, cores / CORES_PER_SHARD);
+        return (int) Math.max(1, Math.min(ofCores, memoryBytes / SHARD_MEMORY_BYTES));
     }
 
     /** These options with another number of shards. */

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RealNodeOptionsTest {
 
@@ -19,6 +21,12 @@ class RealNodeOptionsTest {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
         settings.forEach((name, value) -> entries.add(new ConfigEntry(name, value, "test")));
         return RealNodeOptions.of(NodeConfig.of(Config.of(entries)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,4096,1", "2,4096,1", "4,4096,2", "8,4096,2", "16,4096,4", "64,4096,16", "64,512,2", "16,128,1"})
+    void theDefaultShardCountFollowsCoresAndHeap(int cores, long heapMebibytes, int shards) {
+        assertEquals(shards, RealNodeOptions.defaultShards(cores, heapMebibytes << 20));
     }
 
     @Test
