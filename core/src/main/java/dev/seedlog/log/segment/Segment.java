@@ -2,6 +2,7 @@ package dev.seedlog.log.segment;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Segment {
 
+    /** How long a write proves the file size, which saves a system call for each reader at the end of the log. */
+    private static final long SIZE_TRUST_NANOS = Nanos.ofMillis(50);
+
     private final LogContext context;
     private String directory;
     private final long baseOffset;
@@ -34,6 +38,8 @@ public final class Segment {
     private String logEnding;
     private long createdMs;
     private int sizeBytes;
+    /** Until this time, the file is assumed to have {@link #sizeBytes}. */
+    private long sizeTrustedUntilNanos = Long.MIN_VALUE;
     private long offsetsChecksum = SegmentSummary.EMPTY;
     /** The inventory summary that this segment failed to match. Kept until the records are repaired or discarded. */
     private @Nullable SegmentSummary contradicted;
@@ -195,6 +201,7 @@ public final class Segment {
         assert lengthBytes <= Integer.MAX_VALUE - sizeBytes : "the segment should have been rolled";
         try {
             file.write(sizeBytes, parts, count);
+            sizeTrustedUntilNanos = context.clock().nanoTime() + SIZE_TRUST_NANOS;
         } catch (DiskException e) {
             try {
                 if (logEnding.isEmpty()) {
@@ -480,10 +487,21 @@ public final class Segment {
      *     the client's connection
      */
     public FileRegion region(int position, int lengthBytes) {
-        if (file.size() < (long) position + lengthBytes) {
-            throw new CorruptFileException(file.path(), "it ends before byte " + (position + lengthBytes));
+        if (context.clock().nanoTime() >= sizeTrustedUntilNanos) {
+            requireFileSize((long) position + lengthBytes);
         }
-        return file.region(position, lengthBytes);
+        try {
+            return file.region(position, lengthBytes);
+        } catch (IllegalArgumentException e) {
+            requireFileSize((long) position + lengthBytes);
+            throw e;
+        }
+    }
+
+    private void requireFileSize(long minBytes) {
+        if (file.size() < minBytes) {
+            throw new CorruptFileException(file.path(), "it ends before byte " + minBytes);
+        }
     }
 
     /** The log file, which contains the record batches. */
