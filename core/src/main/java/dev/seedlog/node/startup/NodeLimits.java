@@ -27,10 +27,10 @@ public record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     private static final int CODEC_BLOCKS = 3;
     /** The heap used by a replica with one segment. */
     public static final int REPLICA_BYTES = 8 * 1024;
-    /** At this ratio, every replica's active segment can stay open, so writes do not cause extra flushes. */
+    /** At this ratio, 90% of the active segments can stay open. Writing to more of them causes extra flushes. */
     private static final double REPLICAS_PER_DESCRIPTOR = 0.625;
-    /** Connections get at least one fifth of the unreserved file descriptors. */
-    private static final int MIN_CONNECTIONS_PART = 5;
+    /** Connections get at least one third of the unreserved file descriptors. */
+    private static final int MIN_CONNECTIONS_PART = 3;
     /**
      * One sixteenth of the file descriptors is reserved for the JVM, selectors, listeners, checkpoints and connections
      * to other nodes.

@@ -17,12 +17,14 @@ public interface ConnectionAdmission {
         LISTENER_FULL,
         /** Rejected, unless any other connection is closed. */
         NODE_FULL,
+        /** Like {@link #NODE_FULL}, but because of the open file limit. */
+        OUT_OF_DESCRIPTORS,
         /** The decision follows. */
         LATER;
 
         /** Whether the connection is not counted, and must be closed or ask again. */
         public boolean isRejection() {
-            return this == REJECTED || this == LISTENER_FULL || this == NODE_FULL;
+            return this == REJECTED || this == LISTENER_FULL || this == NODE_FULL || this == OUT_OF_DESCRIPTORS;
         }
     }
 

@@ -73,7 +73,7 @@ public final class ConnectionCounts implements ConnectionAdmission {
         }
         if (!hasDescriptor(listener)) {
             descriptorRejections++;
-            return Decision.NODE_FULL;
+            return Decision.OUT_OF_DESCRIPTORS;
         }
         // max.connections counts the connections of all listeners.
         boolean full = all >= limits.maxConnections();

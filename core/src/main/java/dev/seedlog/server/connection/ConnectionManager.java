@@ -417,7 +417,7 @@ public final class ConnectionManager {
         ClientConnection client = new ClientConnection(this, connection, listenerName);
         ConnectionAdmission.Decision decision = ask(client, nanoTime());
         if (decision.isRejection()) {
-            rejected(client);
+            rejected(client, decision);
             client.discard();
             return null;
         }
@@ -453,7 +453,7 @@ public final class ConnectionManager {
     private boolean displacesStranger(ClientConnection client, ConnectionAdmission.Decision decision) {
         ClientConnection stranger = switch (decision) {
             case LISTENER_FULL -> strangers.nextOf(client.listenerName());
-            case NODE_FULL -> strangers.next(this::reserveOf);
+            case NODE_FULL, OUT_OF_DESCRIPTORS -> strangers.next(this::reserveOf);
             default -> null;
         };
         return !client.closed() && displace(stranger);
@@ -476,7 +476,7 @@ public final class ConnectionManager {
 
     private void admitted(ClientConnection client, ConnectionAdmission.Decision decision) {
         if (decision.isRejection()) {
-            rejected(client);
+            rejected(client, decision);
             client.close(CloseReason.OVER_LIMIT);
         } else if (client.closed()) {
             admission.left(client.listenerName(), client.remote().host());
@@ -500,10 +500,18 @@ public final class ConnectionManager {
         leastRecentlyUsed.close(CloseReason.OVER_LIMIT);
     }
 
-    private void rejected(ClientConnection client) {
+    private void rejected(ClientConnection client, ConnectionAdmission.Decision decision) {
+        String remedy = switch (decision) {
+            case OUT_OF_DESCRIPTORS -> "the file descriptors for connections are used up. Raise the open file limit"
+                    + " (ulimit -n and seedlog.max.open.files), or lower seedlog.log.open.files";
+            case NODE_FULL -> "the node has reached max.connections=" + limits.maxConnections();
+            case LISTENER_FULL -> "listener " + client.listenerName() + " has reached its max.connections="
+                    + limits.listeners().of(client.listenerName());
+            default -> "the address has reached max.connections.per.ip, or a connection rate limit";
+        };
         limited.add(nanoTime(),
                 "Rejected a connection from " + client.remote().host() + " because of a connection limit",
-                "; this shard has " + connections.size() + " connections");
+                "; this shard has " + connections.size() + " connections, and " + remedy);
     }
 
     /** Checks the deadlines of the connections soon. The checks end when no connection has one. */

@@ -29,13 +29,19 @@ class NodeLimitsTest {
         assertEquals(50,
                 limits(1_024, "seedlog.log.open.files", "200", "log.dirs", "/x,/y").ofDirectory(2).files()
                         .maxIdleFiles());
-        assertEquals(768, limits(1_024).ofDirectory(1).files().descriptors());
+        assertEquals(640, limits(1_024).ofDirectory(1).files().descriptors());
     }
 
     @Test
-    void theActiveSegmentsOfAllReplicasStayOpen() {
+    void theActiveSegmentsOfNineInTenReplicasStayOpen() {
         assertEquals(12_500, limits(20_000).replicas());
-        assertTrue(4 * limits(20_000).ofDirectory(4).files().maxIdleFiles() >= 12_500);
+        assertTrue(4 * limits(20_000).ofDirectory(4).files().maxIdleFiles() >= 11_250);
+    }
+
+    @Test
+    void connectionsGetAThirdOfTheDescriptorsOrWhatLogFilesLeave() {
+        assertEquals(5_469, limits(20_000).connections(ProcessRole.BROKER));
+        assertEquals(14_657, limits(20_000, "seedlog.log.open.files", "1000").connections(ProcessRole.BROKER));
     }
 
     @Test
