@@ -15,6 +15,7 @@ import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.log.producer.SnapshotFiles;
+import dev.seedlog.log.segment.LogActivity;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.function.Supplier;
@@ -47,6 +48,9 @@ public final class LogState implements LogView {
     private ProducerStateManager producers;
     /** Once set, disk operations that are still in flight must not change the log. */
     private boolean closed;
+    /** What this log has last reported to the {@link LogActivity}. */
+    private long markedRound = -1;
+    private int countedProducers;
 
     LogState(LogLocation location, Uuid topicId, LogConfig config, LogContents contents,
             RecoveredState.Offsets offsets) {
@@ -55,7 +59,7 @@ public final class LogState implements LogView {
         this.directory = location.directory();
         this.topicId = topicId;
         this.config = config;
-        this.offsets = new OrderedOffsets(partition, offsets);
+        this.offsets = new OrderedOffsets(partition, offsets, this::onChanged);
         this.segments = contents.segments();
         this.epochs = contents.epochs();
         this.producers = contents.producers();
@@ -63,6 +67,20 @@ public final class LogState implements LogView {
         this.corruption = contents.corruption();
         this.kind = location.kind();
         corruption.track(this);
+        context.activity().addLogs(1);
+        onChanged();
+    }
+
+    /** Must be called after the checkpointed offsets or the number of producers may have changed. */
+    void onChanged() {
+        LogActivity activity = context.activity();
+        if (markedRound != activity.round()) {
+            markedRound = activity.round();
+            activity.markChanged(partition);
+        }
+        int count = closed ? 0 : producers.size();
+        activity.addProducers(count - countedProducers);
+        countedProducers = count;
     }
 
     public LogContents contents() {
@@ -86,6 +104,7 @@ public final class LogState implements LogView {
 
     void updateConfig(LogConfig newConfig) {
         config = newConfig;
+        onChanged();
     }
 
     public LeaderEpochCache epochs() {
@@ -101,10 +120,13 @@ public final class LogState implements LogView {
         assert rewrites.isRunning(SegmentRewrites.Kind.REPAIR) : "only a repair rebuilds the producer state";
         rebuilt.onHighWatermark(offsets.highWatermark());
         producers = rebuilt;
+        onChanged();
     }
 
     void markClosed() {
+        context.activity().addLogs(closed ? 0 : -1);
         closed = true;
+        onChanged();
     }
 
     /** Whether the log is open and its log directory is online. */
@@ -174,6 +196,7 @@ public final class LogState implements LogView {
         kind = LogKind.of(partition, newPath);
         segments.all().forEach(segment -> segment.directoryRenamed(newPath));
         snapshots.directoryRenamed(newPath);
+        onChanged();
     }
 
     /**
@@ -191,6 +214,7 @@ public final class LogState implements LogView {
         other.producers = ownProducers;
         config = other.config;
         offsets.continueFrom(other.offsets);
+        other.onChanged();
     }
 
     /**

@@ -283,6 +283,7 @@ final class LogTruncation {
         }
         if (replay.advance()) {
             log.producers().onHighWatermark(log.offsets.highWatermark());
+            log.onChanged();
             advance(Step.AWAITING_FLUSHES);
         } else {
             scheduleSlice.run();

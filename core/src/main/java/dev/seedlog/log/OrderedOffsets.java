@@ -27,6 +27,8 @@ import dev.seedlog.log.integrity.LogView;
 public final class OrderedOffsets {
 
     private final TopicPartition partition;
+    /** Runs after the log end offset, or an offset that affects the checkpoints, may have changed. */
+    private final Runnable onChanged;
     private long start;
     private long highWatermark;
     private long recoveryPoint;
@@ -38,7 +40,8 @@ public final class OrderedOffsets {
     private boolean isFileTruncationPending;
 
     /** Initializes the offsets with values that recovery has already reconciled with the records on disk. */
-    OrderedOffsets(TopicPartition partition, RecoveredState.Offsets recovered) {
+    OrderedOffsets(TopicPartition partition, RecoveredState.Offsets recovered, Runnable onChanged) {
+        this.onChanged = onChanged;
         this.partition = partition;
         this.start = recovered.logStartOffset();
         this.highWatermark = recovered.highWatermark();
@@ -112,6 +115,7 @@ public final class OrderedOffsets {
         Invariant.check(offset >= end, "log-end", partition, "the log end offset moved back from %d to %d",
                 end, offset);
         end = offset;
+        onChanged.run();
     }
 
     /** Advances the log start offset. The records below the new offset must be committed. */
@@ -121,6 +125,7 @@ public final class OrderedOffsets {
         Invariant.check(offset <= highWatermark, "log-start", partition,
                 "records are deleted below offset %d, but only committed below %d", offset, highWatermark);
         start = offset;
+        onChanged.run();
     }
 
     /**
@@ -128,6 +133,7 @@ public final class OrderedOffsets {
      */
     void setHighWatermark(long offset) {
         highWatermark = Math.max(start, Math.min(offset, end));
+        onChanged.run();
     }
 
     /** Raises the high watermark; a lower offset is ignored. The offset must not exceed the log end offset. */
@@ -135,6 +141,7 @@ public final class OrderedOffsets {
         Invariant.check(offset <= end, "log-high-watermark", partition,
                 "committed up to offset %d, but the log ends at %d", offset, end);
         highWatermark = Math.max(highWatermark, offset);
+        onChanged.run();
     }
 
     /** Advances the flushed end offset, and returns whether it changed. */
@@ -143,6 +150,7 @@ public final class OrderedOffsets {
                 "flushed up to offset %d, but the log ends at %d", offset, end);
         boolean moves = offset > flushedEnd;
         flushedEnd = Math.max(flushedEnd, offset);
+        onChanged.run();
         return moves;
     }
 
@@ -151,6 +159,7 @@ public final class OrderedOffsets {
         Invariant.check(offset <= flushedEnd, "log-recovery-point", partition,
                 "the recovery point moves to offset %d, but the log is flushed up to %d", offset, flushedEnd);
         recoveryPoint = Math.max(recoveryPoint, offset);
+        onChanged.run();
     }
 
     /** Raises the end offset of the compacted range; a lower offset is ignored. */
@@ -200,5 +209,6 @@ public final class OrderedOffsets {
         // failure.
         flushedEnd = Math.min(flushedEnd, original.flushedEnd);
         recoveryPoint = Math.min(recoveryPoint, original.recoveryPoint);
+        onChanged.run();
     }
 }

@@ -432,6 +432,7 @@ public final class PartitionLog {
     /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
         log.producers().expire(log.context.clock().nanoTime(), Nanos.ofMillis(log.config().producerIdExpirationMs()));
+        log.onChanged();
     }
 
     /**

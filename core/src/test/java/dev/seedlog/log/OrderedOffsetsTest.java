@@ -13,7 +13,7 @@ import org.junit.jupiter.api.function.Executable;
 class OrderedOffsetsTest {
 
     private final OrderedOffsets offsets =
-            new OrderedOffsets(new TopicPartition("orders", 0), RecoveredState.Offsets.EMPTY);
+            new OrderedOffsets(new TopicPartition("orders", 0), RecoveredState.Offsets.EMPTY, () -> {});
 
     @BeforeEach
     void appendCommitAndFlush() {

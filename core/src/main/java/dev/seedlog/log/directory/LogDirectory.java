@@ -28,6 +28,7 @@ import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.log.segment.DirectorySpace;
+import dev.seedlog.log.segment.LogActivity;
 import dev.seedlog.log.segment.LogContext;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -441,6 +442,11 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /** The pending writes of this shard's logs, which run at the end of each event loop iteration. */
+    @Override
+    public LogActivity activity() {
+        return context.activity();
+    }
+
     @Override
     public TurnWrites turnWrites() {
         return turnWrites;

@@ -21,10 +21,12 @@ import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.log.segment.DirectorySpace;
+import dev.seedlog.log.segment.LogActivity;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.metric.MetricTimer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +158,7 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     public void checkpoint(TopicPartition partition, LogOffsets offsets, DiskDone done) {
         health.check();
         reported.put(partition, offsets);
+        context.activity().markChanged(partition);
         owner.checkpoint(new LogReport(partition, offsets), done);
     }
 
@@ -178,7 +181,10 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     }
 
     private void reportInTime() {
-        report(logs.values());
+        report(context.activity().takeChanged().stream().map(logs::get).filter(Objects::nonNull).toList());
+        assert logs.values().stream().allMatch(log -> log.checkpointedOffsets().equals(reported.get(log.partition())))
+                : "a log has changed without being marked";
+        assert context.activity().logs() <= logs.size() + unloaded.size() : "a removed log is still counted";
         reportTimer.startIn(reportIntervalNanos);
     }
 
@@ -270,6 +276,11 @@ public final class LogDirectoryProxy implements DirectoryCheckpoints, LogStore {
     @Override
     public Probes probes() {
         return context.probes();
+    }
+
+    @Override
+    public LogActivity activity() {
+        return context.activity();
     }
 
     @Override

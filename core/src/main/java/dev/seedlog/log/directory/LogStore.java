@@ -14,6 +14,7 @@ import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.segment.DirectorySpace;
+import dev.seedlog.log.segment.LogActivity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ public interface LogStore extends CleanerCheckpoints {
 
     /** The pending writes of this shard's logs, which run at the end of each event loop iteration. */
     TurnWrites turnWrites();
+
+    LogActivity activity();
 
     /** The partitions whose logs were in the directory when it was opened, and are not loaded yet. */
     List<TopicPartition> partitions();

@@ -31,6 +31,7 @@ public final class LogContext {
     private final PageCache pageCache;
     private final UnsafeBuffer indexChunk = new UnsafeBuffer(new byte[INDEX_CHUNK_BYTES]);
     private final BadSectors badSectors = new BadSectors();
+    private final LogActivity activity = new LogActivity();
     private final OpenLogFiles openFiles;
     private final DiskQueue flushQueue;
     private final DiskQueue prefetchQueue;
@@ -66,6 +67,10 @@ public final class LogContext {
     /** The shard's disk. */
     public Disk disk() {
         return env.disk();
+    }
+
+    public LogActivity activity() {
+        return activity;
     }
 
     /** The shard's clock. */

@@ -111,8 +111,10 @@ public final class DataPlane {
 
     /** An estimate of the memory that the replicas and their producer ids take. */
     long stateBytes() {
-        List<ProducerStateManager> ofLogs = producerStates();
-        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);
+        return replicas.directories().all().stream().filter(directory -> directory.health().isOnline())
+                .map(LogStore::activity).mapToLong(activity -> (long) NodeLimits.REPLICA_BYTES * activity.logs()
+                        + ProducerBudget.PRODUCER_BYTES * activity.producers())
+                .sum();
     }
 
     /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */

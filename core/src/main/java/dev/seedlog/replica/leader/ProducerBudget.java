@@ -94,7 +94,7 @@ public final class ProducerBudget {
     }
 
     /** An estimate of the heap that the producer ids of these logs take. */
-    public static long sizeBytes(List<ProducerStateManager> logs) {
+    private static long sizeBytes(List<ProducerStateManager> logs) {
         return PRODUCER_BYTES * logs.stream().mapToLong(ProducerStateManager::size).sum();
     }
 

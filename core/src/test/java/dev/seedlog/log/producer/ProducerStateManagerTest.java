@@ -142,9 +142,11 @@ class ProducerStateManagerTest {
         log.expireProducers();
         world.nowMs += LogConfig.DEFAULT.producerIdExpirationMs() - 1;
         log.expireProducers();
+        assertEquals(1, log.storage().state.context.activity().producers());
         assertNotNull(log.producers().entry(5));
         world.nowMs++;
         log.expireProducers();
+        assertEquals(0, log.storage().state.context.activity().producers());
         assertNull(log.producers().entry(5));
     }
 
