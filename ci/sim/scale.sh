@@ -1,6 +1,10 @@
 #!/usr/bin/env bash
-# Simulates 30 brokers in three racks with 3,000 partitions. The cluster grows by ten brokers, loses a rack and shrinks,
-# and must end even and at rest. Prints the tables of "A large cluster" in specs/results/benchmarks.md.
+# Simulates large clusters, and prints their counts.
+#
+#   ci/sim/scale.sh                       30 brokers with 3,000 partitions grow, lose a rack and shrink, and must end
+#                                         balanced; see "A large cluster" in specs/results/benchmarks.md
+#   ci/sim/scale.sh BROKERS PARTITIONS    a controller failover and a rolling restart, with a 7 GB heap; see
+#                                         specs/results/scale-projection.md
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -8,7 +12,12 @@ source ci/lib/common.sh
 # shellcheck source=ci/lib/sim-tests.sh
 source ci/lib/sim-tests.sh
 
+[[ $* =~ ^([0-9]+\ [0-9]+000)?$ ]] || fail "usage: ci/sim/scale.sh [BROKERS PARTITIONS], with partitions in multiples of 1000"
 LIMIT_MINUTES=12
 mkdir -p target/scale
 build_sim_tests target/scale/build.log
-run_sim_program "$LIMIT_MINUTES" -Xmx2g dev.seedlog.sim.scale.Scale || fail "the large cluster"
+if (($# == 0)); then
+    run_sim_program "$LIMIT_MINUTES" -Xmx2g dev.seedlog.sim.scale.Scale || fail "the large cluster"
+else
+    run_sim_program "$LIMIT_MINUTES" -Xmx7g dev.seedlog.sim.scale.LargestCluster "$@" || fail "the cluster of $1 brokers"
+fi

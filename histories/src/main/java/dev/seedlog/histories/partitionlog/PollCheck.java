@@ -12,8 +12,10 @@ import dev.seedlog.histories.Polled;
 import dev.seedlog.histories.partitionlog.KeyLog.Gap;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -39,8 +41,8 @@ final class PollCheck {
     void assigned(Op op) {
         if (op.type() == OpType.OK && op.value() instanceof OpValue.Numbers keys) {
             subscribed = op.f().equals(F.SUBSCRIBE);
-            positions.keySet()
-                    .removeIf(key -> op.extras().flag(Extras.SEEK_TO_BEGINNING) || !keys.values().contains((long) key));
+            Set<Long> kept = op.extras().flag(Extras.SEEK_TO_BEGINNING) ? Set.of() : new HashSet<>(keys.values());
+            positions.keySet().removeIf(key -> !kept.contains((long) key));
         }
     }
 
