@@ -383,10 +383,12 @@ public final class ReplicaWatch implements LogObserver {
             return;
         }
         for (int broker : partition.is().isr()) {
+            if (partition.was().isr().containsInt(broker)) {
+                continue;
+            }
             ServerNode server = cluster.broker(broker).orElseThrow();
             // A restarted broker is not the one that caught up; its registration removes it from the ISR.
-            boolean joins = !partition.was().isr().containsInt(broker) && server.isRegistered();
-            String directory = joins ? server.directoryOf(partition.partition()) : null;
+            String directory = server.isRegistered() ? server.directoryOf(partition.partition()) : null;
             // The election may overtake the broker's report of a loss. That replica is compared if it starts to lead.
             if (directory != null && !(broker == partition.is().leader()
                     && CorruptFiles.isMarkedIncomplete(server.node().disk(), directory))) {

@@ -91,7 +91,7 @@ class LargeMetadataTest {
         List<WireClient> clients = Stream.generate(node::connect).limit(200).toList();
         clients.forEach(client -> client.send(Api.METADATA, 12, ALL_TOPICS));
         cluster.runFor(Duration.ofMillis(30));
-        double waiting = node.metric("kafka_server_budget_waiting{resource=\"event-loop-work\"}");
+        double waiting = node.metric("kafka.server:type=Budget,name=Waiting,resource=event-loop-work");
         assertTrue(waiting > 0 && waiting < 100, "waiting responses: " + waiting);
 
         clients.forEach(WireClient::close);
@@ -105,7 +105,7 @@ class LargeMetadataTest {
         node.restart();
         assertTrue(cluster.world().probes().count("quorum.snapshot.loaded") > 0);
 
-        assertEquals(18_000, node.metric("kafka_server_budget_used{resource=\"broker-replicas\"}"));
+        assertEquals(18_000, node.metric("kafka.server:type=Budget,name=Used,resource=broker-replicas"));
     }
 
     private void create(int topicCount, int partitions) {
