@@ -484,7 +484,7 @@ public final class Segment {
      * Returns a region of the log file. The caller must release it.
      *
      * @throws CorruptFileException if another process has truncated the file. Trying to send such a region would close
-     *     the client's connection
+     *     the client's connection, which still happens if the truncation immediately follows a write
      */
     public FileRegion region(int position, int lengthBytes) {
         if (context.clock().nanoTime() >= sizeTrustedUntilNanos) {

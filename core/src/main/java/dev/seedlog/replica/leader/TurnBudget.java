@@ -127,6 +127,9 @@ public final class TurnBudget {
     /** Runs deferred tasks with a separate work budget, so that new requests cannot starve them. */
     private void runDeferred() {
         spentWork = 0;
+        while (sliced.peek() instanceof RequestTask first && first.task == null) {
+            sliced.remove();
+        }
         wasSliceLast = !sliced.isEmpty() && (attempts.isEmpty() || !wasSliceLast);
         if (wasSliceLast) {
             probes.hit("turn.slice");

@@ -20,7 +20,9 @@ import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Authorizes Metadata requests. Each topic requires DESCRIBE, and auto-creating a topic requires CREATE on the topic or
@@ -59,7 +61,11 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
         PartialRequest.<MetadataRequest, MetadataResponse>handle(context,
                 all ? visibleTopics(access, request) : request.toBuilder().topics(allowed).build(), next, response -> {
                     List<MetadataResponseTopic> topics = new ArrayList<>(denied);
-                    response.topics().forEach(topic -> addVisible(access, topic, allowed, topics));
+                    Map<String, MetadataRequestTopic> byName = new LinkedHashMap<>();
+                    allowed.forEach(topic -> byName.putIfAbsent(access.nameOf(topic.topicId(), topic.name()), topic));
+                    // A list of all topics omits a topic that was deleted while the request waited.
+                    response.topics().stream().filter(topic -> !all || topic.errorCode() == ErrorCode.NONE.code())
+                            .forEach(topic -> addVisible(access, topic, byName, topics));
                     return response.toBuilder().topics(topics).clusterAuthorizedOperations(
                             Checks.clusterOperations(access, response.clusterAuthorizedOperations())).build();
                 });
@@ -102,22 +108,21 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
     }
 
     /**
-     * Checks a topic of the response again. While the request waited for the creation of topics, its ACL may have been
+     * Checks a topic of the response again. While the request waited, its ACL may have been
      * removed, or its id may have become known.
      *
      * @param requested the topics that the request names
      */
     private static void addVisible(ClientAccess access, MetadataResponseTopic topic,
-            List<MetadataRequestTopic> requested, List<MetadataResponseTopic> visible) {
+            Map<String, MetadataRequestTopic> requested, List<MetadataResponseTopic> visible) {
         if (topic.name() == null) {
             visible.add(topic);
         } else if (topic.errorCode() != ErrorCode.NONE.code()
                 || access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
             visible.add(topic.toBuilder().topicAuthorizedOperations(Checks.operations(access,
                     topic.topicAuthorizedOperations(), ResourceType.TOPIC, topic.name())).build());
-        } else {
-            requested.stream().filter(each -> topic.name().equals(access.nameOf(each.topicId(), each.name())))
-                    .findFirst().ifPresent(each -> visible.add(denied(each)));
+        } else if (requested.containsKey(topic.name())) {
+            visible.add(denied(requested.get(topic.name())));
         }
     }
 }

@@ -90,23 +90,24 @@ final class MetadataHandler {
                 }
             }
         }
-        if (missing.isEmpty()) {
-            respond(context, request);
-        } else {
-            autoCreation.create(context, List.copyOf(missing),
-                    context.guardTask(() -> respond(context, request)));
-        }
-    }
-
-    private void respond(RequestContext context, MetadataRequest request) {
         ResponseTask task = new ResponseTask(context, request);
-        turns.deferRequest(context, task, task.attempt());
+        Runnable respond = () -> turns.deferRequest(context, task, task.attempt());
+        if (task.isLarge()) {
+            context.connection().expectResponse(PARTITION_BYTES * task.partitions);
+        }
+        if (missing.isEmpty()) {
+            respond.run();
+        } else {
+            autoCreation.create(context, List.copyOf(missing), context.guardTask(respond));
+        }
     }
 
     /** Builds one response, from the image that is current when the first topic is described. */
     private final class ResponseTask implements TurnBudget.Task {
         private final RequestContext context;
         private final MetadataRequest request;
+        /** The size of the requested topics when the request arrived. */
+        private final long partitions;
         private final List<MetadataResponse.MetadataResponseTopic> described = new ArrayList<>();
         private MetadataImage image = MetadataImage.EMPTY;
         /** Null until the first slice. */
@@ -115,19 +116,22 @@ final class MetadataHandler {
         ResponseTask(RequestContext context, MetadataRequest request) {
             this.context = context;
             this.request = request;
+            TopicsImage topics = metadata.image().topics();
+            Stream<TopicImage> requested = request.topics() == null ? topics.byId().values().stream()
+                    : distinctTopics().flatMap(asked -> Stream.ofNullable(lookUp(topics, asked)));
+            this.partitions = requested.mapToLong(TopicImage::partitionCount).sum();
+        }
+
+        boolean isLarge() {
+            return PARTITION_WORK * partitions >= turns.sliceWork();
         }
 
         @Override
         public TurnBudget.Progress attempt() {
-            TopicsImage topics = metadata.image().topics();
-            Stream<TopicImage> requested = request.topics() == null ? topics.byId().values().stream()
-                    : distinctTopics().flatMap(asked -> Stream.ofNullable(lookUp(topics, asked)));
-            long partitions = requested.mapToLong(TopicImage::partitionCount).sum();
-            if (PARTITION_WORK * partitions < turns.sliceWork()) {
-                return slice();
+            if (context.abandoned()) {
+                return TurnBudget.Progress.COMPLETE;
             }
-            context.connection().expectResponse(PARTITION_BYTES * partitions);
-            return TurnBudget.Progress.NEXT_SLICE;
+            return isLarge() ? TurnBudget.Progress.NEXT_SLICE : slice();
         }
 
         @Override
@@ -147,6 +151,10 @@ final class MetadataHandler {
                 MetadataResponse.MetadataResponseTopic topic = remaining.next();
                 described.add(topic);
                 work += (long) PARTITION_WORK * topic.partitions().size();
+            }
+            if (isLarge()) {
+                // The request quota only measures the handler's first call. A unit of work is about a nanosecond.
+                context.addOtherShard(work);
             }
             if (!remaining.hasNext()) {
                 context.respond(response(listener));

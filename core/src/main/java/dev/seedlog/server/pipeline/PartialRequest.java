@@ -40,6 +40,7 @@ public final class PartialRequest {
         });
         context.whenAbandoned(origin::abandon);
         RequestContext inner = context.part(origin);
+        inner.whenEnded(response -> context.addOtherShard(inner.otherShardsNanos()));
         origin.begin(inner);
         handler.handle(inner, part);
     }

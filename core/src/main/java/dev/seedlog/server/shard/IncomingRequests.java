@@ -287,8 +287,8 @@ public final class IncomingRequests {
         /** Both are set when the response enters the gate. */
         private Runnable leaveGate = () -> {};
         private @Nullable Retainable gatedMemory;
-        /** Counts as a response in transit while a large response is still being built. */
-        private @Nullable Retainable expectedResponse;
+        /** The size of a response that is still being built. It uses the user's window, but delays no other user. */
+        private long expectedBytes;
 
         Call(Source source, RequestMessage.Request request) {
             this.source = source;
@@ -345,16 +345,18 @@ public final class IncomingRequests {
         @Override
         public void onResponseExpected(long estimatedBytes) {
             if (source.calls.containsKey(number)) {
-                expectedResponse =
-                        new ResponseInTransit(source.queueOf(origin.client()), new MemoryCharge(null), estimatedBytes);
-                expectedResponse.retain();
+                expectedBytes = estimatedBytes;
+                source.queueOf(origin.client()).userTransitBytes += estimatedBytes;
             }
         }
 
         private void releaseExpectedResponse() {
-            if (expectedResponse != null) {
-                expectedResponse.release();
-                expectedResponse = null;
+            if (expectedBytes > 0) {
+                UserQueue queue = source.queueOf(origin.client());
+                queue.userTransitBytes -= expectedBytes;
+                expectedBytes = 0;
+                source.blocked.remove(queue);
+                queue.schedule();
             }
         }
 

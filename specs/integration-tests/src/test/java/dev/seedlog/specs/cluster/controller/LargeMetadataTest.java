@@ -12,6 +12,8 @@ import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.message.AlterClientQuotasRequest;
+import dev.seedlog.wire.message.AlterClientQuotasResponse;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
@@ -45,7 +47,8 @@ class LargeMetadataTest {
     private final SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(1)
             .config("broker.session.timeout.ms", "600000").config("metadata.max.idle.interval.ms", "0")
             .config("metadata.log.max.snapshot.interval.ms", "5000").config("seedlog.metadata.max.bytes", "100000000")
-            .config("seedlog.event.loop.max.work", "40000").start();
+            .config("seedlog.event.loop.max.work", "40000").config("allow.everyone.if.no.acl.found", "true")
+            .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer").start();
     private final SimulatedNode node = cluster.node(1);
     private final List<String> topics = new ArrayList<>();
 
@@ -96,6 +99,20 @@ class LargeMetadataTest {
 
         clients.forEach(WireClient::close);
         assertEquals(20, node.call(Api.METADATA, 12, ALL_TOPICS, MetadataResponse::read).topics().size());
+    }
+
+    @Test
+    void allSlicesCountTowardsTheRequestQuota() {
+        create(20, 100);
+        var entity = AlterClientQuotasRequest.EntityData.builder().entityType("client-id").entityName("greedy").build();
+        var limit = AlterClientQuotasRequest.OpData.builder().key("request_percentage").value(0.01).build();
+        var quota = AlterClientQuotasRequest.EntryData.builder().entity(List.of(entity)).ops(List.of(limit)).build();
+        node.call(Api.ALTER_CLIENT_QUOTAS, 1, AlterClientQuotasRequest.builder().entries(List.of(quota)).build(),
+                AlterClientQuotasResponse::read);
+
+        WireClient client = node.connect().clientId("greedy");
+        assertTrue(IntStream.range(0, 3).anyMatch(
+                request -> client.call(Api.METADATA, 12, ALL_TOPICS, MetadataResponse::read).throttleTimeMs() > 0));
     }
 
     @Test
