@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Assigns one request's new partitions to brokers. Each replica goes to the rack with the fewest replicas of the
- * partition, and within that rack to the broker with the fewest replicas of the topic. A topic's last replicas, which
- * cannot be divided evenly, go to the brokers with the fewest replicas overall. Remaining ties are broken randomly, so
- * that a failed leader's followers are spread over many brokers. Fenced brokers are chosen last within their rack, and
- * never as leaders.
+ * Assigns one request's new partitions to brokers. Each replica goes to the rack ({@code broker.rack}) with the fewest
+ * replicas of the partition, and within that rack to the broker with the fewest replicas of the topic. A topic's last
+ * replicas, which cannot be divided evenly, go to the brokers with the fewest replicas overall. Remaining ties are
+ * broken randomly, so that a failed leader's followers are spread over many brokers. Fenced brokers are chosen last
+ * within their rack, and never as leaders.
  *
  * <p>Placing a partition updates only the chosen brokers in the {@link BrokerRanking}. All brokers are ranked again
  * when a broker becomes full, when the replication factor changes, and twice for a topic that covers all brokers.

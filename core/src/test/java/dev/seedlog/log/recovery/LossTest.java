@@ -21,6 +21,7 @@ class LossTest {
             # finding, offset, no reboot,  clean reboot, power failure, killed in a truncation
             VANISHED,     0,  UNEXPLAINED, UNEXPLAINED,  UNEXPLAINED,   UNEXPLAINED
             EMPTIED,      0,  SUSPECTED,   SUSPECTED,    SUSPECTED,     NONE
+            CORRUPT_END, 20,  SUSPECTED,   SUSPECTED,    SUSPECTED,     NONE
             BELOW_START,  0,  NONE,        NONE,         NONE,          NONE
             END,          9,  UNEXPLAINED, UNEXPLAINED,  UNEXPLAINED,   NONE
             END,         10,  UNEXPLAINED, UNEXPLAINED,  EXPLAINED,     NONE

@@ -31,7 +31,7 @@ class WaitingPartitionsTest {
 
     @BeforeEach
     void start() {
-        SimulatedCluster cluster = simulated(2).roles("broker", "broker", "controller")
+        SimulatedCluster cluster = simulated(1).roles("broker", "broker", "controller")
                 .config("seedlog.scrub.pause.ms", "1000").config("log.flush.interval.messages", "1")
                 .config("log.flush.offset.checkpoint.interval.ms", "1000").config("log.initial.task.delay.ms", "100")
                 .build();
@@ -61,6 +61,7 @@ class WaitingPartitionsTest {
     /** Pins a known availability defect (seed 770016) and the workaround in the migration guide. */
     @Test
     void partitionWaitsForASeedlogControllerIfTheLastLeaderNeverCreatedItsLog() {
+        // The seed must place the leader on node 1.
         t.node(2).isolateFrom(t.node(CONTROLLER));
         t.topic("orders", partitions(1), replicas(2), minIsr(1));
         t.producerPinnedTo(t.expectLeader("orders-0", t.node(1))).acksLeader().send(1).expectAcked(1);

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.scale;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
@@ -7,16 +10,19 @@ import dev.seedlog.sim.scenario.Scenario;
 import dev.seedlog.sim.scenario.ScenarioProducer;
 import dev.seedlog.sim.scenario.TopicOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
  * The program behind {@code ci/sim/scale.sh BROKERS PARTITIONS}. Runs a controller failover and a rolling restart in a
- * cluster with three racks, and prints the counts in specs/results/scale-projection.md. A producer writes to every
- * topic between the phases, and the oracle checks those records at the end.
+ * cluster with three racks, and prints the counts in specs/results/scale-projection.md. A producer writes to the
+ * first topics between the phases, and the oracle checks those records at the end.
  */
 public final class LargestCluster {
 
     private static final int TOPIC_PARTITIONS = 1_000;
+    /** The oracle's final reads need a history lane per partition, and a history has only 10,000 lanes. */
+    private static final int AUDITED_TOPICS = 2;
 
     private final SimulatedCluster cluster;
     private final Scenario scenario;
@@ -42,8 +48,7 @@ public final class LargestCluster {
 
     private void run() {
         System.out.println(ControlTraffic.HEAD);
-        phase("creating the topics", () -> IntStream.range(0, topics).forEach(topic -> scenario.topic("topic-" + topic,
-                TopicOption.partitions(TOPIC_PARTITIONS), TopicOption.replicas(3), TopicOption.minIsr(2))));
+        phase("creating the topics", () -> IntStream.range(0, topics).forEach(this::createTopic));
         cluster.runFor(Duration.ofSeconds(2));
         phase("idle", () -> cluster.runFor(Duration.ofSeconds(2)));
 
@@ -64,10 +69,22 @@ public final class LargestCluster {
         phase("a rolling restart of all brokers", () -> cluster.brokers().forEach(this::restart));
     }
 
+    private void createTopic(int index) {
+        String name = "topic-" + index;
+        if (index < AUDITED_TOPICS) {
+            scenario.topic(name, TopicOption.partitions(TOPIC_PARTITIONS), TopicOption.replicas(3),
+                    TopicOption.minIsr(2));
+        } else {
+            assertTrue(cluster.call(TopicCalls.create(name, TOPIC_PARTITIONS, (short) 3,
+                    Map.of("min.insync.replicas", "2"))).isOk());
+        }
+    }
+
     private void phase(String name, Runnable action) {
         traffic.measure(name, action);
         ScenarioProducer producer = scenario.producer();
-        IntStream.range(0, topics).forEach(topic -> producer.to("topic-" + topic + "-0").send(1));
+        IntStream.range(0, Math.min(topics, AUDITED_TOPICS))
+                .forEach(topic -> producer.to("topic-" + topic + "-0").send(1));
         producer.expectAllAcked();
     }
 
