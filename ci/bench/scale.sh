@@ -28,4 +28,4 @@ if [[ " $* " == *' --help '* ]]; then
     sed -n '2,/^set/s/^# \{0,1\}//p' ci/bench/scale.sh
     exit
 fi
-bench_main -Xmx1g -XX:TieredStopAtLevel=1 "-Dbench.caller=$caller" dev.seedlog.ci.bench.ScaleBenchmark "$@"
+bench_main -Xmx1g "-Dbench.caller=$caller" dev.seedlog.ci.bench.ScaleBenchmark "$@"

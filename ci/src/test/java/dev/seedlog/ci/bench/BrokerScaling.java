@@ -37,7 +37,7 @@ final class BrokerScaling {
 
     /** The production benchmark's workload, at a rate that saturates neither system. */
     static void measureShards(ScalePoint point) throws Exception {
-        var options = new ProductionOptions(new String[] {"--rate", "500", "--jvm-options", LARGE_HOST, "--shards",
+        var options = new ProductionOptions(new String[] {"--rate", "200", "--jvm-options", LARGE_HOST, "--shards",
             Integer.toString(Math.max(1, point.size())), point.target().name()});
         BrokerCluster cluster = ProductionBenchmark.newCluster(options);
         try {
