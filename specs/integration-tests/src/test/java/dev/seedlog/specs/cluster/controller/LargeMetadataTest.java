@@ -102,6 +102,24 @@ class LargeMetadataTest {
     }
 
     @Test
+    void responsesForClosedConnectionsAreDroppedTogether() {
+        create(20, 100);
+        cluster.world().faults().force("turn.slow", 1_000);
+        String waiting = "kafka.server:type=Budget,name=Waiting,resource=event-loop-work";
+        List<WireClient> clients = Stream.generate(node::connect).limit(200).toList();
+        clients.forEach(client -> client.send(Api.METADATA, 12, ALL_TOPICS));
+        cluster.runFor(Duration.ofMillis(30));
+        double abandoned = node.metric(waiting);
+        long slicesBefore = cluster.world().probes().count("turn.slice");
+
+        clients.forEach(WireClient::close);
+        cluster.awaitUntil(() -> node.metric(waiting) == 0);
+
+        long slices = cluster.world().probes().count("turn.slice") - slicesBefore;
+        assertTrue(slices < abandoned, slices + " slices for " + abandoned + " abandoned responses");
+    }
+
+    @Test
     void allSlicesCountTowardsTheRequestQuota() {
         create(20, 100);
         var entity = AlterClientQuotasRequest.EntityData.builder().entityType("client-id").entityName("greedy").build();
