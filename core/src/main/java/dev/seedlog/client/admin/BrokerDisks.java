@@ -9,6 +9,7 @@ import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,30 @@ public final class BrokerDisks {
 
     /** Plans the moves. There are none while a directory is offline, because the broker would reject them. */
     public List<PlannedMove> plan() {
+        return plan(List.of());
+    }
+
+    /** Like {@link #plan()}, but first moves every log out of the cordoned directories, as far as space allows. */
+    public List<PlannedMove> planDraining() {
+        return plan(cordonedReplicas().keySet());
+    }
+
+    /** The number of replicas in each cordoned directory that is not empty. */
+    public Map<String, Integer> cordonedReplicas() {
+        List<String> cordoned = directories.stream().filter(DescribeLogDirsResult::isCordoned)
+                .map(DescribeLogDirsResult::logDir).toList();
+        Map<String, Integer> counts = new TreeMap<>();
+        logs.values().stream().map(StoredLog::directory).filter(cordoned::contains)
+                .forEach(path -> counts.merge(path, 1, Integer::sum));
+        return counts;
+    }
+
+    /** The log directories, as the broker described them. */
+    public List<DescribeLogDirsResult> directories() {
+        return directories;
+    }
+
+    private List<PlannedMove> plan(Collection<String> drained) {
         Map<String, Volume> byPath = volumesByPath();
         if (byPath.size() < directories.size()) {
             return List.of();
@@ -131,16 +156,19 @@ public final class BrokerDisks {
             StoredLog copy = futureLogs.get(log.partition);
             if (copy != null) {
                 volumes.apply(copy.directory).take(log, volumes.apply(log.directory), copy.sizeBytes);
-            } else if (log.sizeBytes > 0 && LogFileNames.canBeCopied(log.partition)) {
+            } else if ((log.sizeBytes > 0 || drained.contains(log.directory))
+                    && LogFileNames.canBeCopied(log.partition)) {
                 movable.add(log);
             }
         }
-        movable.sort(Comparator.comparingLong(StoredLog::sizeBytes).reversed());
+        movable.sort(Comparator.comparing((StoredLog log) -> drained.contains(log.directory))
+                .thenComparingLong(StoredLog::sizeBytes).reversed());
         List<PlannedMove> moves = new ArrayList<>();
         for (StoredLog log : movable) {
             Volume source = volumes.apply(log.directory);
             directories.stream().filter(each -> !each.isCordoned()).map(DescribeLogDirsResult::logDir)
-                    .filter(path -> volumes.apply(path).shouldTake(log, source))
+                    .filter(path -> drained.contains(log.directory) ? log.sizeBytes <= volumes.apply(path).headroomBytes
+                            : volumes.apply(path).shouldTake(log, source))
                     .min(Comparator.comparingDouble(path -> volumes.apply(path).usage())).ifPresent(path -> {
                         volumes.apply(path).take(log, source, 0);
                         moves.add(new PlannedMove(log.partition, log.directory, path, log.sizeBytes));

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Plans and runs the log directory moves with which {@code seedlog balance} evens out each broker's disks. */
@@ -32,6 +33,7 @@ final class DiskBalancing {
     private final ClientSession session;
     private final Consumer<String> printer;
     private final List<BrokerMoves> brokers = new ArrayList<>();
+    private final Table cordoned = new Table("BROKER", "DIRECTORY", "REPLICAS");
     private final Map<Integer, Progress> progressByBroker = new LinkedHashMap<>();
 
     /** A broker's {@link BrokerDisks#copiedBytes()}, and how long that value has been unchanged. */
@@ -45,7 +47,7 @@ final class DiskBalancing {
     }
 
     /** Plans the moves of all brokers that are running and not in maintenance mode. */
-    DiskBalancing(ClientSession session, Consumer<String> printer) {
+    DiskBalancing(ClientSession session, Function<BrokerDisks, List<PlannedMove>> planner, Consumer<String> printer) {
         this.session = session;
         this.printer = printer;
         List<Integer> inMaintenance =
@@ -56,7 +58,8 @@ final class DiskBalancing {
                 .forEach(broker -> calls.put(broker, describe(broker)));
         calls.forEach((broker, call) -> {
             if (call.error() == ErrorCode.NONE) {
-                brokers.add(new BrokerMoves(broker, new ArrayDeque<>(call.get().plan()), new ArrayList<>()));
+                brokers.add(new BrokerMoves(broker, new ArrayDeque<>(planner.apply(call.get())), new ArrayList<>()));
+                call.get().cordonedReplicas().forEach((path, count) -> cordoned.add(broker.id(), path, count));
             } else {
                 printer.accept("skipped the disks of broker " + broker.id() + ": " + call.error());
             }
@@ -71,6 +74,11 @@ final class DiskBalancing {
 
     boolean hasMoves() {
         return !brokers.isEmpty();
+    }
+
+    /** The cordoned log directories that had replicas when the plan was made. */
+    Table cordoned() {
+        return cordoned;
     }
 
     /** Summarizes the plan, with one row for each pair of log directories. */

@@ -1,15 +1,20 @@
 package dev.seedlog.specs.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.sim.driver.TopicSpec;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the balancer against a real cluster. {@code BalancerScenariosTest} has its behaviour. */
 class BalanceCommandTest {
@@ -86,6 +91,35 @@ class BalanceCommandTest {
             assertTrue(CommandRun.of(cluster, "broker maintenance 2").succeeds().contains("still leads orders-0"));
             assertTrue(CommandRun.of(cluster, "status --json").succeeds()
                     .contains("\"balancer\":\"moving\",\"in_maintenance\":[2]"));
+        }
+    }
+
+    @Test
+    void replicasOnACordonedDiskAreReportedAndDrained(@TempDir Path first, @TempDir Path second) {
+        try (RealCluster cluster = cluster().config("log.dirs", first + "," + second).start()) {
+            cluster.createTopic("orders", 4, 1);
+            CommandRun.of(cluster, "config set --broker 1 'cordoned.log.dirs=" + first + "'").succeeds();
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "balance").out().contains("CORDONED LOG DIRECTORIES"));
+            assertTrue(CommandRun.of(cluster, "balance --execute").err().contains("--drain-cordoned moves them"));
+
+            CommandRun.of(cluster, "balance --drain-cordoned --execute").succeeds();
+            assertFalse(CommandRun.of(cluster, "balance").succeeds().contains("CORDONED"));
+
+            CommandRun.of(cluster, "config set --broker 1 cordoned.log.dirs=*").succeeds();
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "balance").out().contains("CORDONED LOG DIRECTORIES"));
+            assertEquals(ExitStatus.FAILURE, CommandRun.of(cluster, "balance --drain-cordoned --execute").status());
+        }
+    }
+
+    @Test
+    void theStatusExplainsWhyAManualReassignmentWaits() {
+        try (RealCluster cluster = cluster().controllers(1).brokers(2).start()) {
+            cluster.createTopic(TopicSpec.named("orders").replicas(2));
+            cluster.node(3).stop();
+            cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(3)));
+
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "balance status").succeeds().replaceAll(" +", " ")
+                    .contains("orders 0 3 2 broker 3, which is down"));
         }
     }
 

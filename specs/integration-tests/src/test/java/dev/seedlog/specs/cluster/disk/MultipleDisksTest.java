@@ -128,6 +128,21 @@ class MultipleDisksTest {
         assertEquals(List.of(), plan());
     }
 
+    @Test
+    void drainingMovesEmptyLogsTooButRespectsTheUsageLimit() {
+        occupy(SECOND, 90);
+        create(2, 30, 10, 0);
+        occupy(SECOND, 65);
+        cluster.call(ConfigCalls.alter(ConfigResource.broker(2), Map.of("cordoned.log.dirs", FIRST), target()));
+        cluster.runFor(Duration.ofSeconds(1));
+
+        BrokerDisks disks = cluster.call(ClusterCalls.disks(target())).value();
+
+        assertEquals(Map.of(FIRST, 3), disks.cordonedReplicas());
+        assertEquals(List.of(), disks.plan());
+        assertEquals(List.of("t1", "t2"), disks.planDraining().stream().map(move -> move.partition().topic()).toList());
+    }
+
     private void fillFirstDisk() {
         occupy(SECOND, 90);
         create(2, 30, 20, 10);
