@@ -294,7 +294,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
 
     /** Reports the heartbeats of brokers, the clients that have a quota, the budgets, and the balancer. */
     public void report(MetricReport report, long nowNanos) {
-        sessions.report(report, nowNanos);
+        sessions.report(report, image.cluster(), nowNanos);
         mutations.report(report, nowNanos);
         budget.report(report, image, usage);
         balancer.report(report, nowNanos);

@@ -20,19 +20,15 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.storage.DirectoryEpochs;
 import dev.seedlog.node.shard.StorageReporter;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.LogSizesWantedField;
 import dev.seedlog.wire.extension.ShardStallField;
-import dev.seedlog.wire.extension.UnreachableBrokersField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -103,6 +99,7 @@ public final class BrokerLifecycle {
     private final int brokerId;
     private final Supplier<BrokerRegistration> registration;
     private final StorageReporter storage;
+    private final PeerReachability reachability;
     private final RepeatedEvents rejections = new RepeatedEvents(LOG::warn);
     private State state = State.NEW;
     /** The epoch assigned by the controller, or -1 before registration. */
@@ -133,8 +130,6 @@ public final class BrokerLifecycle {
     private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
     /** How long a shard has been stalled, or 0. */
     private long stalledMs;
-    /** The brokers to which each shard's fetchers cannot connect. */
-    private final Map<Integer, List<Integer>> unreachableByShard = new TreeMap<>();
     /** The most recent request error, for diagnostics. Reset to null by a successful registration. */
     private @Nullable String lastProblem;
 
@@ -157,6 +152,7 @@ public final class BrokerLifecycle {
         this.brokerId = brokerId;
         this.registration = registration;
         this.storage = storage;
+        this.reachability = new PeerReachability(env, brokerId, this::sendHeartbeatNow);
     }
 
     /** Registers, then sends heartbeats. */
@@ -222,6 +218,7 @@ public final class BrokerLifecycle {
      * its directories.
      */
     public void onMetadata(MetadataImage image) {
+        reachability.onMetadata(image.cluster());
         BrokerImage self = image.cluster().broker(brokerId);
         boolean known = self != null && self.incarnationId().equals(incarnationId);
         if (known && requireNonNull(self).epoch() > brokerEpoch && state != State.STOPPED) {
@@ -283,6 +280,7 @@ public final class BrokerLifecycle {
     public void stop() {
         timer.stop();
         registrationTimeout.stop();
+        reachability.stop();
         state = State.STOPPED;
     }
 
@@ -322,15 +320,8 @@ public final class BrokerLifecycle {
         }
     }
 
-    /** Sets the brokers to which a shard cannot connect. */
-    void brokersUnreachable(int shard, List<Integer> brokerIds) {
-        unreachableByShard.put(shard, brokerIds);
-        sendHeartbeatNow();
-    }
-
-    private @Nullable UnreachableBrokersField unreachableBrokers() {
-        List<Integer> ids = unreachableByShard.values().stream().flatMap(List::stream).distinct().toList();
-        return ids.isEmpty() ? null : new UnreachableBrokersField(IntList.copyOf(ids));
+    PeerReachability reachability() {
+        return reachability;
     }
 
     private void communicate() {
@@ -351,7 +342,8 @@ public final class BrokerLifecycle {
                     .cordonedLogDirs(cordonedDirectories)
                     .unknownTaggedFields(
                             Extension.fields(directoryEpochs.toField(), storage.diskUsage(), storage.takeSizes(),
-                                    stalledMs == 0 ? null : new ShardStallField(stalledMs), unreachableBrokers()))
+                                    stalledMs == 0 ? null : new ShardStallField(stalledMs),
+                                    reachability.unreachableField(), reachability.unconfirmedField()))
                     .build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Receiver<>(this::onHeartbeat));
@@ -427,6 +419,7 @@ public final class BrokerLifecycle {
             }
             return;
         }
+        reachability.onHeartbeat(response);
         boolean unfenced = state == State.FENCED && ready && !response.isFenced();
         if (unfenced) {
             become(State.RUNNING);

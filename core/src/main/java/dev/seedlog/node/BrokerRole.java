@@ -233,7 +233,9 @@ final class BrokerRole {
         } else if (message instanceof ShardControlMessage.DiskUsage measured) {
             storage.onUsage(measured.usage());
         } else if (message instanceof ShardControlMessage.Unreachable unreachable) {
-            requireLifecycle().brokersUnreachable(from, unreachable.brokerIds());
+            requireLifecycle().reachability().onUnreachable(from, unreachable.brokerIds());
+        } else if (message instanceof ShardControlMessage.Reached reached) {
+            requireLifecycle().reachability().onReached(reached.brokerId(), reached.brokerEpoch());
         } else {
             Invariant.check(serving != null && serving.onMessage(from, message), "broker-shard-mail",
                     "request to a shard that is not ready");
@@ -286,11 +288,14 @@ final class BrokerRole {
         }
     }
 
-    /** Whether the broker serves its clients, is neither fenced nor stalled, and has rejoined its ISRs. */
+    /**
+     * Whether the broker serves its clients, is neither fenced nor stalled, is reachable, and has rejoined its ISRs.
+     */
     boolean isReady() {
         BrokerImage self = registered();
         return serves && !stopping && self != null && self.isActive() && stalls != null && !stalls.isStalled()
-                && catchUp.isComplete(quorum.image(), self, !node.directories().offline().isEmpty());
+                && catchUp.isComplete(quorum.image(), self, !node.directories().offline().isEmpty())
+                && !requireLifecycle().reachability().isAwaitingPeers();
     }
 
     /** The broker epoch, or -1 if the broker has not registered. */

@@ -260,6 +260,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
         if (message instanceof ShardControlMessage mail && !(message instanceof ShardControlMessage.AskController)
                 && !(message instanceof ShardControlMessage.LogsMeasured)
                 && !(message instanceof ShardControlMessage.Unreachable)
+                && !(message instanceof ShardControlMessage.Reached)
                 && !(message instanceof ShardControlMessage.DiskUsage)) {
             others.onMail(from, mail);
         } else {

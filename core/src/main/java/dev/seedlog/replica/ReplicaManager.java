@@ -224,9 +224,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         cluster = image.cluster();
         storage = image.storage();
         moves.supported(image.metadataVersion().hasDirectories());
-        for (BrokerImage broker : cluster.brokers().values()) {
-            locate(broker);
-        }
+        cluster.brokers().keySet().forEach(this::locate);
         opener.missingDirectories().start(image);
         opener.deleteLogsOf(storage.deletedTopics());
         image.topics().byId().values().forEach(topic -> topic.partitions()
@@ -247,7 +245,7 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         moves.supported(image.metadataVersion().hasDirectories());
         opener.missingDirectories().onMetadata(image);
         for (int changed : delta.brokers()) {
-            locate(cluster.broker(changed));
+            locate(changed);
         }
         for (Uuid removed : delta.removedTopics()) {
             TopicImage known = delta.before().topics().topic(removed);
@@ -284,13 +282,14 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         }
     }
 
-    /** Updates the address of another broker. */
-    private void locate(@Nullable BrokerImage broker) {
+    /** Updates the address of another broker, and probes the broker if it has just started. */
+    private void locate(int id) {
+        BrokerImage broker = cluster.broker(id);
         BrokerEndpoint endpoint = broker == null ? null : broker.endpoint(replication.listenerName());
         if (endpoint != null) {
-            replication.following().brokerAt(requireNonNull(broker).id(),
-                    new HostPort(endpoint.host(), endpoint.port()));
+            replication.following().brokerAt(id, new HostPort(endpoint.host(), endpoint.port()));
         }
+        replication.following().probe(id, broker);
     }
 
     @Override

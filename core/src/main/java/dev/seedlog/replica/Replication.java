@@ -50,7 +50,7 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
                 new IsrUpdates(env, config.nodeId(), brokerEpoch, controller),
                 new DirectoryAssignments(env, config.nodeId(), brokerEpoch, controller),
                 new ReplicaFetcherPool(env, FollowerSettings.of(config), clusterId, brokerEpoch, throttles.fetching(),
-                        metrics, unreachable),
+                        metrics, unreachable, controller::reportReached),
                 throttles.sending());
     }
 }

@@ -109,8 +109,8 @@ public final class MonitorServer implements AutoCloseable {
             case "/metrics" -> scrape(socket, http);
             case "/healthz" -> respond(http, node.isAlive(LONGEST_TURN_MS), "an event loop is blocked");
             case "/readyz" -> respond(http, node.isReady(PROBE_TIMEOUT_MS),
-                    "the node is fenced, has a stalled shard, or has not caught up with its ISRs or the metadata log;"
-                            + " see 'seedlog status'");
+                    "the node is fenced, has a stalled shard, is waiting for its peers to connect, or has not caught up"
+                            + " with its ISRs or the metadata log; see 'seedlog status'");
             default -> http.respond(Status.NOT_FOUND, "the available paths are /metrics, /healthz and /readyz");
         }
     }

@@ -18,10 +18,12 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.storage.DirectoryEpochs;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.extension.DirectoryEpochsField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.LogSizesWantedField;
 import dev.seedlog.wire.extension.ShardStallField;
+import dev.seedlog.wire.extension.UnconfirmedPeersField;
 import dev.seedlog.wire.extension.UnreachableBrokersField;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles BrokerHeartbeat, versions 0 to 2 (KIP-631): extends the broker's session, fences and unfences it, and
@@ -129,7 +132,8 @@ public final class BrokerHeartbeatHandler {
                 .isFenced(next == BrokerState.FENCED || next == BrokerState.SHUTDOWN_NOW)
                 .shouldShutDown(next == BrokerState.SHUTDOWN_NOW)
                 .unknownTaggedFields(
-                        Extension.fields(sessions.storage().onHeartbeat(request) ? new LogSizesWantedField() : null))
+                        Extension.fields(sessions.storage().onHeartbeat(request) ? new LogSizesWantedField() : null,
+                                exchangeUnconfirmedPeers(request, broker, session)))
                 .build();
         boolean settled = records.isEmpty() && session.isSettled(at.highWatermark());
         return settled ? Decision.immediate(response) : Decision.splittable(records, response);
@@ -166,6 +170,16 @@ public final class BrokerHeartbeatHandler {
         if (report != null && records.isEmpty()) {
             records.addAll(new LeaderReachability(controller, changes).elect(request.brokerId(), at.nowNanos()));
         }
+    }
+
+    /** Records which peers a broker has yet to reach, and returns the peers that have yet to reach the broker. */
+    private @Nullable UnconfirmedPeersField exchangeUnconfirmedPeers(BrokerHeartbeatRequest request,
+            BrokerImage broker, BrokerSession session) {
+        UnconfirmedPeersField report = UnconfirmedPeersField.in(request);
+        session.recordUnconfirmed(report == null ? List.of()
+                : report.brokerIds().stream().filter(image.cluster().brokers()::containsKey).toList());
+        List<Integer> peers = broker.isSeedlog() ? sessions.unconfirmedPeers(broker.id(), image.cluster()) : List.of();
+        return peers.isEmpty() ? null : new UnconfirmedPeersField(IntList.copyOf(peers));
     }
 
     private static BrokerState state(BrokerImage broker, BrokerSession session) {

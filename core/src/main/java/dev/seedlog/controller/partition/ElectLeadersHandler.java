@@ -50,7 +50,7 @@ public final class ElectLeadersHandler {
         this.image = controller.image();
         this.index = controller.partitions();
         this.recovery = recovery;
-        this.changes = new LeadershipChanges(controller);
+        this.changes = new LeadershipChanges(controller).avoidingUnhealthy(controller.sessions());
     }
 
     Decision<MetadataRecord, ElectLeadersResponse> decide(ElectLeadersRequest request) {

@@ -81,7 +81,7 @@ public final class LeadershipChanges {
     private boolean isUnhealthy(int broker, PartitionImage partition, IntPredicate isLive) {
         BrokerSessions sessions = health;
         return sessions != null && (sessions.isStalled(broker)
-                || partition.isr().stream().anyMatch(id -> isLive.test(id) && sessions.cannotReach(id, broker)));
+                || partition.isr().stream().anyMatch(id -> isLive.test(id) && sessions.mayNotReach(id, broker)));
     }
 
     /** Removes a broker from all ISRs, because it is fenced or shuts down. */
@@ -214,7 +214,8 @@ public final class LeadershipChanges {
     public List<MetadataRecord> preferredLeaders(int limit, BrokerSessions sessions) {
         return changeEach(partitions.in(PartitionCondition.IMBALANCED), (topic, partition) -> {
             boolean isReachable =
-                    partition.isr().stream().noneMatch(id -> sessions.cannotReach(id, partition.preferredLeader()));
+                    partition.isr().stream().filter(image.cluster()::isActive)
+                            .noneMatch(id -> sessions.mayNotReach(id, partition.preferredLeader()));
             return !isReachable ? null
                     : changer(topic, partition, image.cluster()::isActive).election(Election.PREFERRED);
         }).limit(limit).toList();

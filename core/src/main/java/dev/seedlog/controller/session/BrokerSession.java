@@ -27,6 +27,8 @@ public final class BrokerSession {
     /** When each broker was last reported as unreachable. */
     private final Map<Integer, Long> unreachableNanos = new TreeMap<>();
     private Set<Integer> unreachable = new TreeSet<>();
+    /** The brokers that this broker has not reached since they registered, as of {@link #metadataOffset}. */
+    private Set<Integer> unconfirmed = new TreeSet<>();
     /** When the broker last reported a stall or the end of a stall. Empty if it never has. */
     private OptionalLong lastStallNanos = OptionalLong.empty();
 
@@ -60,8 +62,17 @@ public final class BrokerSession {
         unreachable = new TreeSet<>(brokerIds);
     }
 
+    /** Records the brokers that a heartbeat reports as not yet reached. */
+    public void recordUnconfirmed(List<Integer> brokerIds) {
+        unconfirmed = new TreeSet<>(brokerIds);
+    }
+
+    boolean mayNotReach(int brokerId) {
+        return cannotReach(brokerId) || unconfirmed.contains(brokerId);
+    }
+
     boolean failedToReachSince(int brokerId, long nanos) {
-        return cannotReach(brokerId) || unreachableNanos.getOrDefault(brokerId, nanos) - nanos > 0;
+        return mayNotReach(brokerId) || unreachableNanos.getOrDefault(brokerId, nanos) - nanos > 0;
     }
 
     boolean cannotReach(int brokerId) {

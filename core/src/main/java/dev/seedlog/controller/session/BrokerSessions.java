@@ -130,7 +130,25 @@ public final class BrokerSessions {
         return session != null && session.cannotReach(otherId);
     }
 
-    /** Like {@link #cannotReach}, but also true if any heartbeat after the given time reported the failure. */
+    /** Like {@link #cannotReach}, but also true if the other broker has not been reached since it registered. */
+    public boolean mayNotReach(int brokerId, int otherId) {
+        BrokerSession session = heard(brokerId);
+        return session != null && session.mayNotReach(otherId);
+    }
+
+    /**
+     * The active Seedlog brokers that have not confirmed that they can connect to a broker. A report counts only if the
+     * peer had read the broker's registration, because an earlier report refers to the previous process.
+     */
+    public List<Integer> unconfirmedPeers(int brokerId, ClusterImage cluster) {
+        long registrationOffset = registrationOffset(brokerId);
+        return cluster.brokers().values().stream().filter(peer -> {
+            BrokerSession session = heard(peer.id());
+            return session == null || session.metadataOffset() < registrationOffset || session.mayNotReach(brokerId);
+        }).filter(peer -> peer.id() != brokerId && peer.isActive() && peer.isSeedlog()).map(BrokerImage::id).toList();
+    }
+
+    /** Like {@link #mayNotReach}, but also true if any heartbeat after the given time reported the failure. */
     public boolean failedToReachSince(int brokerId, int otherId, long nanos) {
         BrokerSession session = heard(brokerId);
         return session != null && session.failedToReachSince(otherId, nanos);
@@ -197,8 +215,14 @@ public final class BrokerSessions {
         }
     }
 
-    /** Reports the age of each broker's last heartbeat. */
-    public void report(MetricReport report, long nowNanos) {
+    /** Reports the age of each broker's last heartbeat, and how many peers cannot connect to the broker. */
+    public void report(MetricReport report, ClusterImage cluster, long nowNanos) {
+        for (int broker : sessions.keySet()) {
+            long peers = !cluster.isActive(broker) ? 0
+                    : sessions.keySet().stream().filter(id -> mayNotReach(id, broker) && cluster.isActive(id)).count();
+            report.gauge(MetricName.of("kafka.controller", "KafkaController", "DisconnectedPeerCount", "broker",
+                    String.valueOf(broker)), peers);
+        }
         sessions.forEach((broker, session) -> report.gauge(MetricName.of("kafka.controller", "KafkaController",
                 "TimeSinceLastHeartbeatReceivedMs", "broker", String.valueOf(broker)),
                 Nanos.toMillis(nowNanos - session.lastContactNanos())));

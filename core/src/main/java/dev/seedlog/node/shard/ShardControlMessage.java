@@ -102,6 +102,10 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record Unreachable(List<Integer> brokerIds) implements ShardControlMessage {
     }
 
+    /** The shard has connected to a broker that has started. */
+    record Reached(int brokerId, long brokerEpoch) implements ShardControlMessage {
+    }
+
     /** To the control loop: the usage of the log directories' file systems has changed. */
     record DiskUsage(DiskUsageField usage) implements ShardControlMessage {
     }

@@ -52,6 +52,11 @@ final class WorkerReplicaRequests implements ShardControllerRequests {
     }
 
     @Override
+    public void reportReached(int brokerId, long brokerEpoch) {
+        mailbox.send(mailbox.controlLoop(), new ShardControlMessage.Reached(brokerId, brokerEpoch));
+    }
+
+    @Override
     public void assignDirectories(AssignReplicasToDirsRequest request, Reply<AssignReplicasToDirsResponse> reply) {
         ask(request, new Asked<>(reply, AssignReplicasToDirsResponse.class::cast));
     }

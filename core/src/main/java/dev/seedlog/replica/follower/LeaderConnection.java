@@ -127,6 +127,11 @@ final class LeaderConnection {
                 && (current == null || !current.isNegotiated || current.channel.silenceNanos() >= silenceLimitNanos);
     }
 
+    /** Whether the expected broker has responded on the current connection. */
+    boolean hasResponded() {
+        return current != null && current.isNegotiated;
+    }
+
     /** Called for each fetch response. A timely response shows that the leader is not slow. */
     void onFetched() {
         connectingSinceNanos = OptionalLong.empty();

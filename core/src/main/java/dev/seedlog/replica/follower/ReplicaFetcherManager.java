@@ -3,7 +3,9 @@ package dev.seedlog.replica.follower;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metric.MetricReport;
+import org.jspecify.annotations.Nullable;
 
 /** Fetches the partitions that this shard follows from their leaders. */
 public interface ReplicaFetcherManager {
@@ -55,6 +57,10 @@ public interface ReplicaFetcherManager {
 
     /** Sets a broker's address, for example after the broker has restarted. */
     void brokerAt(int brokerId, HostPort address);
+
+    /** Verifies that a newly started broker accepts connections. {@code broker} is null if it was unregistered. */
+    default void probe(int brokerId, @Nullable BrokerImage broker) {
+    }
 
     /**
      * Starts following a leader, replacing any earlier leader epoch. No appends may be queued for the log.

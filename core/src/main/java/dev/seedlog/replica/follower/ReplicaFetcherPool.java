@@ -7,6 +7,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
@@ -50,6 +51,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     private final ReplicationThrottle throttle;
     private final BrokerTopicMetrics metrics;
     private final UnreachableLeaders unreachable;
+    private final PeerProbes probes;
     private final Map<Integer, LeaderFetchers> byLeader = new TreeMap<>();
     private final Map<Integer, HostPort> addresses = new TreeMap<>();
     private final Map<PartitionLog, Followed> byLog = new LinkedHashMap<>();
@@ -61,7 +63,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
      */
     public ReplicaFetcherPool(ShardEnv env, FollowerSettings settings, Supplier<@Nullable String> clusterId,
             LongSupplier brokerEpoch, ReplicationThrottle throttle, BrokerTopicMetrics metrics,
-            UnreachableLeaders unreachable) {
+            UnreachableLeaders unreachable, PeerProbes.Listener onReached) {
         this.unreachable = unreachable;
         this.metrics = metrics;
         this.throttle = throttle;
@@ -74,6 +76,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
         this.stallCheck = env.timers().create("stalled responses", this::closeStalled);
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
+        this.probes = new PeerProbes(id -> new LeaderConnection(env, connector, settings, id), onReached);
     }
 
     @Override
@@ -84,6 +87,13 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
         LeaderFetchers fetchers = byLeader.get(brokerId);
         if (fetchers != null) {
             fetchers.forEach(fetcher -> fetcher.leaderAt(address));
+        }
+    }
+
+    @Override
+    public void probe(int brokerId, @Nullable BrokerImage broker) {
+        if (env.shards().self() == 0 && brokerId != settings.brokerId()) {
+            probes.update(brokerId, broker, addresses.get(brokerId));
         }
     }
 
@@ -182,6 +192,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
         if (buffers.isContended() && !stallCheck.armed()) {
             stallCheck.startIn(STALL_NANOS);
         }
+        probes.endTurn();
         boolean idle = false;
         for (Map.Entry<Integer, LeaderFetchers> entry : byLeader.entrySet()) {
             LeaderFetchers fetchers = entry.getValue();
@@ -224,6 +235,7 @@ public final class ReplicaFetcherPool implements ReplicaFetcherManager {
     @Override
     public void stop() {
         stallCheck.stop();
+        probes.stop();
         byLog.clear();
         forEachFetcher(ReplicaFetcher::stop);
         byLeader.clear();

@@ -20,6 +20,10 @@ public interface ReplicaRequests {
     default void reportUnreachable(List<Integer> brokerIds) {
     }
 
+    /** Makes heartbeats confirm that this broker has connected to another broker's current process. */
+    default void reportReached(int brokerId, long brokerEpoch) {
+    }
+
     /** Sends AssignReplicasToDirs. */
     void assignDirectories(AssignReplicasToDirsRequest request, Reply<AssignReplicasToDirsResponse> reply);
 }
