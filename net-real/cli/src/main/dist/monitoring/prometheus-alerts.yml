@@ -39,6 +39,46 @@ groups:
           description: >-
             These partitions reject writes with acks=all. Run 'seedlog status' to find the out-of-sync replicas. See
             specs/guides/alerts.md.
+      - alert: SeedlogBrokerFenced
+        expr: max(kafka_controller_kafkacontroller_fencedbrokercount) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} registered brokers are fenced"
+          description: >-
+            Run 'seedlog status' to find the brokers, then start or decommission them. See specs/guides/alerts.md.
+      - alert: SeedlogBrokerUnreachable
+        expr: max by (broker) (kafka_controller_kafkacontroller_disconnectedpeercount) > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} brokers cannot connect to broker {{ $labels.broker }}"
+          description: >-
+            Check the broker's advertised.listeners, DNS record, certificate and firewall. See specs/guides/alerts.md.
+      - alert: SeedlogCertificateExpiring
+        expr: max by (instance) (kafka_server_certificate_renewaldue) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} must be renewed"
+          description: >-
+            The node's log names the certificate and its expiry time. See specs/guides/alerts.md.
+      - alert: SeedlogCertificateExpired
+        expr: min by (instance) (kafka_server_certificate_remainingseconds) <= 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} has expired"
+          description: >-
+            New TLS connections fail. Renew the certificate before you restart any node. See specs/guides/alerts.md.
+      - alert: SeedlogHeapExceedsMemory
+        expr: kafka_server_kafkaserver_memoryheadroombytes < 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The heap of {{ $labels.instance }} does not fit its memory limit"
+          description: >-
+            The kernel may kill the node under load. Lower -Xmx, or raise the memory limit. See specs/guides/alerts.md.
       - alert: SeedlogFailedRequests
         expr: increase(kafka_server_requestfailures_failedrequests_total[10m]) > 0
         labels: {severity: warning}

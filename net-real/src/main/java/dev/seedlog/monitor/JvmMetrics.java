@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
  * Exports JVM metrics to Prometheus under the names that the Prometheus Java client uses. JMX clients read the JVM's
  * built-in MBeans instead.
  */
-final class JvmMetrics {
+public final class JvmMetrics {
 
     private static final double MS_PER_SECOND = 1_000;
 
     private JvmMetrics() {
     }
 
-    static void addTo(MetricReport report) {
+    public static void addTo(MetricReport report) {
         addMemory(report, "heap", ManagementFactory.getMemoryMXBean().getHeapMemoryUsage());
         addMemory(report, "nonheap", ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage());
         for (BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {

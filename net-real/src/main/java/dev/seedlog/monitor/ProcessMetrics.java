@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Process-level metrics: version, start time, event loop idle time and, on Linux, disk I/O. */
+/** Process-level metrics: version, start time, memory headroom, event loop idle time and, on Linux, disk I/O. */
 public final class ProcessMetrics {
 
     private static final String SERVER = "kafka.server";
@@ -25,6 +25,8 @@ public final class ProcessMetrics {
         report.text(info, version);
         report.text(info.named("commit-id"), commit);
         report.gauge(info.named("start-time-ms"), ManagementFactory.getRuntimeMXBean().getStartTime());
+        report.gauge(MetricName.of(SERVER, "KafkaServer", "MemoryHeadroomBytes"),
+                MemoryLimit.ofThisProcess().headroomBytes());
         addIdleTimeOfRaft(report);
         try {
             for (String line : Files.readAllLines(DISK_ACCESSES)) {

@@ -188,6 +188,7 @@ public final class RealNode implements AutoCloseable {
                 return null;
             }
         }
+        services.network().tls().report(all);
         all.limitGroupMetrics(Runtime.getRuntime().maxMemory());
         return all;
     }

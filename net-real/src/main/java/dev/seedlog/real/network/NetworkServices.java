@@ -40,7 +40,7 @@ public final class NetworkServices {
         return listeners;
     }
 
-    TlsContexts tls() {
+    public TlsContexts tls() {
         return tls;
     }
 

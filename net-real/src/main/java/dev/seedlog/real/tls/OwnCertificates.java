@@ -6,10 +6,10 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * names, because clients and ACLs depend on those names. The configuration can disable this check.
  *
  * @param certificates the certificates of all private keys, in key store order
+ * @param validities the validity periods of those certificates and of their chains
  */
-record OwnCertificates(List<X509Certificate> certificates) {
+record OwnCertificates(List<X509Certificate> certificates, List<CertificateValidity> validities) {
 
     /**
      * Reads the certificates from a key store, which may be null.
@@ -27,17 +28,20 @@ record OwnCertificates(List<X509Certificate> certificates) {
      */
     static OwnCertificates of(@Nullable KeyStore store) throws GeneralSecurityException {
         List<X509Certificate> found = new ArrayList<>();
+        List<CertificateValidity> validities = new ArrayList<>();
         if (store != null) {
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate certificate) {
                     found.add(certificate);
+                    Stream.of(store.getCertificateChain(alias))
+                            .forEach(each -> validities.add(CertificateValidity.of((X509Certificate) each)));
                 }
             }
             if (found.isEmpty()) {
                 throw new GeneralSecurityException("there is no private key with a certificate");
             }
         }
-        return new OwnCertificates(List.copyOf(found));
+        return new OwnCertificates(List.copyOf(found), List.copyOf(validities));
     }
 
     /** Rejects certificates that may not replace these. */
@@ -69,11 +73,6 @@ record OwnCertificates(List<X509Certificate> certificates) {
             all.forEach(name -> names.add(String.valueOf(name.get(1))));
         }
         return names;
-    }
-
-    /** Whether one of them is not valid at this time. */
-    boolean isExpired(Date now) {
-        return certificates.stream().anyMatch(each -> each.getNotAfter().before(now));
     }
 
     @Override

@@ -2,10 +2,14 @@ package dev.seedlog.real.tls;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.security.TlsConfig;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.util.Date;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -18,11 +22,13 @@ import org.slf4j.LoggerFactory;
 public final class TlsContext {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
+    private static final Duration EXPIRY_WARNING_INTERVAL = Duration.ofHours(1);
 
     private final String name;
     private volatile LoadedTls loaded;
     /** The last failure to load changed files, so that it is logged once. */
     private @Nullable String lastFailure;
+    private Instant nextExpiryWarning = Instant.MIN;
 
     /** Loads the keys and certificates of {@code name} for the first time. */
     TlsContext(String name, TlsConfig config) throws GeneralSecurityException, IOException {
@@ -108,12 +114,39 @@ public final class TlsContext {
         }
     }
 
-    private void take(LoadedTls next) {
+    private synchronized void take(LoadedTls next) {
         loaded = next;
-        if (next.own().isExpired(new Date())) {
-            LOG.warn("Listener {} uses the expired certificate {}", name, next.own());
-        } else if (!next.own().certificates().isEmpty()) {
+        if (!next.own().certificates().isEmpty()) {
             LOG.info("Listener {} uses the certificate {}", name, next.own());
         }
+        nextExpiryWarning = Instant.MIN;
+        warnOfExpiry(Instant.now());
+    }
+
+    /** Logs a warning, at most once an hour, if a certificate expires soon or has expired. */
+    synchronized void warnOfExpiry(Instant now) {
+        if (now.isBefore(nextExpiryWarning)) {
+            return;
+        }
+        for (CertificateValidity validity : loaded.own().validities()) {
+            if (validity.isRenewalDue(now)) {
+                nextExpiryWarning = now.plus(EXPIRY_WARNING_INTERVAL);
+                LOG.warn("Listener {}: the certificate '{}' {} at {}. Renew it, because new connections fail after"
+                        + " that time.", name, validity.subject(), now.isAfter(validity.end()) ? "expired" : "expires",
+                        validity.end());
+            }
+        }
+    }
+
+    void report(MetricReport report, Instant now) {
+        List<CertificateValidity> validities = loaded.own().validities();
+        validities.stream().map(CertificateValidity::end).min(Comparator.naturalOrder()).ifPresent(end -> {
+            report.gauge(metric("RemainingSeconds"), Duration.between(now, end).toSeconds());
+            report.gauge(metric("RenewalDue"), validities.stream().anyMatch(each -> each.isRenewalDue(now)) ? 1 : 0);
+        });
+    }
+
+    private MetricName metric(String metricName) {
+        return MetricName.of("kafka.server", "Certificate", metricName, "listener", name);
     }
 }

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.metric.MetricReport;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -79,9 +81,15 @@ public final class TlsContexts {
         }
     }
 
-    /** Loads changed files again. */
+    /** Loads changed files again, and warns of certificates that have not been renewed in time. */
     void reloadChanged() {
         byName.values().forEach(TlsContext::reloadIfChanged);
+        byName.values().forEach(context -> context.warnOfExpiry(Instant.now()));
+    }
+
+    /** Reports when each listener's certificates expire. Any thread may call this method. */
+    public void report(MetricReport report) {
+        byName.values().forEach(context -> context.report(report, Instant.now()));
     }
 
     /** The context of a name that is in use. */

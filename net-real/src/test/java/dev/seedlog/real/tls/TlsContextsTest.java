@@ -8,11 +8,16 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.security.TlsConfig;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.metric.MetricValue;
 import dev.seedlog.real.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sources of keys and certificates, and their reload after a change. */
@@ -85,6 +91,31 @@ class TlsContextsTest {
                 "ssl.keystore.password", PASSWORD, "ssl.truststore.location", file.toString(), "ssl.truststore.type",
                 type, "ssl.truststore.password", PASSWORD));
         assertEquals("CN=node,O=Test", inUse());
+    }
+
+    @Test
+    void reportsWhenTheCertificateExpires() throws IOException {
+        contexts.use("VALID", keyStore(write("valid.p12", certificates.node())));
+        contexts.use("EXPIRED", keyStore(write("expired.p12", certificates.expired())));
+
+        assertTrue(metric("RemainingSeconds", "VALID") > 0 && metric("RemainingSeconds", "EXPIRED") < 0);
+        assertEquals(0, metric("RenewalDue", "VALID"));
+        assertEquals(1, metric("RenewalDue", "EXPIRED"));
+    }
+
+    private long metric(String name, String listener) {
+        MetricReport report = new MetricReport();
+        contexts.report(report);
+        MetricName key = MetricName.of("kafka.server", "Certificate", name, "listener", listener);
+        return ((MetricValue.Gauge) report.values().get(key)).value().longValue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"P365D, P15D, false", "P365D, P13D, true", "P1D, PT8H, false", "P1D, PT4H, true"})
+    void shortLivedCertificatesGetAShorterNotice(Duration lifetime, Duration remaining, boolean isDue) {
+        Instant end = Instant.EPOCH.plus(lifetime);
+
+        assertEquals(isDue, new CertificateValidity("CN=node", Instant.EPOCH, end).isRenewalDue(end.minus(remaining)));
     }
 
     @Test

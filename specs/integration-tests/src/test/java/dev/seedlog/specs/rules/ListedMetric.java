@@ -24,7 +24,8 @@ public record ListedMetric(ObjectName name, Set<String> attributes, String state
     /** As served, but only a node that works with others reports the metric. */
     private static final String CLUSTERED = "clustered";
     private static final String TIERED = "tiered";
-    private static final Set<String> STATES = Set.of(SERVED, CLUSTERED, TIERED, "absent");
+    private static final String TLS = "tls";
+    private static final Set<String> STATES = Set.of(SERVED, CLUSTERED, TIERED, TLS, "absent");
     private static final int COLUMNS = 4;
 
     private static final Set<String> METER = Set.of("Count", "EventType", "RateUnit", "MeanRate", "OneMinuteRate",
@@ -73,7 +74,7 @@ public record ListedMetric(ObjectName name, Set<String> attributes, String state
 
     /** Whether the text names the test that moves it. */
     public boolean isTested() {
-        return isServed() || state.equals(CLUSTERED) || state.equals(TIERED);
+        return isServed() || state.equals(CLUSTERED) || state.equals(TIERED) || state.equals(TLS);
     }
 
     /** Whether the row stands for a bean, which may have more tags. */

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -40,6 +41,10 @@ class ClusterMetricsTest {
     private static final String REPLICAS = "kafka.server:type=ReplicaManager,name=";
     private static final String TOPICS = "kafka.server:type=BrokerTopicMetrics,name=";
     private static final String OF_PARTITION = ",topic=orders,partition=0";
+    /** Simulated nodes do not report these metrics. The Kubernetes check looks for them on a real node. */
+    private static final Set<String> OF_REAL_NODES = Set.of("kafka_network_processor_idlepercent",
+            "kafka_server_certificate_renewaldue", "kafka_server_certificate_remainingseconds",
+            "kafka_server_kafkaserver_memoryheadroombytes");
 
     @AutoClose
     private final SimulatedCluster cluster = ClusterDriver.simulated(7).roles("broker", "broker", "controller")
@@ -123,7 +128,8 @@ class ClusterMetricsTest {
         String metrics = prometheusText();
         for (String file : List.of("grafana-dashboard.json", "prometheus-alerts.yml")) {
             String text = Files.readString(Path.of("../../net-real/cli/src/main/dist/monitoring", file));
-            List<String> names = Pattern.compile("kafka_\\w+").matcher(text).results().map(MatchResult::group).toList();
+            List<String> names = Pattern.compile("kafka_\\w+").matcher(text).results().map(MatchResult::group)
+                    .filter(name -> !OF_REAL_NODES.contains(name)).toList();
             assertTrue(names.size() > 10, file);
             names.forEach(name -> assertTrue(metrics.contains("\n" + name + "{") || metrics.contains("\n" + name + " "),
                     file + " names " + name));
