@@ -7,6 +7,8 @@ import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.logging.ConsoleCapture;
 import dev.seedlog.logging.LogOutput;
+import dev.seedlog.monitor.MemoryLimit;
+import dev.seedlog.node.tool.ValidateProgram;
 import dev.seedlog.real.plugin.SystemJaasFile;
 import java.io.PrintWriter;
 import java.util.Iterator;
@@ -35,10 +37,11 @@ import picocli.CommandLine.Spec;
             "Environment: SEEDLOG_OPTS and KAFKA_HEAP_OPTS are JVM options. SEEDLOG_LOG_LEVEL is trace, debug, info,"
                     + " warn, error or off; SEEDLOG_LOG_FORMAT is text or json. JAVA_HOME selects the JDK.",
             "",
-            "Exit status: 0 stopped by a signal, 2 usage or configuration, 5 the node has failed."})
+            "Exit status: 0 stopped by a signal or valid, 2 usage or configuration, 5 the node has failed."})
 @Examples({"seedlog start",
     "seedlog start --port 19092 --dir /var/lib/seedlog",
-    "seedlog start server.properties -o num.partitions=3"})
+    "seedlog start server.properties -o num.partitions=3",
+    "seedlog start --dry-run server.properties"})
 public final class StartCommand implements Callable<Integer> {
 
     private final NodeRunner runner;
@@ -56,6 +59,10 @@ public final class StartCommand implements Callable<Integer> {
             description = "Runs the node in the background. Must be the first option. Output goes to seedlog.out in"
                     + " $LOG_DIR, or in the current directory by default.")
     private boolean daemon;
+
+    @Option(names = "--dry-run", description = "Validates the configuration, loads its certificates and plugins, and"
+            + " exits. Opens no listeners or log directories, so the node may be running.")
+    private boolean isDryRun;
 
     @Option(names = "--stop-when-ready", hidden = true, description = "Stops once the node has served a client.")
     private boolean stopWhenReady;
@@ -100,7 +107,18 @@ public final class StartCommand implements Callable<Integer> {
         if (daemon) {
             throw new ParameterException(spec.commandLine(), "-daemon must be the first option");
         }
-        return run(spec.commandLine().getErr());
+        return isDryRun ? validate(spec.commandLine().getOut(), spec.commandLine().getErr())
+                : run(spec.commandLine().getErr());
+    }
+
+    private int validate(PrintWriter out, PrintWriter err) {
+        return ConsoleCapture.during(() -> OfflineTool.exitStatusOf(spec, () -> {
+            NodeConfig config = options.read(environment, err).withSasl(new SystemJaasFile());
+            AllowedUrls.check(config);
+            OfflineTool.run("validate", config, new ValidateProgram(config));
+            MemoryLimit.ofThisProcess().warning().ifPresent(warning -> err.println("warning: " + warning));
+            out.println("The configuration of node " + config.nodeId() + " is valid.");
+        }));
     }
 
     private int run(PrintWriter err) {

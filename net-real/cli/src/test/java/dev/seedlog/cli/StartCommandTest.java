@@ -74,6 +74,26 @@ class StartCommandTest {
     }
 
     @Test
+    void aDryRunStartsNothingAndCreatesNoDirectory() {
+        assertEquals(ExitStatus.OK, start("--dry-run", "--dir", folder.resolve("data").toString()), err::toString);
+
+        assertNull(started);
+        assertFalse(Files.exists(folder.resolve("data")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"num.partitions=three | num.partitions",
+        "create.topic.policy.class.name=Missing | Failed to load",
+        "seedlog.format.scram.credentials=typo | seedlog.format.scram.credentials",
+        "listener.security.protocol.map=PLAINTEXT:SSL,CONTROLLER:PLAINTEXT | missing.p12"})
+    void aDryRunRejectsWhatWouldStopTheNode(String setting, String error) {
+        assertEquals(ExitStatus.USAGE, start("--dry-run", "-o", setting, "-o", "ssl.keystore.location=missing.p12",
+                "-o", "ssl.keystore.password=secret"));
+
+        assertTrue(err.toString().contains(error), err::toString);
+    }
+
+    @Test
     void commonArgumentsNeedNoPicocli() throws IOException {
         Path file = config("num.partitions=2");
         assertEquals(OptionalInt.of(ExitStatus.OK),
