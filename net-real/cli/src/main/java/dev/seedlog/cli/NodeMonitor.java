@@ -24,7 +24,18 @@ final class NodeMonitor {
      * @throws IOException if the port cannot be bound
      */
     static @Nullable MonitorServer start(Config config, RealNode node) throws IOException {
-        MonitoredNode monitored = new MonitoredNode() {
+        MonitoredNode monitored = monitored(node);
+        MetricsMBeanServerBuilder.show(monitored);
+        MetricsMBeanServerBuilder.prepareForAttach();
+        // The server listens on seedlog.metrics.host, and only if seedlog.metrics.port is set.
+        return config.isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT)
+                ? MonitorServer.start(config.getRequiredString(BrokerConfigKeys.SEEDLOG_METRICS_HOST),
+                        config.getInt(BrokerConfigKeys.SEEDLOG_METRICS_PORT), monitored)
+                : null;
+    }
+
+    static MonitoredNode monitored(RealNode node) {
+        return new MonitoredNode() {
             @Override
             public @Nullable MetricReport report(long timeoutMs) {
                 MetricReport report = node.report(timeoutMs);
@@ -44,12 +55,5 @@ final class NodeMonitor {
                 return node.isAlive(longestTurnMs);
             }
         };
-        MetricsMBeanServerBuilder.show(monitored);
-        MetricsMBeanServerBuilder.prepareForAttach();
-        // The server listens on seedlog.metrics.host, and only if seedlog.metrics.port is set.
-        return config.isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT)
-                ? MonitorServer.start(config.getRequiredString(BrokerConfigKeys.SEEDLOG_METRICS_HOST),
-                        config.getInt(BrokerConfigKeys.SEEDLOG_METRICS_PORT), monitored)
-                : null;
     }
 }

@@ -5,6 +5,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.logging.AuditOutput;
 import dev.seedlog.logging.LogOutput;
+import dev.seedlog.monitor.MemoryLimit;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.real.NodeListener;
@@ -68,11 +69,17 @@ final class RealNodeRunner implements NodeRunner {
         Ending ending = new Ending(stopWhenReady);
         RealNode node = RealNode.start(options, new BrokerProgram(config, CodecInstances.fastest()), ending);
         ending.node(node);
-        try (MonitorServer monitor = NodeMonitor.start(config.config(), node)) {
+        try (MonitorServer monitor = NodeMonitor.start(config.config(), node);
+                DiagnosticsSocket diagnostics = new DiagnosticsSocket(config.nodeId(),
+                        new NodeDiagnostics(config, NodeMonitor.monitored(node)))) {
             if (monitor != null) {
                 LOG.info("Metrics at port {}: /metrics, /healthz, /readyz", monitor.port());
             }
-            return run(node, ending, audit);
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> stopAndHalt(node, ending, audit, diagnostics), "stop"));
+            MemoryLimit.ofThisProcess().warning().ifPresent(LOG::warn);
+            ending.await();
+            return awaitEnd(node) ? ending.status() : ExitStatus.FAILURE;
         } catch (IOException e) {
             err.println("seedlog start: seedlog.metrics.port: " + e.getMessage() + "; choose another port or host");
             node.close();
@@ -80,20 +87,15 @@ final class RealNodeRunner implements NodeRunner {
         }
     }
 
-    private static int run(RealNode node, Ending ending, AuditOutput audit) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndHalt(node, ending, audit), "stop"));
-        ending.await();
-        return awaitEnd(node) ? ending.status() : ExitStatus.FAILURE;
-    }
-
     /** Stops the node after a signal. A clean shutdown has the exit status of a success, not that of the signal. */
-    private static void stopAndHalt(RealNode node, Ending ending, AuditOutput audit) {
+    private static void stopAndHalt(RealNode node, Ending ending, AuditOutput audit, DiagnosticsSocket diagnostics) {
         if (ending.isRunning()) {
             LOG.info("Shutting down because the process received a signal");
         }
         node.stop();
         int status = awaitEnd(node) ? ending.status() : ExitStatus.FAILURE;
         audit.close();
+        diagnostics.close();
         LogOutput.flush();
         Runtime.getRuntime().halt(status);
     }

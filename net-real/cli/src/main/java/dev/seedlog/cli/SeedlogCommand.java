@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Sections({@Section(title = "Run", commands = {"start", "cluster"}),
     @Section(title = "Topics and records", commands = {"topic", "produce", "consume", "group"}),
     @Section(title = "Operate a cluster",
-            commands = {"status", "broker", "balance", "config", "user", "acl", "tier", "migrate"}),
+            commands = {"status", "broker", "balance", "config", "user", "acl", "tier", "migrate", "debug"}),
     @Section(title = "Prepare and repair disks",
             commands = {"format", "info", "random-uuid", "recover", "discard-corrupt"}),
     @Section(title = "Test", commands = {"test-cluster", "sim", "replay", "storm", "workload", "check"})})

@@ -163,7 +163,9 @@ public final class LogOutput {
         String admitted = lineLevel.toInt() < Level.INFO.toInt() ? shortened
                 : repeated.admit(shortened, now.toEpochMilli());
         if (admitted != null) {
-            out.write(format.line(LogLine.time(now), lineLevel, nodeId, loggerName, admitted, thrown));
+            String line = format.line(LogLine.time(now), lineLevel, nodeId, loggerName, admitted, thrown);
+            RecentLines.offer(lineLevel, loggerName, line);
+            out.write(line);
         }
     }
 

@@ -62,7 +62,7 @@ public final class ClusterStatus {
      * @param listsAll whether the report has all unhealthy partitions, or only the worst
      * @throws CommandFailure if no broker responds
      */
-    static ClusterStatus of(ClientSession session, boolean listsAll) {
+    public static ClusterStatus of(ClientSession session, boolean listsAll) {
         ClusterStatus status = new ClusterStatus(session);
         status.collect(listsAll);
         return status;
@@ -77,7 +77,7 @@ public final class ClusterStatus {
         return problems.isEmpty();
     }
 
-    ObjectDescription report() {
+    public ObjectDescription report() {
         return report;
     }
 

@@ -19,6 +19,7 @@ import dev.seedlog.cli.balance.BalanceCommand;
 import dev.seedlog.cli.client.ProcessTerminal;
 import dev.seedlog.cli.client.Terminal;
 import dev.seedlog.cli.client.TerminalCommand;
+import dev.seedlog.cli.debug.DebugCommand;
 import dev.seedlog.cli.migrate.MigrateCommand;
 import dev.seedlog.cli.records.ConsumeCommand;
 import dev.seedlog.cli.records.ProduceCommand;
@@ -93,6 +94,7 @@ public final class Main {
         commands.put("balance", () -> TerminalCommand.commandLine(BalanceCommand.class, terminal));
         commands.put("tier", () -> TerminalCommand.commandLine(TierCommand.class, terminal));
         commands.put("migrate", () -> TerminalCommand.commandLine(MigrateCommand.class, terminal));
+        commands.put("debug", () -> TerminalCommand.commandLine(DebugCommand.class, terminal));
         commands.put("format", FormatCommand::new);
         commands.put("info", InfoCommand::new);
         commands.put("random-uuid", RandomUuidCommand::new);

@@ -1,0 +1,68 @@
+package dev.seedlog.cli.debug;
+
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.ConnectionOptions;
+import dev.seedlog.cli.client.ObjectDescription;
+import dev.seedlog.cli.client.TerminalCommand;
+import dev.seedlog.cli.help.Examples;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes the state of a cluster, and of the nodes on this host, to an archive. */
+@Command(name = "bundle", description = {"Writes a ZIP archive from which a maintainer can diagnose a cluster.",
+    "The archive has versions, configurations, status, replica states, quorum state and metrics. For each node that"
+            + " runs on this host as the same user, it also has recent log lines, a thread dump and disk usage.",
+    "The archive contains no passwords, keys or records, but does contain host, topic, group and user names."
+            + " summary.txt lists anything that could not be collected."},
+        footer = {"", "Exit status: 0 written, even if incomplete, 2 usage, 5 cannot write, 130 interrupted."})
+@Examples({"seedlog debug bundle", "seedlog debug bundle -o incident.zip -b broker1:9092,broker2:9092"})
+final class DebugBundle extends TerminalCommand {
+
+    @Option(names = {"-o", "--output"}, paramLabel = "FILE",
+            description = "A new file, or - for standard output. Default: seedlog-bundle-TIME.zip.")
+    private String output = "seedlog-bundle-"
+            + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC).format(Instant.now()) + ".zip";
+
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    @Override
+    protected void run() {
+        if (output.equals("-")) {
+            if (terminal().isInteractive()) {
+                throw CommandFailure.usage("redirect standard output to a file; with kubectl exec, omit -t");
+            }
+            write(terminal().out());
+            return;
+        }
+        try (OutputStream file = Files.newOutputStream(Path.of(output), StandardOpenOption.CREATE_NEW)) {
+            write(file);
+        } catch (IOException e) {
+            throw CommandFailure.failed("cannot write " + output + ": "
+                    + (e instanceof FileAlreadyExistsException ? "it already exists" : CommandFailure.reason(e))
+                    + "; choose another file, or use '--output -' for standard output");
+        }
+        print(new ObjectDescription().field("BUNDLE", output));
+    }
+
+    private void write(OutputStream out) {
+        try (BundleArchive archive = new BundleArchive(out, this::warn)) {
+            LocalNodes.addTo(archive);
+            archive.collect("the cluster's state",
+                    () -> withSession(connection, session -> new ClusterFiles(session, archive).addAll()));
+        } catch (UncheckedIOException e) {
+            throw CommandFailure.failed("cannot write the archive: " + e.getMessage());
+        }
+    }
+}
