@@ -7,16 +7,28 @@ image:
 
 # The number of nodes that are both broker and controller: 1, 3 or 5. Cannot be changed after installation.
 voters: 3
-# The number of additional broker-only nodes. Their ids follow the voters' ids. Before you lower this number, reassign
-# the partitions of the brokers that will be removed.
+# The number of additional broker-only nodes. Their ids follow the voters' ids. Before you lower this number,
+# decommission the brokers that will be removed.
 brokers: 0
+
+# How long a rolling update waits after a pod has become ready, so that its old address leaves the clients' DNS caches.
+minReadySeconds: 35
+
+hooks:
+  # Runs a Job that validates the configuration before an upgrade, and prevents the removal of brokers that are in use.
+  enabled: true
+  # The hook's pod does not get the nodes' podAnnotations. Use these to inject secrets, or to disable a sidecar.
+  podAnnotations: {}
+  # Defaults to the nodes' service account if Helm can see that it exists, and to "default" otherwise.
+  serviceAccountName: ""
 
 # By default, derived from the namespace and the release name. Cannot be changed after installation.
 clusterId: ""
 clusterDomain: cluster.local
 
 # Settings for all nodes, using Kafka's setting names. These override the chart's own settings, except for the
-# node's identity, the quorum, and the protection of external listeners.
+# node's identity, the quorum, and the protection of external listeners. They are stored in pod annotations, so keep
+# passwords in a mounted Secret, and refer to them as ${directory:PATH:ENTRY}.
 config: {}
 # Additional environment variables for the containers, such as KAFKA_HEAP_OPTS, KAFKA_OPTS or CLASSPATH.
 env: []
@@ -48,8 +60,8 @@ sasl:
   # The user is created only when a new cluster starts.
   initialUser: admin
   secretName: ""
-  # The JAAS configuration for each mechanism other than SCRAM. It is stored in a ConfigMap, so keep passwords in the
-  # Secret above, and refer to them as ${directory:/etc/kafka/sasl:ENTRY}.
+  # The JAAS configuration for each mechanism other than SCRAM. It is stored in pod annotations, so keep passwords in
+  # the Secret above, and refer to them as ${directory:/etc/kafka/sasl:ENTRY}.
   jaas: {}
 
 # Listeners for clients outside Kubernetes, by name (lowercase letters and digits). Each listener gets a bootstrap
@@ -71,6 +83,8 @@ externalListeners: {}
 #    authentication: sasl
 #    # Must be true if tls is false or authentication is none.
 #    allowInsecure: false
+#    # Must be true if config has no authorizer.class.name, which gives every client all permissions.
+#    allowWithoutAuthorizer: false
 #    # Service annotations, in which {id} is the node id or "bootstrap".
 #    annotations: {}
 #    # Additional service fields, such as loadBalancerSourceRanges or externalTrafficPolicy.
@@ -105,6 +119,14 @@ networkPolicy:
   clientsFrom: []
   metricsFrom: []
 
+# Resources for the Prometheus Operator, which must be installed.
+monitoring:
+  podMonitor: false
+  # The content of a Prometheus rule file, for a PrometheusRule. Set it with --set-file.
+  rules: ""
+  # The labels by which your Prometheus selects these resources.
+  labels: {}
+
 storage:
   size: 10Gi
   className: ""
@@ -116,3 +138,6 @@ resources:
 
 nodeSelector: {}
 tolerations: []
+# By default, pods prefer separate hosts. A podAntiAffinity can make that a requirement.
+affinity: {}
+priorityClassName: ""

@@ -56,6 +56,9 @@ and `resolved`, which lists the advertised address of each node.
   {{- fail (printf "%s requires authentication; set sasl.mechanisms, or %s.authentication=mtls" $path $path) }}
 {{- else if and (eq $listener.authentication "mtls") (not $listener.tls) }}
   {{- fail (print $path " cannot use client certificates without TLS") }}
+{{- else if not (or (get $values.config "authorizer.class.name") $listener.allowWithoutAuthorizer) }}
+  {{- $waiver := printf "to give its clients all permissions, set %s.allowWithoutAuthorizer=true" $path }}
+  {{- fail (printf "%s requires authorizer.class.name in config; %s" $path $waiver) }}
 {{- end }}
 {{- end }}
 

@@ -27,7 +27,7 @@ voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
 {{- end }}
 {{- end }}
 
-{{/* Rejects settings in `config` and `env` that would bypass the checks of the identity or the external listeners. */}}
+{{/* Rejects settings that would expose a secret, or bypass the checks of the identity or the external listeners. */}}
 {{- define "seedlog.checkOverrides" -}}
 {{- $managed := list "controller.quorum.voters" "process.roles" "node.id" "seedlog.cluster.id" }}
 {{- range $name, $_ := .Values.externalListeners }}
@@ -35,7 +35,15 @@ voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
   {{- $managed = append $managed (printf "listener.name.%s.ssl.client.auth" $name) }}
 {{- end }}
 {{- $settings := keys .Values.config }}
+{{- range $key, $value := .Values.config }}
+  {{- if and (regexMatch "(password|secret|secret.*key|keystore.key)$" $key) (not (contains "${" (toString $value))) }}
+    {{- fail (print $key " would be visible in pod annotations; refer to a Secret with ${directory:PATH:ENTRY}") }}
+  {{- end }}
+{{- end }}
 {{- range .Values.env }}
+  {{- if and $.Values.externalListeners (hasSuffix "_AUTHORIZER_CLASS_NAME" .name) }}
+    {{- fail "with external listeners, set authorizer.class.name in config, not in env" }}
+  {{- end }}
   {{- if hasPrefix "KAFKA_" .name }}
     {{- $settings = append $settings (regexReplaceAll "^KAFKA_(CFG_)?" .name "" | lower | replace "_" ".") }}
   {{- end }}

@@ -10,11 +10,17 @@ spec:
   policyTypes: [Ingress]
   ingress:
     # Only this release's pods can reach the controller and inter-broker ports. Commands that run inside those pods
-    # also need the client port.
-    - ports: [{port: 9092}, {port: 9093}, {port: 9094}]
+    # also need the client and metrics ports.
+    - ports: [{port: 9092}, {port: 9093}, {port: 9094}, {port: 9404}]
       from:
         - podSelector:
             matchLabels: {{- include "seedlog.labels" . | nindent 14 }}
+    {{- if .Values.hooks.enabled }}
+    - ports: [{port: 9094}]
+      from:
+        - podSelector:
+            matchLabels: {{- include "seedlog.hookLabels" . | nindent 14 }}
+    {{- end }}
     - ports: [{port: 9092}]
       {{- with .Values.networkPolicy.clientsFrom }}
       from: {{ toJson . }}

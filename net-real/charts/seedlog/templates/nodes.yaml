@@ -11,6 +11,7 @@ spec:
   replicas: {{ add .Values.voters .Values.brokers }}
   # Start the pods in parallel, because no voter in a new cluster becomes ready until all voters are running.
   podManagementPolicy: Parallel
+  minReadySeconds: {{ .Values.minReadySeconds }}
   selector:
     matchLabels: {{- include "seedlog.labels" . | nindent 6 }}
   template:
@@ -18,16 +19,11 @@ spec:
       labels: {{- include "seedlog.labels" . | nindent 8 }}
         {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
-        checksum/config: {{ include (print .Template.BasePath "/config.yaml") . | sha256sum }}
+        {{- include "seedlog.files" . | nindent 8 }}
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       serviceAccountName: {{ include "seedlog.serviceAccount" . }}
-      automountServiceAccountToken: {{ .Values.serviceAccount.automountToken }}
-      enableServiceLinks: false
       terminationGracePeriodSeconds: 120
-      imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
-      nodeSelector: {{ toJson .Values.nodeSelector }}
-      tolerations: {{ toJson .Values.tolerations }}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -41,39 +37,14 @@ spec:
           labelSelector:
             matchLabels: {{- include "seedlog.labels" . | nindent 14 }}
         {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
-      {{- with .Values.initContainers }}
-      initContainers: {{ toJson . }}
+      {{- with .Values.affinity }}
+      affinity: {{ toJson . }}
       {{- end }}
+      {{- include "seedlog.podSpec" . | nindent 6 }}
       containers:
         - name: seedlog
-          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
           command: [bash, /mnt/shared/config/run]
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          env:
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - name: POD_INDEX
-              valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-            - name: VOLUME_IDENTITY
-              value: {{ include "seedlog.identity" . }}
-            {{- if .Values.rack.enabled }}
-            - name: POD_RACK
-              valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ .Values.rack.topologyKey }}']"}}
-            {{- end }}
-            {{- range .Values.env }}
-            - {{ toJson . }}
-            {{- end }}
-          {{- with .Values.envFrom }}
-          envFrom: {{ toJson . }}
-          {{- end }}
+          {{- include "seedlog.container" . | nindent 10 }}
           ports:
             - {name: client, containerPort: 9092}
             - {name: metrics, containerPort: 9404}
@@ -88,38 +59,12 @@ spec:
             httpGet: {path: /healthz, port: metrics}
             timeoutSeconds: 5
             failureThreshold: 6
-          # A node is ready once it has caught up. Rolling updates and the disruption budget wait for readiness.
+          # A node is ready once it has caught up and is reachable. Rolling updates and evictions wait for readiness.
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
             periodSeconds: 5
             timeoutSeconds: 5
           resources: {{ toJson .Values.resources }}
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/kafka/data}
-            - {name: config, mountPath: /mnt/shared/config, readOnly: true}
-            {{- if .Values.tls.secretName }}
-            - {name: tls, mountPath: /etc/kafka/secrets, readOnly: true}
-            {{- end }}
-            {{- if .Values.sasl.secretName }}
-            - {name: sasl, mountPath: /etc/kafka/sasl, readOnly: true}
-            {{- end }}
-            {{- range .Values.volumeMounts }}
-            - {{ toJson . }}
-            {{- end }}
-      volumes:
-        - name: config
-          configMap: {name: {{ .Release.Name }}}
-        {{- with .Values.tls.secretName }}
-        - name: tls
-          secret: {secretName: {{ . }}, defaultMode: 0440}
-        {{- end }}
-        {{- with .Values.sasl.secretName }}
-        - name: sasl
-          secret: {secretName: {{ . }}, defaultMode: 0440}
-        {{- end }}
-        {{- range .Values.volumes }}
-        - {{ toJson . }}
-        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data
