@@ -1,46 +1,24 @@
 #!/usr/bin/env bash
-# Installs and upgrades the Helm chart on a real Kubernetes API server, with the values in specs/guides/kubernetes.md.
-# There is no kubelet, so Podman runs the resulting pods, using the image that ci/packaging/oci-image has built.
+# Checks the Helm chart's guards, and installs the secured clusters of specs/guides/kubernetes.md on a real Kubernetes
+# node. Needs root, and the output of ci/packaging/oci-image. The logs stay in target/kubernetes/chart.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=ci/lib/common.sh
-source ci/lib/common.sh
-# shellcheck source=ci/lib/checks.sh
-source ci/lib/checks.sh
-# shellcheck source=ci/lib/containers.sh
-source ci/lib/containers.sh
-# shellcheck source=ci/lib/node.sh
-source ci/lib/node.sh
 # shellcheck source=ci/lib/kubernetes.sh
 source ci/lib/kubernetes.sh
 
-CHART=net-real/charts/seedlog
+CHART=charts/seedlog
 DOMAIN=demo-nodes.default.svc.cluster.local
-work=$(mktemp -d)
-chmod 755 "$work"
-network=seedlog-chart-$$
-trap 'kubernetes_kill; podman network rm --force --time 0 $network &>/dev/null || true; rm -rf "$work"' EXIT
-use_podman "$work"
-need jq jq
-need kcat kcat
-need openssl openssl
-need_kerberos
-
-# rejected TEXT COMMAND...: expects the command to fail with this text
-rejected() {
-    ! "${@:2}" &>"$work/out" || fail "accepted: ${*:2}"
-    grep -qF -- "$1" "$work/out" || fail "'$1' is not in the output of ${*:2}: $(<"$work/out")"
-}
-
-# expect RESOURCE JQ_CONDITION
-expect() { kubectl get "$1" -o json | jq -e "$2" >/dev/null || fail "not $2: $(kubectl get "$1" -o yaml)"; }
+logs=$PWD/target/kubernetes/chart
+addresses=(localhost:3000{0..3})
+HAS_THIRD_VOTER='.metadata.annotations["config.seedlog.dev/voter.properties"]
+    | contains("2@plain-2.plain-nodes.default.svc.cluster.local:9093")'
 
 render() { helm template plain $CHART "$@"; }
 render_listener() { render --set-json 'externalListeners.a={"port": 9095, "address": "k-{id}:9095"}' --set "$1"; }
 
 invalid_values() {
     local a=externalListeners.a
-    local secure=tls.secretName=t,$a.authentication=mtls
+    local secure=tls.secretName=t,$a.authentication=mtls,$a.allowWithoutAuthorizer=true
     helm lint --quiet --strict $CHART
     rejected 'voters must be' render --set voters=2
     rejected 'set sasl.secretName' render --set 'sasl.mechanisms={SCRAM-SHA-256}'
@@ -48,6 +26,7 @@ invalid_values() {
     rejected 'an entry for each node' render --set 'rack.enabled=true,rack.names={a}'
     rejected 'managed by the chart' render --set 'config.controller\.quorum\.voters=0@a:9093'
     rejected 'managed by the chart' render --set 'env[0].name=KAFKA_CONTROLLER_QUORUM_VOTERS'
+    rejected 'visible in pod annotations' render --set 'config.ssl\.key\.password=secret'
     rejected 'set tls.secretName' render_listener brokers=0
     rejected 'requires authentication' render_listener tls.secretName=t
     rejected 'allowInsecure=true' render_listener "tls.secretName=t,$a.authentication=none"
@@ -56,23 +35,23 @@ invalid_values() {
     rejected 'already in use' render_listener "$secure,$a.port=9093"
     rejected 'its own address' render_listener "$secure,$a.address=kafka:9095"
     rejected 'managed by the chart' render_listener "$secure,"'config.listener\.name\.a\.ssl\.client\.auth=none'
-    render_listener "$a.tls=false,$a.authentication=none,$a.allowInsecure=true" >/dev/null
+    rejected 'requires authorizer' render_listener "tls.secretName=t,$a.authentication=mtls"
+    render_listener "$a.tls=false,$a.authentication=none,$a.allowInsecure=true,$a.allowWithoutAuthorizer=true" >/dev/null
 }
 
+# The default image does not exist here, so these pods never run.
 default_installation() {
-    kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
     helm install plain $CHART
     eventually "the restricted policy admits the pods" kubectl get pod plain-2
     # With several StatefulSets, an update would stop several nodes at the same time.
     expect statefulsets '[.items[].spec.replicas] == [3]'
     expect poddisruptionbudget/plain '.spec.maxUnavailable == 1'
-    expect configmap/plain \
-        '.data["voter.properties"] | contains("2@plain-2.plain-nodes.default.svc.cluster.local:9093")'
+    expect pod/plain-0 "$HAS_THIRD_VOTER"
     expect services 'all(.items[]; .spec.type == "ClusterIP")'
     expect pod/plain-0 '.spec | .serviceAccountName == "plain"
         and .containers[0].readinessProbe.httpGet.path == "/readyz"'
     expect networkpolicy/plain '.spec | [.ingress[] | select(any(.ports[]; .port == 9093 or .port == 9094)) | .from]
-        == [[{podSelector}]]'
+        == [[{podSelector}], [{podSelector} | .podSelector.matchLabels["app.kubernetes.io/name"] = "seedlog-hook"]]'
 }
 
 upgrades() {
@@ -80,17 +59,69 @@ upgrades() {
     for change in voters=1 voters=5 voters=1,brokers=2 clusterId=another; do
         rejected 'cannot be changed' helm upgrade plain $CHART --set $change
     done
-    helm upgrade plain $CHART --set 'brokers=1,rack.enabled=true,envFrom[0].secretRef.name=keys' >/dev/null
-    eventually "the additional broker is created" kubectl get pod plain-3
-    expect pod/plain-3 '.spec.containers[0].envFrom[0].secretRef.name == "keys"'
-    rejected 'its rack is unknown' kubernetes_run_pod plain-3 "$work" --rm --network none
-    helm rollback plain
-    render --set voters=1 >"$work/rendered"
-    rejected 'updates to statefulset spec' kubectl apply -f "$work/rendered"
-    rejected 'cannot be changed' kubernetes_run_pod plain-0 "$work" --rm --network none
+    kubectl create secret generic keys
+    kubectl create priorityclass brokers --value 1000
+    helm upgrade plain $CHART --no-hooks --set 'brokers=1,envFrom[0].secretRef.name=keys,priorityClassName=brokers' \
+        --set image.repository=example.org/seedlog,rack.enabled=true,rack.topologyKey=kubernetes.io/os \
+        --set 'affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution=null' >/dev/null
+    eventually "a pod without a rack exits" pod_has_logged plain-3 'its rack is unknown'
+    expect pod/plain-3 '.spec | .containers[0].envFrom[0].secretRef.name == "keys" and .priority == 1000
+        and .affinity.podAffinity'
+    helm rollback plain --no-hooks
+    render --set voters=1 --no-hooks >rendered
+    rejected 'updates to statefulset spec' kubectl apply -f rendered
+    expect statefulset/plain ".spec.template | $HAS_THIRD_VOTER"
     helm uninstall plain
     rejected 'cannot be changed' helm install plain $CHART --set voters=1
     helm install plain $CHART >/dev/null
+    helm uninstall plain
+}
+
+# These definitions stand in for the Prometheus Operator's, and accept any fields.
+define_monitoring_resources() {
+    local kind
+    for kind in PodMonitor PrometheusRule; do
+        kubectl create -f - <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: ${kind,,}s.monitoring.coreos.com}
+spec:
+  group: monitoring.coreos.com
+  scope: Namespaced
+  names: {kind: $kind, plural: ${kind,,}s}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+END
+    done
+}
+
+guide_installation() {
+    local name
+    guide_blocks 'Install a cluster with TLS and SCRAM' yaml >values.yaml
+    follow_guide 'Create certificates'
+    follow_guide 'Install a cluster with TLS and SCRAM'
+    follow_guide 'Write and read a record' | tee output
+    grep -qx hello output
+    kubectl exec demo-0 -- seedlog broker can-stop 2 --wait
+    follow_guide 'Monitor the cluster'
+    expect prometheusrule/demo 'any(.spec.groups[].rules[]; .alert == "SeedlogBrokerFenced")'
+    expect podmonitor/demo '.spec.podMetricsEndpoints[0].port == "metrics"'
+    metrics_of demo-0 >metrics
+    for name in server_certificate_{renewaldue,remainingseconds} server_kafkaserver_memoryheadroombytes \
+        'network_processor_idlepercent{networkProcessor='; do
+        grep -q "^kafka_$name" metrics || fail "an alert needs the metric $name"
+    done
+    follow_guide 'Collect diagnostics'
+    unzip -q bundle.zip -d "$logs/bundle"
+    ! grep -A9 'NOT COLLECTED' "$logs/bundle/summary.txt" || fail "the bundle is incomplete"
+    password=$(kubectl get secret demo-admin -o 'jsonpath={.data.password}' | base64 -d)
+    ! grep -rlF -e "$password" -e "$(sed -n 3p tls.key)" "$logs/bundle" || fail "the bundle contains a secret"
+    helm uninstall demo
+    kubectl delete pods,pvc --all --grace-period 1
+    kubectl delete secret demo-tls
 }
 
 create_secrets() {
@@ -98,8 +129,6 @@ create_secrets() {
         -keyout "$work/tls.key" -out "$work/tls.crt" 2>/dev/null
     cp "$work/tls.crt" "$work/ca.crt"
     kubectl create secret generic demo-tls --from-file="$work"/{tls.crt,tls.key,ca.crt}
-    password=$(openssl rand -hex 16)
-    kubectl create secret generic demo-admin --from-literal=password="$password"
     # A broker validates its keytab at startup, and needs no KDC to do so.
     {
         printf 'addent -password -p kafka/%s@EXAMPLE.COM -k 1 -e aes256-cts\nsecret\n' demo-{0,1}.$DOMAIN
@@ -119,19 +148,26 @@ create_plugin() {
     "${jdk}jar" cf "$jars/team-prefix.jar" -C "$work" TeamPrefix.class
 }
 
+mount_plugin() {
+    cp -r "$logs/demo-plugins" /var/lib/volumes/plugins
+    kubernetes_create_volume plugins
+    kubectl create -f - <<END
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: demo-plugins}
+spec: {volumeName: plugins, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+END
+}
+
 # Installs all of the guide's values, and two NodePort listeners that clients on this host can reach.
 secure_installation() {
-    local port index
     local -a files
-    for index in 0 1 2 3; do
-        node_take_port
-        addresses[index]=localhost:$port
-    done
     awk -v to="$work/guide-" '/^```/ { inside = /yaml/; n++; next } inside { print >(to (100 + n) ".yaml") }' \
-        specs/guides/kubernetes.md
+        "$GUIDE"
     cat >"$work/local.yaml" <<END
 voters: 1
 brokers: 1
+minReadySeconds: 0
 config: {log.retention.bytes: 1000000000}
 sasl:
   # Debian's kcat needs PLAIN, because librdkafka before 2.6.1 sends an invalid SCRAM nonce.
@@ -152,31 +188,7 @@ END
     expect serviceaccount/demo '.metadata.annotations | has("eks.amazonaws.com/role-arn")'
     expect networkpolicy/demo '[.spec.ingress[] | select(.from | not) | .ports[].port]
         | sort == [9095, 9096, 9097, 9404]'
-    podman network create $network >/dev/null
-    start_pod 0
-    start_pod 1
-    await_pods
-}
-
-# start_pod INDEX: runs a pod, and publishes the node ports of its own services
-start_pod() {
-    local -a ports
-    kubernetes_schedule "demo-$1" "zone-$1"
-    mapfile -t ports < <(kubectl get services -o json | jq -r --arg pod "demo-$1" '.items[].spec
-        | select(.type == "NodePort" and .selector["statefulset.kubernetes.io/pod-name"] == $pod)
-        | .ports[] | "--publish=127.0.0.1:\(.nodePort):\(.targetPort)"')
-    kubernetes_run_pod "demo-$1" "$work" --detach --replace --name "$network-$1" --network $network \
-        --network-alias "demo-$1.$DOMAIN" "${ports[@]}" >/dev/null
-}
-
-await_pods() {
-    local pod probe
-    for pod in "$network"-{0,1}; do
-        await_ready "$pod"
-        for probe in healthz readyz; do
-            eventually "/$probe of $pod" podman exec "$pod" wget -q -O /dev/null http://127.0.0.1:9404/$probe
-        done
-    done
+    await_rollout
 }
 
 tls_client() { timeout 60 kcat -X{broker.address.family=v4,security.protocol=SSL,ssl.ca.location="$work/ca.crt"} "$@"; }
@@ -190,7 +202,7 @@ sasl_client() {
 
 in_pod() {
     local module=org.apache.kafka.common.security.scram.ScramLoginModule
-    podman exec $network-0 seedlog "$@" -b "demo-0.$DOMAIN:9092" -X security.protocol=SASL_SSL \
+    kubectl exec demo-0 -- seedlog "$@" -b "demo-0.$DOMAIN:9092" -X security.protocol=SASL_SSL \
         -X ssl.truststore.type=PEM -X ssl.truststore.location=/etc/kafka/secrets/ca.crt \
         -X sasl.mechanism=SCRAM-SHA-512 -X "sasl.jaas.config=$module required username=admin password=\"$password\";"
 }
@@ -209,24 +221,26 @@ clients() {
     rejected 'Failed to acquire metadata' tls_client -b "${addresses[0]}" -L -m 3
     rejected 'Failed to acquire metadata' tls_client -b "${addresses[2]}" -L -m 3
     settings=$(in_pod config get --broker 1)
-    [[ $settings == *zone-1* && $settings == *PUBLIC://kafka-1.example.com:9095* ]] || fail "broker 1 has: $settings"
-    ! has_logged $network-0 "$password" || fail "the password was logged"
+    [[ $settings == *zone-a* && $settings == *PUBLIC://kafka-1.example.com:9095* ]] || fail "broker 1 has: $settings"
+    ! pod_has_logged demo-0 "$password" || fail "the password was logged"
 }
 
 upgrade_with_data() {
     helm upgrade demo $CHART --reuse-values --set 'rack.names={east,west}' >/dev/null
-    podman stop --time 60 $network-1
-    kubectl delete pod demo-1 --force --wait=false 2>/dev/null
-    start_pod 1
-    await_pods
-    [[ $(in_pod config get --broker 1) == *west* ]] || fail "the upgrade did not change the rack"
+    await_rollout
+    [[ $(in_pod config get --broker 1 --timeout 1m) == *west* ]] || fail "the upgrade did not change the rack"
     expect_records sasl_client
 }
 
-kubernetes_start "$work/kubernetes"
-for step in invalid_values default_installation upgrades create_secrets create_plugin secure_installation clients \
-    upgrade_with_data; do
-    headline $step
-    $step
-done
+if [[ ${1:-} != --isolated ]]; then
+    kubernetes_prepare "$logs"
+    need kcat kcat
+    need_kerberos
+    work=$logs create_plugin
+    isolation_run ci/packaging/check-chart.sh --isolated
+fi
+kubernetes_start "$logs"
+work=$(mktemp -d -p "$PWD")
+run_steps invalid_values define_monitoring_resources default_installation upgrades guide_installation create_secrets \
+    mount_plugin secure_installation clients upgrade_with_data
 echo "ok: the chart installs and upgrades, and its pods serve internal and external clients"

@@ -74,7 +74,8 @@ public final class GrayFailureCheck {
         cluster.createTopic(TOPIC, PARTITIONS, NODES);
         var workload = new BackgroundWorkload(cluster, new ClusterTools(cluster, Map.of()), "1",
                 isSeedlog ? List.of() : List.of("--kafka"));
-        IntStream.range(0, PARTITIONS).forEach(partition -> writers.add(new SequenceWriter(cluster, TOPIC, partition)));
+        IntStream.range(0, PARTITIONS)
+                .forEach(partition -> writers.add(new SequenceWriter(cluster.bootstrapServers(), TOPIC, partition)));
         awaitRecovery("startup");
         endure("DNS outage", hosts.stopNameServer());
         endure("frozen disk", hosts.freezeDisk(cluster.activeController().id()));

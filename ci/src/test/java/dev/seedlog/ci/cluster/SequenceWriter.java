@@ -1,6 +1,5 @@
 package dev.seedlog.ci.cluster;
 
-import dev.seedlog.sim.driver.ProcessCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,8 @@ import org.apache.kafka.common.serialization.LongSerializer;
 final class SequenceWriter {
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
-    private final ProcessCluster cluster;
     private final TopicPartition partition;
     private final Map<String, Object> settings;
     private final FutureTask<Long> writing = new FutureTask<>(this::write);
@@ -31,10 +30,9 @@ final class SequenceWriter {
     private long lastAckNanos = System.nanoTime();
     private long longestPauseNanos;
 
-    SequenceWriter(ProcessCluster cluster, String topic, int partition) {
-        this.cluster = cluster;
+    SequenceWriter(String bootstrapServers, String topic, int partition) {
         this.partition = new TopicPartition(topic, partition);
-        this.settings = Map.of("bootstrap.servers", cluster.bootstrapServers());
+        this.settings = Map.of("bootstrap.servers", bootstrapServers);
         Thread thread = new Thread(writing, "writer-" + this.partition);
         thread.setDaemon(true);
         thread.start();
@@ -77,13 +75,14 @@ final class SequenceWriter {
         try (var consumer = new KafkaConsumer<>(settings, new LongDeserializer(), new LongDeserializer())) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, 0);
-            cluster.awaitUntil("a consumer reads all of " + partition, () -> {
+            long endOffset = consumer.endOffsets(List.of(partition)).get(partition);
+            long deadlineNanos = System.nanoTime() + READ_TIMEOUT.toNanos();
+            while (stored.size() < Math.max(endOffset, expected.size()) && System.nanoTime() - deadlineNanos < 0) {
                 consumer.poll(INTERVAL).forEach(record -> stored.add(record.value()));
-                return stored.size() >= expected.size();
-            });
+            }
         }
         if (!stored.equals(expected)) {
-            throw cluster.failure(partition + " has the numbers below " + expected.size(), stored.toString());
+            throw new AssertionError(partition + " should have the numbers below " + expected.size() + ": " + stored);
         }
     }
 }
