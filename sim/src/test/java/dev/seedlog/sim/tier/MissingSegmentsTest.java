@@ -144,7 +144,8 @@ class MissingSegmentsTest {
             t.runFor(delayMs);
             broker.powerCut();
         }
-        broker.start();
+        // Until the broker has registered again, the ISR can still contain its previous process.
+        broker.start().awaitServing();
 
         assertRepairedInPlace();
     }

@@ -49,9 +49,13 @@ class LastKnownLeaderTest {
         TopicClient topic = createTopic(2, 1, 2, 3);
         topic.produceAll(1, 90);
         cluster.runFor(Duration.ofSeconds(1));
+        String segment = "/data/orders-0/00000000000000000000.log";
+        byte[] flushed = cluster.node(1).disk().content(segment);
         topic.produceAll(1, 90);
         cluster.node(3).stop();
-        restartAfterPowerCut(2, 1);
+        // A power failure alone can happen to keep all unflushed records.
+        List.of(2, 1).forEach(id -> cluster.node(id).powerCut().disk().overwrite(segment, flushed));
+        List.of(2, 1).forEach(id -> cluster.node(id).start().awaitServing());
         return topic;
     }
 
