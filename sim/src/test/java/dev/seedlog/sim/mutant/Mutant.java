@@ -43,7 +43,8 @@ enum Mutant {
                     && PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
     /** A failed flush counts as successful. */
     FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
-            new Trait(200, "replicas-differ", "lost-write", "no-progress", "node-failed")),
+            new Trait(seed -> PlanGenerator.generate(seed).has(FaultKind.FLUSH_ERROR), 1_000, "replicas-differ",
+                    "lost-write", "no-progress", "node-failed")),
     /** Compaction removes the newest record of each key. */
     NEWEST_COMPACTED(Bug.in("log.compaction.OffsetMap", "offsetOf/1", PlantedBugs.OneMore.class),
             new Trait(100, "lost-write", "wrong-compaction", "replicas-differ", "poll-skip")),
