@@ -95,6 +95,7 @@ final class BundleArchive implements AutoCloseable {
     public void close() {
         add("summary.txt", () -> new ObjectDescription().field("COLLECTED BY", new BuildVersion().getVersion()[0])
                 .field("FROM", start.toString()).field("TO", Instant.now().toString())
+                .field("START WITH", "status.txt; node-*/warnings.txt also covers certificates, memory and peers")
                 .sentences("NOT COLLECTED", missing));
         try {
             zip.close();

@@ -58,9 +58,10 @@ final class DebugBundle extends TerminalCommand {
 
     private void write(OutputStream out) {
         try (BundleArchive archive = new BundleArchive(out, this::warn)) {
-            LocalNodes.addTo(archive);
             archive.collect("the cluster's state",
                     () -> withSession(connection, session -> new ClusterFiles(session, archive).addAll()));
+            // This comes last, so that the logs also cover the failures that occurred above.
+            LocalNodes.addTo(archive);
         } catch (UncheckedIOException e) {
             throw CommandFailure.failed("cannot write the archive: " + e.getMessage());
         }
