@@ -46,14 +46,16 @@ host_settings() {
     cat /etc/{hosts,resolv.conf} /proc/self/mounts
     ls /sys/class/net /sys/module
     iptables-save | sed '/^#/d; s/\[.*\]$//'
-    find /sys/fs/cgroup -type d \( -name 'kubepods*' -o -name 'seedlog-isolated-*' \) 2>/dev/null || true
+    # Another check may be running in its own cgroups.
+    find /sys/fs/cgroup -name 'seedlog-isolated-*' -prune -name "${ISOLATION_DIR##*/}" -print \
+        -o -name 'kubepods*' -print 2>/dev/null || true
 }
 
 # isolation_run COMMAND...: runs the command as PID 1, and exits with its status. The command must call isolation_enter.
 isolation_run() {
     local parent cgroup
-    settings_before=$(host_settings) created_cgroups=() isolated_pid=''
     ISOLATION_DIR=$(mktemp -d /tmp/seedlog-isolated-XXXXXX)
+    settings_before=$(host_settings) created_cgroups=() isolated_pid=''
     trap isolation_clean_up EXIT
     trap 'exit 130' INT TERM HUP
     for parent in $(own_cgroups); do

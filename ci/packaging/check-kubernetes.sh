@@ -31,6 +31,13 @@ revision() { kubectl get statefulset demo -o 'jsonpath={.metadata.generation}'; 
 # has_metric POD PATTERN
 has_metric() { metrics_of "$1" | grep -E "^kafka_controller_kafkacontroller_$2(\.0)?$"; }
 
+# kill_node POD: only this check's processes are visible, because it has its own PID namespace
+kill_node() {
+    local environment
+    environment=$(pgrep -x java | sed 's|.*|/proc/&/environ|' | xargs grep -lzx "POD_NAME=$1")
+    kill -KILL "${environment//[^0-9]/}"
+}
+
 report_pause() {
     local seconds
     echo pause >&"${writers[1]}"
@@ -97,7 +104,8 @@ bad_setting() {
 
     upgrade --set "$setting" --no-hooks
     eventually "the updated pod fails" pod_has_logged demo-2 "Invalid value 'three'"
-    kubectl delete pod demo-0
+    kill_node demo-0
+    kubectl wait pod/demo-0 --for 'jsonpath={.status.containerStatuses[0].restartCount}=1' --timeout 1m
     await_pod demo-0
     upgrade --set 'config.num\.partitions=null'
     await_pod demo-2
@@ -106,10 +114,9 @@ bad_setting() {
 }
 
 kill_controller() {
-    local pod environment
+    local pod
     pod=demo-$(in_pod status --json | jq .active_controller)
-    environment=$(pgrep -x java | sed 's|.*|/proc/&/environ|' | xargs grep -lzx "POD_NAME=$pod")
-    kill -KILL "${environment//[^0-9]/}"
+    kill_node "$pod"
     kubectl delete pod "$pod"
     await_pod "$pod"
     report_pause "the active controller's pod is killed and deleted"
@@ -141,6 +148,7 @@ evictions() {
 scale() {
     follow_guide 'Add a broker'
     rejected 'would remove broker 3' helm rollback demo
+    helm rollback demo "$(helm history demo -o json | jq '.[] | select(.status == "deployed").revision')"
     rejected 'would remove broker 3' upgrade --set brokers=0
     expect statefulset/demo '.spec.replicas == 4'
     follow_guide 'Remove a broker'

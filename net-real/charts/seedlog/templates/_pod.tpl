@@ -1,6 +1,6 @@
 {{/*
-The configuration files, as pod annotations that the downward API mounts. They are part of the pod template, so a pod
-that restarts during an update keeps its own revision's files. Helm would overwrite or delete a ConfigMap.
+The configuration files, as pod annotations that the downward API mounts. They are part of the pod template, so a
+container that restarts during an update keeps its revision's files. Helm would overwrite or delete a ConfigMap.
 */}}
 {{- define "seedlog.files" -}}
 config.seedlog.dev/run: | {{- include "seedlog.run" . | trim | nindent 2 }}

@@ -54,6 +54,9 @@ spec:
               done
               (({{ dig "spec" "replicas" 0 $running }} <= {{ $count }})) || removes_pods=1
               ((removes_pods)) || exit 0
+              {{- else }}
+              # Only a failed hook's output is shown. Helm then leaves the release in the state pending-rollback.
+              trap 'echo "To unblock upgrades, roll back to the revision that helm history lists as deployed."' EXIT
               {{- end }}
               # A plan lists every broker that is registered or has replicas.
               if ! plan=$(seedlog balance --json); then
