@@ -1,6 +1,7 @@
 # Functions for scripts that build or run containers. Source it after ci/lib/common.sh and ci/lib/checks.sh.
 # shellcheck shell=bash
 
+# shellcheck disable=SC2034
 IMAGE=localhost/seedlog:latest
 
 # use_podman FOLDER: installs podman, and configures it for a host that is itself a sandbox: crun rejects hybrid

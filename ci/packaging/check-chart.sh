@@ -21,6 +21,8 @@ invalid_values() {
     local secure=tls.secretName=t,$a.authentication=mtls,$a.allowWithoutAuthorizer=true
     helm lint --quiet --strict $CHART
     rejected 'voters must be' render --set voters=2
+    rejected schema render --set broker=1
+    rejected schema render --set config.num.partitions=3
     rejected 'set sasl.secretName' render --set 'sasl.mechanisms={SCRAM-SHA-256}'
     rejected 'set sasl.jaas.PLAIN' render --set 'sasl.mechanisms={PLAIN}'
     rejected 'an entry for each node' render --set 'rack.enabled=true,rack.names={a}'
@@ -105,6 +107,9 @@ guide_installation() {
     follow_guide 'Install a cluster with TLS and SCRAM'
     follow_guide 'Write and read a record' | tee output
     grep -qx hello output
+    follow_guide 'Create a user for an application'
+    guide_blocks 'Configure clients' properties | sed "s/PASSWORD/$(<app.password)/" >app.properties
+    SEEDLOG_CDS=off bin/seedlog consume orders --until end --command-config app.properties | grep -x hello
     kubectl exec demo-0 -- seedlog broker can-stop 2 --wait
     follow_guide 'Monitor the cluster'
     expect prometheusrule/demo 'any(.spec.groups[].rules[]; .alert == "SeedlogBrokerFenced")'

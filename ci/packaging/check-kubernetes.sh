@@ -26,7 +26,8 @@ export SEEDLOG_CDS=off SEEDLOG_OPTS=-XX:TieredStopAtLevel=1
 
 in_pod() { kubectl exec demo-1 -- seedlog "$@"; }
 upgrade() { helm upgrade demo charts/seedlog --reuse-values "$@" >/dev/null; }
-revision() { kubectl get statefulset demo -o 'jsonpath={.metadata.generation}'; }
+deployed_revision() { helm history demo -o json | jq '.[] | select(.status == "deployed").revision'; }
+generation() { kubectl get statefulset demo -o 'jsonpath={.metadata.generation}'; }
 
 # has_metric POD PATTERN
 has_metric() { metrics_of "$1" | grep -E "^kafka_controller_kafkacontroller_$2(\.0)?$"; }
@@ -97,18 +98,17 @@ roll_without_delay() {
 }
 
 bad_setting() {
-    local before setting='config.num\.partitions=three'
-    before=$(revision)
+    local before good setting='config.num\.partitions=three'
+    before=$(generation) good=$(deployed_revision)
     rejected "Invalid value 'three'" upgrade --set "$setting"
-    [[ $(revision) == "$before" ]] || fail "the rejected upgrade changed the StatefulSet"
+    [[ $(generation) == "$before" ]] || fail "the rejected upgrade changed the StatefulSet"
 
     upgrade --set "$setting" --no-hooks
     eventually "the updated pod fails" pod_has_logged demo-2 "Invalid value 'three'"
     kill_node demo-0
     kubectl wait pod/demo-0 --for 'jsonpath={.status.containerStatuses[0].restartCount}=1' --timeout 1m
     await_pod demo-0
-    upgrade --set 'config.num\.partitions=null'
-    await_pod demo-2
+    helm rollback demo "$good"
     await_rollout
     report_pause 'two pods down'
 }
@@ -148,7 +148,7 @@ evictions() {
 scale() {
     follow_guide 'Add a broker'
     rejected 'would remove broker 3' helm rollback demo
-    helm rollback demo "$(helm history demo -o json | jq '.[] | select(.status == "deployed").revision')"
+    helm rollback demo "$(deployed_revision)"
     rejected 'would remove broker 3' upgrade --set brokers=0
     expect statefulset/demo '.spec.replicas == 4'
     follow_guide 'Remove a broker'

@@ -12,7 +12,7 @@ metadata:
   annotations:
     helm.sh/hook: pre-{{ $operation }}
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-    helm.sh/hook-output-log-policy: hook-failed
+    helm.sh/hook-output-log-policy: hook-failed{{ if eq $operation "upgrade" }},hook-succeeded{{ end }}
 spec:
   backoffLimit: 0
   activeDeadlineSeconds: 240
@@ -55,7 +55,7 @@ spec:
               (({{ dig "spec" "replicas" 0 $running }} <= {{ $count }})) || removes_pods=1
               ((removes_pods)) || exit 0
               {{- else }}
-              # Only a failed hook's output is shown. Helm then leaves the release in the state pending-rollback.
+              # Helm shows this only after a failure. Helm then leaves the release in the state pending-rollback.
               trap 'echo "To unblock upgrades, roll back to the revision that helm history lists as deployed."' EXIT
               {{- end }}
               # A plan lists every broker that is registered or has replicas.
