@@ -168,19 +168,16 @@ class StatusCommandTest {
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,INTERNAL:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "inter.broker.listener.name", "INTERNAL", "sasl.enabled.mechanisms", "PLAIN",
                 "sasl.mechanism.inter.broker.protocol", "PLAIN", key, authentication.formatted("wrong"))).start()) {
-            int leader = cluster.brokers().get(0).id();
-            int follower = cluster.brokers().get(1).id();
-            cluster.createTopic(TopicSpec.named("orders").replicas(leader, follower));
-            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("AUTHENTICATION FAILURES"));
-            assertHas(CommandRun.of(cluster, "status").fails(ExitStatus.VIOLATION, "unhealthy").out(),
-                    "PROBLEMS broker " + follower + " failed to authenticate to \\S+:\\d+.*",
-                    follower + " \\S+:\\d+ SASL_AUTHENTICATION_FAILED: .*");
+            // Brokers probe each other at startup, so the failures show before any topic exists.
+            for (int broker : List.of(2, 3)) {
+                String problem = "broker " + broker + " failed to authenticate to ";
+                cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains(problem));
+                assertHas(CommandRun.of(cluster, "status").fails(ExitStatus.VIOLATION, "unhealthy").out(),
+                        "PROBLEMS .*" + problem + "\\S+:\\d+.*", broker + " \\S+:\\d+ SASL_AUTHENTICATION_FAILED: .*");
 
-            CommandRun
-                    .of(cluster,
-                            "config set --broker %d '%s=%s'".formatted(follower, key,
-                                    authentication.formatted("right")))
-                    .succeeds();
+                String setting = key + "=" + authentication.formatted("right");
+                CommandRun.of(cluster, "config set --broker " + broker + " '" + setting + "'").succeeds();
+            }
             cluster.awaitUntil(() -> CommandRun.of(cluster, "status").status() == ExitStatus.OK);
         }
     }

@@ -11,7 +11,6 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.specs.cluster.TopicClient;
-import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
