@@ -16,8 +16,11 @@ jobs:
       checks: ${{ steps.list.outputs.checks }}
     steps:
       - uses: actions/checkout@v7
+      # The Kubernetes checks need cgroup v1, which hosted runners do not have.
       - id: list
-        run: echo "checks=$(ci/full --list | awk 'NR > 1 { print $1 }' | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+        run: |
+          names=$(ci/full --list | awk 'NR > 1 && $1 !~ /^(chart|kubernetes-)/ { print $1 }')
+          echo "checks=$(jq -Rnc '[inputs]' <<<"$names")" >>"$GITHUB_OUTPUT"
 
   full:
     needs: list
