@@ -38,6 +38,8 @@ kubernetes_start() {
     isolation_enter
     logs=$1 state=$ISOLATION_DIR
     export HOME=$state KUBECONFIG=$state/kubeconfig
+    # A JVM names its file in the host's /tmp after its process id, which is not unique across namespaces.
+    export JAVA_TOOL_OPTIONS=-XX:-UsePerfData
     unset "${!HELM_@}" {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY
     trap 'kubernetes_save_logs &>"$logs/pods.log" || true' EXIT
     kubernetes_create_network

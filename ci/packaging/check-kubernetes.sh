@@ -43,6 +43,7 @@ report_pause() {
     local seconds
     echo pause >&"${writers[1]}"
     read -r -t 150 seconds <&"${writers[0]}" || fail "writes did not resume after: $1"
+    [[ $seconds =~ ^[0-9.]+$ ]] || fail "the writers printed: $seconds"
     echo "longest write pause: $seconds s ($1)"
 }
 
@@ -90,6 +91,7 @@ roll() {
     expect_minimum_isr
 }
 
+# On an overloaded host, this step proves little, because the DNS cache expires before a pod has started.
 roll_without_delay() {
     upgrade --set 'minReadySeconds=0,config.log\.retention\.hours=101'
     await_rollout
