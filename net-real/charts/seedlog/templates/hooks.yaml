@@ -50,7 +50,7 @@ spec:
               ! nslookup -type=a {{ $.Release.Name }}-{{ $count }}.{{ include "seedlog.domain" $ }} &>/dev/null || removes_pods=1
               {{- if eq $operation "upgrade" }}
               for id in 0 {{ if $.Values.brokers }}{{ sub $count 1 }}{{ end }}; do
-                POD_NAME={{ $.Release.Name }}-$id POD_INDEX=$id bash /mnt/shared/config/run --dry-run
+                SEEDLOG_LOG_LEVEL=warn POD_NAME={{ $.Release.Name }}-$id POD_INDEX=$id bash /mnt/shared/config/run --dry-run
               done
               (({{ dig "spec" "replicas" 0 $running }} <= {{ $count }})) || removes_pods=1
               ((removes_pods)) || exit 0
