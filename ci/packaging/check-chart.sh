@@ -233,7 +233,9 @@ clients() {
 upgrade_with_data() {
     helm upgrade demo $CHART --reuse-values --set 'rack.names={east,west}' >/dev/null
     await_rollout
-    [[ $(in_pod config get --broker 1 --timeout 1m) == *west* ]] || fail "the upgrade did not change the rack"
+    # Broker 1 is fenced until DNS returns the new address of the only voter.
+    eventually "the cluster is healthy" in_pod status
+    [[ $(in_pod config get --broker 1) == *west* ]] || fail "the upgrade did not change the rack"
     expect_records sasl_client
 }
 
