@@ -31,6 +31,10 @@ updates:
         versions: ['>= 3.7']
       - dependency-name: org.codehaus.mojo:exec-maven-plugin
         versions: ['>= 3.7']
+      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
+        versions: ['>= 3.7']
+      - dependency-name: org.apache.maven.plugins:maven-source-plugin
+        versions: ['>= 3.5']
       # The test kit is compiled with JUnit 5, so that it runs with 5 and 6.
       - dependency-name: org.junit*
         update-types: [version-update:semver-major]
@@ -60,6 +64,9 @@ updates:
       - dependency-name: dev.seedlog:*
       # Tests name old and new versions of Kafka on purpose, and published figures name theirs.
       - dependency-name: org.apache.kafka:*
+      # Later versions need Maven 3.9.
+      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
+        versions: ['>= 3.7']
       # It must fit the slf4j-api 1.7 that Kafka's jars bring.
       - dependency-name: org.slf4j:slf4j-simple
       # Flink must be the release that its Kafka connector is built for. A new connector shows when to upgrade both.

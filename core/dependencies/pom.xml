@@ -18,9 +18,9 @@
   </licenses>
 
   <properties>
-    <agrona.version>2.6.0</agrona.version>
+    <agrona.version>2.6.1</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <!-- Version 13 needs JDK 21. -->
@@ -29,14 +29,14 @@
     <!-- The last version that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The test kit is compiled with JUnit 5, so that it runs with 5 and 6. -->
     <junit.version>5.14.5</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- The version that Kafka's jars use in our tests. -->
     <pcollections.version>4.0.2</pcollections.version>
@@ -46,9 +46,9 @@
     <!-- The version that Kafka's jars use in our tests. -->
     <hash4j.version>0.22.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <spring.version>7.1.0</spring.version>
-    <spring-kafka.version>4.2.0</spring-kafka.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-kafka.version>4.2.1</spring-kafka.version>
     <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
@@ -280,7 +280,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
       </plugin>
     </plugins>
   </build>

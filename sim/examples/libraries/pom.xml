@@ -187,7 +187,7 @@
         <dependency>
           <groupId>io.projectreactor</groupId>
           <artifactId>reactor-core</artifactId>
-          <version>3.9.0</version>
+          <version>3.9.1</version>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
@@ -249,12 +249,12 @@
         <dependency>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-netty-shaded</artifactId>
-          <version>1.85.1</version>
+          <version>1.86.0</version>
         </dependency>
         <dependency>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-stub</artifactId>
-          <version>1.85.1</version>
+          <version>1.86.0</version>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
