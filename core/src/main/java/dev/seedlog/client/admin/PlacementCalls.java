@@ -19,6 +19,7 @@ import dev.seedlog.wire.message.ElectLeadersResponse;
 import dev.seedlog.wire.message.ElectLeadersResponse.PartitionResult;
 import dev.seedlog.wire.message.ElectLeadersResponse.ReplicaElectionResult;
 import dev.seedlog.wire.message.ListPartitionReassignmentsRequest;
+import dev.seedlog.wire.message.ListPartitionReassignmentsRequest.ListPartitionReassignmentsTopics;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
@@ -117,8 +118,19 @@ public final class PlacementCalls {
 
     /** All ongoing reassignments. */
     public static AdminCall<SortedMap<TopicPartition, Moving>> reassignments() {
+        return listReassignments(null);
+    }
+
+    /** A partition's ongoing reassignment. The result is empty if the partition is not being reassigned. */
+    public static AdminCall<SortedMap<TopicPartition, Moving>> reassignmentOf(TopicPartition partition) {
+        return listReassignments(List.of(ListPartitionReassignmentsTopics.builder().name(partition.topic())
+                .partitionIndexes(IntList.of(partition.partition())).build()));
+    }
+
+    private static AdminCall<SortedMap<TopicPartition, Moving>> listReassignments(
+            @Nullable List<ListPartitionReassignmentsTopics> topics) {
         ListPartitionReassignmentsRequest request = ListPartitionReassignmentsRequest.builder().timeoutMs(TIMEOUT_MS)
-                .topics(null).build();
+                .topics(topics).build();
         return new SimpleCall<>(Api.LIST_PARTITION_REASSIGNMENTS, SimpleCall.ANY, version -> request,
                 (body, version) -> {
                     var response = ListPartitionReassignmentsResponse.read(body, version);

@@ -134,7 +134,7 @@ public final class ClusterProgram implements NodeProgram {
             int generated = random().nextInt(Math.max(1, partitions));
             TopicPartition partition = partitions == 0 ? null : new TopicPartition(topic.name(), generated);
             switch (action) {
-                case LIST_REASSIGNMENTS -> placement.list();
+                case LIST_REASSIGNMENTS -> placement.list(partition);
                 case CHANGE_FEATURES -> features.change();
                 case ADD_VOTER -> quorum.addVoter();
                 case REMOVE_VOTER -> quorum.removeVoter();

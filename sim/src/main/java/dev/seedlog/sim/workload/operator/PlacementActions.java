@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Simulated operator actions that reassign replicas and elect leaders. */
 final class PlacementActions {
@@ -75,8 +76,11 @@ final class PlacementActions {
                         done -> workload.clusterWork().did(ClusterAction.CANCEL_REASSIGNMENT)));
     }
 
-    void list() {
-        admin.call(PlacementCalls.reassignments(), expected("listing reassignments", Set.of(), moving -> {
+    /** Lists all reassignments, or only this partition's. The controller looks them up in different ways. */
+    void list(@Nullable TopicPartition partition) {
+        var call = partition == null || random.nextInt(3) > 0 ? PlacementCalls.reassignments()
+                : PlacementCalls.reassignmentOf(partition);
+        admin.call(call, expected("listing reassignments", Set.of(), moving -> {
             moving.forEach(this::look);
             workload.clusterWork().did(ClusterAction.LIST_REASSIGNMENTS);
         }));
