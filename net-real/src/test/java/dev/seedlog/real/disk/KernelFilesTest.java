@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -80,7 +81,9 @@ class KernelFilesTest extends WorldTest {
         });
     }
 
+    /** Runs with the slow tests, because only root can mount a file system and Maven warns about skipped tests. */
     @Test
+    @Tag("slow")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "mounts a tmpfs")
     void aFullFileSystemKeepsThePartialWrite() throws Exception {
         Path mountPoint = Path.of(path("tiny"));
