@@ -1,6 +1,7 @@
 package dev.seedlog.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -79,7 +80,7 @@ class NodeExitTest {
     }
 
     @Test
-    void anExceptionOnOneShardCrashesTheNodeWithoutTheOutputOfThatTurn() throws IOException {
+    void anExceptionOnOneShardCrashesTheNodeWithoutTheOutputOfThatTurn() throws Exception {
         try (Socket socket = sendByte(3, (control, connection) -> {
             throw new IllegalArgumentException("out of its mind");
         })) {
@@ -90,7 +91,11 @@ class NodeExitTest {
         }
         assertThrows(ConnectException.class, () -> new Socket(node.host(), node.bootstrap().port()).close());
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
-            assertTrue(!thread.getName().matches("test-\\d+-shard-[12]"), thread.getName());
+            if (thread.getName().matches("test-\\d+-shard-[12]")) {
+                // A thread reports that its shard has stopped just before it exits.
+                thread.join(TIMEOUT_MS);
+                assertFalse(thread.isAlive(), thread.getName());
+            }
         }
     }
 
