@@ -127,6 +127,8 @@ final class ConvergenceCheck {
         if (!converges(() -> clients.missing(auditor.ends()).isEmpty())) {
             return "readers did not reach the end: " + clients.missing(auditor.ends());
         }
+        // After a truncation, a consumer's position can be past the end while its last fetch has not yet timed out.
+        converges(() -> !clients.hasStalePositions(auditor));
         clients.compare(auditor);
         ends = auditor.ends();
         return null;

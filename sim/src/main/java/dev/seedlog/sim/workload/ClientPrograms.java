@@ -162,6 +162,11 @@ public final class ClientPrograms implements Clients {
     }
 
     @Override
+    public boolean hasStalePositions(AuditorProgram auditor) {
+        return consumers.stream().anyMatch(consumer -> !consumer.stalePositions(auditor).isEmpty());
+    }
+
+    @Override
     public void compare(AuditorProgram auditor) {
         consumers.forEach(consumer -> consumer.compare(auditor));
         if (workload.plan().has(TransactionPlan.Pipeline.class)) {

@@ -32,6 +32,11 @@ public interface Clients {
         return 0;
     }
 
+    /** Whether a consumer has yet to notice a truncation, or to read the records that replaced the truncated ones. */
+    default boolean hasStalePositions(AuditorProgram auditor) {
+        return false;
+    }
+
     /** Compares the records that consumers have read with those of the last auditor. */
     default void compare(AuditorProgram auditor) {
     }

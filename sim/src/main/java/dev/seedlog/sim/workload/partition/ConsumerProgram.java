@@ -59,22 +59,29 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
         return positions;
     }
 
-    /**
-     * Compares the records that it has read with the final content. After a truncation, it must have been notified and
-     * have read the new records (KIP-320). Old versions of Fetch do not support that.
-     */
+    /** Reports each of the {@link #stalePositions} as a violation. */
     public void compare(AuditorProgram auditor) {
+        stalePositions(auditor).forEach((partition, difference) -> workload.recorder().broken("stale-position",
+                Scope.of(partition), plan.client().clientId() + " " + difference));
+    }
+
+    /**
+     * Describes, for each partition, the first consumed record that differs from the final content. After a truncation,
+     * the consumer must be notified and read the new records (KIP-320). Old versions of Fetch do not support that.
+     */
+    public Map<TopicPartition, String> stalePositions(AuditorProgram auditor) {
+        Map<TopicPartition, String> differences = new TreeMap<>();
         if (shard != null
                 && requireNonNull(plan.client().highestVersions().get(Api.FETCH)) >= FIRST_WITH_FETCHED_EPOCH) {
             positions().keySet().forEach(partition -> {
                 String difference = shard.consumed.difference(partition, auditor.content(partition),
                         workload.topic(partition.topic()).compacted());
                 if (difference != null) {
-                    workload.recorder().broken("stale-position", Scope.of(partition),
-                            plan.client().clientId() + " " + difference);
+                    differences.put(partition, difference);
                 }
             });
         }
+        return differences;
     }
 
     @Override
