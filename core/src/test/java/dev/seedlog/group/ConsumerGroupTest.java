@@ -6,6 +6,7 @@ import static dev.seedlog.group.ModernConsumer.stabilize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -89,6 +90,16 @@ class ConsumerGroupTest {
         assertNull(response.assignment());
         assertEquals(5_000, response.heartbeatIntervalMs());
         assertEquals(records, scenario.log.records().size());
+    }
+
+    /** The member completes a revocation that the coordinator has forgotten after an unclean election. */
+    @Test
+    void theAssignmentIsRepeatedIfAMemberReportsOtherPartitions() {
+        a.heartbeat();
+        var response = a.send(ConsumerGroupHeartbeatRequest.builder().groupId(GroupScenario.GROUP).memberId("a")
+                .memberEpoch(2).topicPartitions(List.of()).build()).response();
+        assertNotNull(response.assignment());
+        assertEquals(2, response.assignment().topicPartitions().get(0).partitions().size());
     }
 
     @Test

@@ -100,7 +100,8 @@ final class ConsumerGroupHeartbeat {
                 draft.reconcile(memberId, subscription != last.subscription(), request.memberEpoch(), claimed);
         draft.renewSession(member);
         draft.finish();
-        boolean hasNews = before == null || !before.current().assigned().equals(member.current().assigned());
+        boolean hasNews = before == null || !before.current().assigned().equals(member.current().assigned())
+                || member.current().differsFrom(claimed);
         return decision.splittable(response(request, member, hasNews));
     }
 

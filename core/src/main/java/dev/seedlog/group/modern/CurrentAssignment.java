@@ -55,6 +55,16 @@ public record CurrentAssignment<K extends Comparable<K>>(int epoch, int previous
     }
 
     /**
+     * Whether a member reports other partitions than those that it may keep, so that the response must repeat its
+     * assignment. The member has missed a response, or has followed an assignment that an unclean election rolled back.
+     *
+     * @param claimed the partitions in the heartbeat; null if it omits them
+     */
+    public boolean differsFrom(@Nullable Assignment<K> claimed) {
+        return claimed != null && !claimed.equals(assigned.atEpoch(0));
+    }
+
+    /**
      * Whether a commit for a partition may have this epoch. An older epoch counts if the member has owned the partition
      * ever since (KIP-1251).
      */

@@ -76,10 +76,9 @@ final class StreamsGroupHeartbeat {
             addMissingTags(request.groupId(), member.metadata(), status);
         }
         var response = response(request, draft.group(), member).status(status);
-        // A client lists its tasks again after an error. If they differ from its assignment, it has missed a response.
         Assignment<TaskKey> assigned = member.current().assigned();
         if (request.memberEpoch() == CurrentAssignment.JOIN_EPOCH || !assigned.equals(current.assigned())
-                || claimed != null && !claimed.equals(assigned.atEpoch(0))) {
+                || member.current().differsFrom(claimed)) {
             response.activeTasks(tasks(assigned, TaskKey.Role.ACTIVE))
                     .standbyTasks(tasks(assigned, TaskKey.Role.STANDBY))
                     .warmupTasks(tasks(assigned, TaskKey.Role.WARMUP));
