@@ -55,10 +55,15 @@ public final class KnownRecords {
                         sent.outcome == Sent.Outcome.ABORTED);
     }
 
-    /** Whether retention or DeleteRecords may have removed an offset before an entry. */
+    /** Whether retention or DeleteRecords may have permanently removed an offset before an entry. */
     public boolean mayBeDeleted(long offset, long index) {
         long listedStart = log.startListedFrom > index ? log.highestListedStart : Long.MAX_VALUE;
         return offset < Math.min(listedStart, log.durability.highestStart(index));
+    }
+
+    /** Whether retention or DeleteRecords may have removed an offset before an entry, even if it reappeared later. */
+    public boolean isDeletable(long offset, long index) {
+        return offset < log.highestStart(index);
     }
 
     /** Whether compaction may have removed the record at an offset before an entry. */

@@ -53,9 +53,18 @@ record Evidence(SharePartitionHistory partition, KnownRecords log, Reloads reloa
     /** Whether the start offset may have passed a record that no member has accepted or rejected. */
     boolean mayBeDropped(long offset, long since, long until) {
         KnownRecords.Origin origin = originOf(offset);
-        return log.mayBeDeleted(offset, until) || log.mayBeCompacted(offset, until)
+        long sentAt = origin == null ? -1 : origin.invokedAt();
+        return mayHaveBeenDeleted(offset, sentAt, until) || log.mayBeCompacted(offset, until)
                 || origin != null && origin.isAborted() && profile().readCommitted()
-                || mayBeAtLimit(partition.at(offset), origin == null ? -1 : origin.invokedAt(), since, until);
+                || mayBeAtLimit(partition.at(offset), sentAt, since, until);
+    }
+
+    /**
+     * Whether the log start offset may have passed a record. As in Kafka, a crash or a failover can undo a deletion
+     * that the share partition has already followed, so a later read of the record then proves nothing.
+     */
+    private boolean mayHaveBeenDeleted(long offset, long sentAt, long until) {
+        return log.mayBeDeleted(offset, until) || log.isDeletable(offset, until) && reloads.mayFollow(sentAt);
     }
 
     private KnownRecords.@Nullable Origin originOf(long offset) {

@@ -34,6 +34,11 @@ final class Reloads {
         return windows.stream().anyMatch(window -> window.from < to && window.to > from);
     }
 
+    /** Whether the state may have been reloaded after an entry. */
+    boolean mayFollow(long index) {
+        return windows.stream().anyMatch(window -> window.to > index);
+    }
+
     /** Whether an operation may have met an older state than an earlier one did. One broker never goes back. */
     boolean mayBeStale(Call later, Call earlier) {
         return (later.broker() < 0 || later.broker() != earlier.broker())

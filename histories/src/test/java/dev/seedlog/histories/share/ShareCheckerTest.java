@@ -297,6 +297,18 @@ class ShareCheckerTest {
     }
 
     @Test
+    void aFailoverCanUndoADeletionThatAdvancedTheStartOffset() {
+        String listed = "7 list-offsets {:key 0} -> {:key 0, :start 0}";
+        String deletion = ends("info", 6, "7 delete-records {:key 0, :start 1} -> {:key 0, :start 1}");
+        finds("", deletion, RELOAD, start(1, 1), listed);
+        finds("share-lost", deletion, start(1, 1), listed);
+        finds("share-lost", deletion, RELOAD, start(2, 0), listed);
+        finds("share-lost", RELOAD, start(1, 1), listed);
+        cleanup = "delete";
+        finds("", RELOAD, start(2, 0), listed);
+    }
+
+    @Test
     void theStartOffsetNeverDecreasesAndTheLagEndsAtZero() {
         finds("share-nonmonotonic-start", finish(0), start(1, 1), RELOAD, start(0, 2));
         finds("", finish(0), start(1, 1), reset("0"), start(0, 2));
