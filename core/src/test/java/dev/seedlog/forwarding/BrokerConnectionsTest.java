@@ -26,6 +26,8 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.pcollections.TreePMap;
 
 class BrokerConnectionsTest {
@@ -82,8 +84,9 @@ class BrokerConnectionsTest {
         assertEquals(List.of("one: NETWORK_EXCEPTION", "two: BROKER_NOT_AVAILABLE"), heard);
     }
 
-    @Test
-    void reconnectsOnlyAfterPersistentErrorsThatSuggestTheWrongNode() {
+    @ParameterizedTest
+    @EnumSource(names = {"NOT_LEADER_OR_FOLLOWER", "INVALID_REQUEST"})
+    void reconnectsOnlyAfterPersistentErrorsThatSuggestTheWrongNode(ErrorCode wrongNodeError) {
         ask("first", 2);
         peer.serves(Api.API_VERSIONS, 0, 0);
         peer.respond(1, 0);
@@ -91,7 +94,7 @@ class BrokerConnectionsTest {
             assertNull(peer.closedWhy());
             ask("next", 2);
             // A success restarts the period, but an unrelated error does not.
-            ErrorCode error = second == 9 ? ErrorCode.INVALID_REQUEST : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+            ErrorCode error = second == 9 ? ErrorCode.REQUEST_TIMED_OUT : wrongNodeError;
             peer.respond(second, second == 6 ? 0 : error.code());
             clock.advanceMillis(1_000);
             timers.expire();

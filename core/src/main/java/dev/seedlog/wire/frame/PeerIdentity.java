@@ -23,11 +23,15 @@ final class PeerIdentity {
     /** The first ApiVersions version with the ids. */
     static final short API_VERSIONS_VERSION = 5;
 
-    /** The right node also returns these errors, but only until a leader change has reached both nodes. */
+    /**
+     * The right node also returns most of these errors, but only until a leader change has reached both nodes. A
+     * controller that has connected to itself gets INVALID_REQUEST.
+     */
     private static final Set<ErrorCode> WRONG_NODE_ERRORS = EnumSet.of(ErrorCode.NOT_LEADER_OR_FOLLOWER,
             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.UNKNOWN_LEADER_EPOCH,
             ErrorCode.NOT_COORDINATOR, ErrorCode.NOT_CONTROLLER, ErrorCode.INVALID_VOTER_KEY,
-            ErrorCode.INCONSISTENT_CLUSTER_ID, ErrorCode.BROKER_ID_NOT_REGISTERED, ErrorCode.STALE_BROKER_EPOCH);
+            ErrorCode.INCONSISTENT_CLUSTER_ID, ErrorCode.BROKER_ID_NOT_REGISTERED, ErrorCode.STALE_BROKER_EPOCH,
+            ErrorCode.INVALID_REQUEST);
     private static final int MIN_ERRORS = 3;
     private static final long MIN_ERROR_NANOS = Nanos.ofSeconds(5);
 
