@@ -60,7 +60,7 @@ final class Comparison {
     }
 
     private void add(Request request, int version, JsonNode kafka, JsonNode seedlog) {
-        for (FieldDifference difference : FieldDifference.between(kafka, seedlog)) {
+        for (FieldDifference difference : differences(kafka, seedlog)) {
             List<ListedDifference> covering = listed.stream()
                     .filter(line -> line.covers(request.api().name, difference)).toList();
             covering.forEach(line -> found.add(line.line()));
@@ -70,6 +70,13 @@ final class Comparison {
                         .add(version);
             }
         }
+    }
+
+    /** If Seedlog rejects an entire request that Kafka accepts, only the error code is compared. */
+    private static List<FieldDifference> differences(JsonNode kafka, JsonNode seedlog) {
+        boolean isRejected = kafka.path("errorCode").asInt() == 0 && seedlog.path("errorCode").asInt() != 0;
+        return FieldDifference.between(kafka, seedlog).stream()
+                .filter(difference -> !isRejected || difference.field().equals("errorCode")).toList();
     }
 
     /** Asserts that all differences are listed, and that each line of this file covers one. */
