@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A new node, which has no metadata yet, stops on the first rejection. A node with metadata stops only when a
  * majority of the voters have rejected the id, which indicates that the local id is corrupt. Once any controller has
- * accepted the id, rejections are only logged.
+ * accepted the id, or this node has been the leader, rejections are only logged.
  */
 final class ClusterMembership {
 
@@ -40,6 +40,11 @@ final class ClusterMembership {
     /** Records that the local metadata log is not empty, so this node is not new. */
     void onMetadataFound() {
         hasMetadata = true;
+    }
+
+    /** Records that this node is the leader. The first leader of a new cluster may not have sent any request. */
+    void onLeading() {
+        isAccepted = true;
     }
 
     /** Records whether the controller at the given address accepted the cluster id in a request. */

@@ -283,6 +283,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     private void step() {
         steps.run(requireKernel(), requireEffects(), () -> state == State.RUNNING);
+        if (leads()) {
+            membership.onLeading();
+        }
     }
 
     @Override
