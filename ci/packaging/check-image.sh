@@ -56,8 +56,9 @@ rejected() {
 }
 
 size() {
-    podman save --quiet --format oci-archive --output "$work/image.tar" $IMAGE
-    (($(stat -c %s "$work/image.tar") <= MAX_PULL_BYTES)) || fail "the image has $(stat -c %s "$work/image.tar") bytes"
+    local bytes
+    bytes=$(stat -c %s target/dist/seedlog-*-image.tar)
+    ((bytes <= MAX_PULL_BYTES)) || fail "the image has $bytes bytes"
 }
 
 no_variables() {
