@@ -137,12 +137,12 @@ class PageTest(unittest.TestCase):
         self.assertNotEqual(light, self.chart('chart.colors.paper'))
 
     def test_owners_of_a_group(self):
-        self.open(0, 'sim', '--seed', '5')
+        self.open(0, 'replay', 'specs/tour/groups.edn')
         self.assertFalse(self.find('#owners-panel').is_displayed())
         change = self.chart("chart.model.marks.find(mark => mark.members && mark.label.includes('must revoke'))")
         self.choose('group', change['subjects'][0].split()[1])
         self.chart(f"timeline.moveCursor({change['begin']})")
-        self.assertRegex(self.text('#owners'), r'(?s)member epoch owns.*member-\d-\S{4} \d+.*must revoke topic-')
+        self.assertRegex(self.text('#owners'), r'(?s)member epoch owns.*member-\d-\S{4} \d+.*must revoke orders-')
 
     def test_register_that_is_not_linearizable(self):
         self.open_history(1, [operation(0, 'write', 1), entry(1, 'invoke', 'write', 2), operation(2, 'read', 2),
