@@ -349,7 +349,7 @@ def administer(admin):
     described = ConfigResource(RESOURCE_TOPIC, KEYED)
     eventually("86400001", lambda: admin.describe_configs([described])[described].result()["retention.ms"].value,
                "retention.ms as altered")
-    # list_groups asks only the brokers in the client's cached metadata, which omits a broker that was restarting.
+    # list_groups asks only the brokers in the client's cached metadata, which can omit a restarted broker.
     admin.list_topics(timeout=10)
     groups = [group.id for group in admin.list_groups(timeout=10)]
     check(True, "py-readers" in groups, f"py-readers is among the groups {groups}")
