@@ -155,6 +155,7 @@ public final class ClusterOracle {
         } else if (event instanceof HostEvent) {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {
+            rate.onSegmentCompacted();
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
         } else if (event instanceof RepairEvent.FoundCorruption corruption) {
             cluster.named(node).ifPresent(server -> replicas.onCorruption(server, corruption));

@@ -24,6 +24,9 @@ import java.util.Set;
  * <p>The event and message limits are generous, because clients retry rejected requests after a backoff. Events caused
  * by the {@code chunks} fault, which delivers messages in small pieces, are not counted, because their number grows
  * with the message size.
+ *
+ * <p>If the compaction key map fills up, the cleaner rewrites the whole log repeatedly, and advances by only a few keys
+ * each time. The event limit allows for the rewritten segments, but only in periods in which a key map was full.
  */
 public final class EventRate {
 
@@ -37,6 +40,8 @@ public final class EventRate {
     private static final int EVENTS_OF_A_PIECE = 3;
     /** At each process: an operator's action can change the settings of all brokers and topics. */
     private static final int EVENTS_OF_AN_ACTION = 200;
+    /** The writes, renames and flushes that replace one segment with its compacted copy. */
+    private static final int EVENTS_OF_A_COMPACTED_SEGMENT = 60;
     private static final int MAX_NAMED = 3;
 
     private final SimWorld world;
@@ -48,6 +53,9 @@ public final class EventRate {
     private long allowedEvents;
     private long events;
     private long messages;
+    private long fullKeyMaps;
+    /** The number of segments that were compacted since the last check. */
+    private long compactedSegments;
 
     /** Thrown to abort a run that would otherwise take too long. */
     public static final class Exceeded extends RuntimeException {
@@ -90,15 +98,28 @@ public final class EventRate {
         allowedEvents += eventsPerSecond;
     }
 
+    void onSegmentCompacted() {
+        compactedSegments++;
+    }
+
     private void look() {
         long ofUnplanned = EVENTS_OF_A_REQUEST * unplanned.stream().mapToLong(this::turnRate).sum();
         long max = allowedEvents + Math.round(world.nodes().size() * (eventsOfProcess + ofUnplanned) + eventsOfRetries);
-        check("events", perSecond(countedEvents() - events), max);
+        check("events", perSecond(countedEvents() - events), max + perSecond(takeRecompactionEvents()));
         check("messages", perSecond(world.messages() - messages), max / EVENTS_OF_A_MESSAGE);
         events = countedEvents();
         messages = world.messages();
         world.nodes().forEach(node -> turns.put(node, node.turns()));
         world.in(WINDOW_NANOS, this::look);
+    }
+
+    /** The events that full key maps account for since the last call. */
+    private long takeRecompactionEvents() {
+        long count = world.probes().count("log.cleaner.map-full");
+        long explained = count > fullKeyMaps ? compactedSegments * EVENTS_OF_A_COMPACTED_SEGMENT : 0;
+        fullKeyMaps = count;
+        compactedSegments = 0;
+        return explained;
     }
 
     private long countedEvents() {

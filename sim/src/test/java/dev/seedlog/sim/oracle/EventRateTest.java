@@ -88,6 +88,28 @@ class EventRateTest {
         world.runFor(20 * SECOND);
     }
 
+    /** Compacts 100 segments per second with 50 events each. The key map is full during the first seconds only. */
+    private static void compact(int secondsWithFullKeyMap) {
+        SimWorld world = new SimWorld(1, SimOptions.calm());
+        EventRate rate = new EventRate(world, new WorkloadPlan(List.of(), List.of()));
+        world.node(ADDRESS.host()).start(1, (env, control) -> {
+            for (int second = 0; second < secondsWithFullKeyMap; second++) {
+                env.timers().create("map", () -> env.probes().hit("log.cleaner.map-full")).startIn(second * SECOND);
+            }
+            return new Sender(env, 0, 0);
+        });
+        for (long nanos = 0; nanos < 10 * SECOND; nanos += SECOND / 5_000) {
+            world.in(nanos, nanos % (SECOND / 100) == 0 ? rate::onSegmentCompacted : () -> {});
+        }
+        world.runFor(11 * SECOND);
+    }
+
+    @Test
+    void allowsRepeatedCompactionOnlyWhileTheKeyMapIsFull() {
+        assertDoesNotThrow(() -> compact(10));
+        assertThrows(EventRate.Exceeded.class, () -> compact(4));
+    }
+
     @Test
     void countsMessagesThatArriveWithOneEvent() {
         assertDoesNotThrow(() -> run(SimOptions.calm(), 20, 1));
