@@ -155,7 +155,7 @@ public final class ClusterOracle {
         } else if (event instanceof HostEvent) {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {
-            rate.onSegmentCompacted();
+            rate.onCompacted(node, compacted);
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
         } else if (event instanceof RepairEvent.FoundCorruption corruption) {
             cluster.named(node).ifPresent(server -> replicas.onCorruption(server, corruption));

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.oracle;
 
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,7 +28,8 @@ import java.util.Set;
  * with the message size.
  *
  * <p>If the compaction key map fills up, the cleaner rewrites the whole log repeatedly, and advances by only a few keys
- * each time. The event limit allows for the rewritten segments, but only in periods in which a key map was full.
+ * each time, as in Kafka. The event limit allows for a log's rewritten segments only in periods in which a key map was
+ * full, and only if the highest rewritten offset of that log changed. A cleaner that repeats the same range fails.
  */
 public final class EventRate {
 
@@ -54,8 +57,10 @@ public final class EventRate {
     private long events;
     private long messages;
     private long fullKeyMaps;
-    /** The number of segments that were compacted since the last check. */
-    private long compactedSegments;
+    /** For each replica, the last offsets of the segments that were compacted since the last check. */
+    private Map<String, LongSummaryStatistics> compacted = new HashMap<>();
+    /** The value of {@link #compacted} at the last check. */
+    private Map<String, LongSummaryStatistics> compactedBefore = Map.of();
 
     /** Thrown to abort a run that would otherwise take too long. */
     public static final class Exceeded extends RuntimeException {
@@ -98,8 +103,9 @@ public final class EventRate {
         allowedEvents += eventsPerSecond;
     }
 
-    void onSegmentCompacted() {
-        compactedSegments++;
+    void onCompacted(String node, LogEvent.Compacted segment) {
+        compacted.computeIfAbsent(node + ":" + segment.directory(), replica -> new LongSummaryStatistics())
+                .accept(segment.lastOffset());
     }
 
     private void look() {
@@ -116,10 +122,18 @@ public final class EventRate {
     /** The events that full key maps account for since the last call. */
     private long takeRecompactionEvents() {
         long count = world.probes().count("log.cleaner.map-full");
-        long explained = count > fullKeyMaps ? compactedSegments * EVENTS_OF_A_COMPACTED_SEGMENT : 0;
+        long segments = count == fullKeyMaps ? 0 : compacted.keySet().stream().filter(this::hasCompactedNewRange)
+                .mapToLong(replica -> compacted.get(replica).getCount()).sum();
         fullKeyMaps = count;
-        compactedSegments = 0;
-        return explained;
+        compactedBefore = compacted;
+        compacted = new HashMap<>();
+        return segments * EVENTS_OF_A_COMPACTED_SEGMENT;
+    }
+
+    /** A lower offset also counts, because the cleaner starts over after a truncation or a lost checkpoint. */
+    private boolean hasCompactedNewRange(String replica) {
+        LongSummaryStatistics before = compactedBefore.get(replica);
+        return before == null || before.getMax() != compacted.get(replica).getMax();
     }
 
     private long countedEvents() {

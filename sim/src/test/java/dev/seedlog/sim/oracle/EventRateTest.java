@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
@@ -13,6 +15,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.SimOptions;
@@ -88,8 +91,11 @@ class EventRateTest {
         world.runFor(20 * SECOND);
     }
 
-    /** Compacts 100 segments per second with 50 events each. The key map is full during the first seconds only. */
-    private static void compact(int secondsWithFullKeyMap) {
+    /**
+     * Compacts 100 segments per second with 50 events each, for ten seconds. The key map is full, and the cleaner
+     * advances, during the given numbers of seconds from the start.
+     */
+    private static void compact(int secondsWithFullKeyMap, int secondsWithProgress) {
         SimWorld world = new SimWorld(1, SimOptions.calm());
         EventRate rate = new EventRate(world, new WorkloadPlan(List.of(), List.of()));
         world.node(ADDRESS.host()).start(1, (env, control) -> {
@@ -99,15 +105,22 @@ class EventRateTest {
             return new Sender(env, 0, 0);
         });
         for (long nanos = 0; nanos < 10 * SECOND; nanos += SECOND / 5_000) {
-            world.in(nanos, nanos % (SECOND / 100) == 0 ? rate::onSegmentCompacted : () -> {});
+            LogEvent.Compacted segment = new LogEvent.Compacted(new TopicPartition("orders", 0), Uuid.ZERO,
+                    "/data/orders-0", 0, Math.min(nanos / SECOND, secondsWithProgress), 100, 100);
+            world.in(nanos, nanos % (SECOND / 100) == 0 ? () -> rate.onCompacted("node", segment) : () -> {});
         }
         world.runFor(11 * SECOND);
     }
 
     @Test
     void allowsRepeatedCompactionOnlyWhileTheKeyMapIsFull() {
-        assertDoesNotThrow(() -> compact(10));
-        assertThrows(EventRate.Exceeded.class, () -> compact(4));
+        assertDoesNotThrow(() -> compact(10, 10));
+        assertThrows(EventRate.Exceeded.class, () -> compact(4, 10));
+    }
+
+    @Test
+    void rejectsRepeatedCompactionOfTheSameRange() {
+        assertThrows(EventRate.Exceeded.class, () -> compact(10, 3));
     }
 
     @Test
