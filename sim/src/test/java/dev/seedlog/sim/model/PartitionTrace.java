@@ -6,6 +6,7 @@ import dev.seedlog.env.event.LogExtent;
 import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.model.TraceStep.Action;
@@ -296,6 +297,9 @@ final class PartitionTrace {
             add(step(Action.CONFIRM, member, 0));
         } else if (event instanceof LogEvent.Removal removal && !(event instanceof LogEvent.Compacted)) {
             logStartOffset = Math.max(logStartOffset, removal.lastOffset() + 1);
+        } else if (event instanceof TierEvent.ContinuedAfterUploads) {
+            // The records come from the object store, not from a fetch in the epoch that the replica last followed.
+            end("a new leader that continues from the end of the remote log");
         } else if (member.endOffset > 0 && (event instanceof LogEvent.SkippedAhead
                 || event instanceof LogEvent.Truncated truncated && truncated.toOffset() == truncated.fromOffset())) {
             // The follower has discarded its whole log, so the trace cannot show whether that log had diverged.
