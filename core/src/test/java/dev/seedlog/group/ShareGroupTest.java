@@ -16,6 +16,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ShareGroupDescribeResponse;
 import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ShareGroupHeartbeatResponse;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,35 @@ class ShareGroupTest {
         end(Set.of());
         heartbeat("a");
         assertSame(repeated, change);
+    }
+
+    /** In seed 678932154017, a delayed deletion removed the state after it had been initialized again. */
+    @Test
+    void theStateIsVerifiedWithExponentialBackoffAfterEachInitialization() {
+        heartbeat("a");
+        end(Set.of());
+        assertEquals(List.of(30, 60, 120, 240), secondsOfRepairs(300));
+
+        scenario.metadata.topic("jobs", 3);
+        heartbeat("a");
+        end(Set.of());
+        assertEquals(List.of(30, 60), secondsOfRepairs(100));
+    }
+
+    /** Sends a heartbeat every ten seconds, and returns the times at which repairs started. */
+    private List<Integer> secondsOfRepairs(int durationSeconds) {
+        List<Integer> repairs = new ArrayList<>();
+        for (int second = 10; second <= durationSeconds; second += 10) {
+            StateChange before = change;
+            scenario.pass(10_000);
+            heartbeat("a");
+            if (change != before) {
+                assertEquals(StateChange.Kind.REPAIR, change.kind());
+                repairs.add(second);
+                end(Set.of());
+            }
+        }
+        return repairs;
     }
 
     @Test

@@ -144,13 +144,18 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
     }
 
     /**
-     * Starts a repair if {@code __share_group_state} may have been deleted since the group's state was initialized. A
-     * new group coordinator cannot tell, so it checks each group once, at the group's first heartbeat.
+     * Starts a repair if the group's state may have disappeared since it was initialized. This happens when
+     * {@code __share_group_state} is deleted. A new group coordinator cannot tell, so it verifies each group at the
+     * group's first heartbeat.
+     *
+     * <p>The state also disappears when a delayed DeleteShareGroupState request arrives after the next initialization,
+     * because that request has no epoch. The delay has no upper bound, so the verification is repeated with exponential
+     * backoff after each initialization.
      *
      * @return null if no repair is needed, or if another change is running
      */
     @Nullable StateChange repairIfUnverified() {
-        if (group.isVerifiedIn(stateTopicId()) || isChanging()) {
+        if (isVerified() || isChanging()) {
             return null;
         }
         Assignment<Uuid> initialized = group.states().initialized();
@@ -159,6 +164,20 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
             partitions.put(new TopicPartitionId(initialized.topic(i), initialized.partition(i)), -1L);
         }
         return partitions.isEmpty() ? null : begin(StateChange.Kind.REPAIR, partitions);
+    }
+
+    private boolean isVerified() {
+        ShareGroup.Verification verification = group.verification();
+        return verification != null && verification.stateTopicId().equals(stateTopicId())
+                && verification.expiryNanos() > decision().at().nowNanos();
+    }
+
+    /** Records a verification that lasts until the time elapsed since {@code sinceNanos} has doubled. */
+    private void setVerified(@Nullable Uuid stateTopicId, long sinceNanos) {
+        long nowNanos = decision().at().nowNanos();
+        long backoffNanos = Math.max(Nanos.ofMillis(config.stateChangeTimeoutMs()), nowNanos - sinceNanos);
+        group.setVerification(stateTopicId == null ? null
+                : new ShareGroup.Verification(stateTopicId, sinceNanos, nowNanos + backoffNanos));
     }
 
     private @Nullable Uuid stateTopicId() {
@@ -204,12 +223,16 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
         Uuid stateTopicId = requireNonNull(group.running()).stateTopicId();
         group.setRunning(null);
         Set<TopicPartitionId> partitions = change.startOffsets().keySet();
+        ShareGroup.Verification previous = group.verification();
+        long nowNanos = decision().at().nowNanos();
         if (change.kind() == StateChange.Kind.REPAIR) {
-            group.setVerifiedIn(failed.isEmpty() ? stateTopicId : null);
+            setVerified(failed.isEmpty() ? stateTopicId : null, previous == null ? nowNanos : previous.sinceNanos());
         } else if (change.kind() == StateChange.Kind.INITIALIZE) {
             if (group.states().initialized().isEmpty()) {
                 // The cluster's first initialization creates the topic.
-                group.setVerifiedIn(stateTopicId != null ? stateTopicId : stateTopicId());
+                setVerified(stateTopicId != null ? stateTopicId : stateTopicId(), nowNanos);
+            } else if (previous != null) {
+                setVerified(previous.stateTopicId(), nowNanos);
             }
             setStates(group.states().endInitialization(toAssignment(partitions).minus(toAssignment(failed))));
         } else {

@@ -26,8 +26,7 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
     // The fields below are in no record.
     private @Nullable TopicSummary summary;
     private @Nullable RunningChange running;
-    /** The id of the {@code __share_group_state} topic that is known to have all initialized partitions. */
-    private @Nullable Uuid verifiedStateTopicId;
+    private @Nullable Verification verification;
 
     /**
      * Cached information about the subscribed topics. Valid as long as {@code topics}, {@code states} and
@@ -49,6 +48,16 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
     record RunningChange(long id, long deadlineNanos, @Nullable Uuid stateTopicId) {
     }
 
+    /**
+     * The knowledge that the share coordinators have state for all initialized partitions.
+     *
+     * @param stateTopicId the id of the {@code __share_group_state} topic that has the state
+     * @param sinceNanos the time of the latest initialization, or of this group coordinator's first verification
+     * @param expiryNanos the time from which the state must be verified again
+     */
+    record Verification(Uuid stateTopicId, long sinceNanos, long expiryNanos) {
+    }
+
     ShareGroup(String id) {
         super(id);
     }
@@ -60,7 +69,7 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
         states = other.states;
         summary = other.summary;
         running = other.running;
-        verifiedStateTopicId = other.verifiedStateTopicId;
+        verification = other.verification;
     }
 
     /**
@@ -93,12 +102,12 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
         running = value;
     }
 
-    boolean isVerifiedIn(@Nullable Uuid stateTopicId) {
-        return stateTopicId != null && stateTopicId.equals(verifiedStateTopicId);
+    @Nullable Verification verification() {
+        return verification;
     }
 
-    void setVerifiedIn(@Nullable Uuid stateTopicId) {
-        verifiedStateTopicId = stateTopicId;
+    void setVerification(@Nullable Verification value) {
+        verification = value;
     }
 
     /** Whether {@link #summary} is known, and so takes constant time. */

@@ -24,7 +24,10 @@ final class ShareGroupConfig extends ModernGroupConfig {
         super(settings, ShareGroup.TYPE_NAME);
     }
 
-    /** {@code group.share.initialize.retry.interval.ms}: the wait for the result of a {@link StateChange}. */
+    /**
+     * {@code group.share.initialize.retry.interval.ms}: the wait for the result of a {@link StateChange}, and the
+     * initial interval between verifications of a group's state.
+     */
     int stateChangeTimeoutMs() {
         return settings().broker().getInt(BrokerConfigKeys.GROUP_SHARE_INITIALIZE_RETRY_INTERVAL_MS);
     }

@@ -87,8 +87,9 @@ final class ShareStateChanges {
         states.callAll(StateApis.INITIALIZE, groupId, missing, user, created -> {
             long count = created.values().stream().filter(each -> each.rejection() == null).count();
             if (count > 0) {
-                LOG.warn("Group {}: the state of {} share partitions was missing from __share_group_state, which may "
-                        + "have been deleted. They restart at the log start offset, so records may be delivered again; "
+                LOG.warn("Group {}: the state of {} share partitions was missing from __share_group_state. That "
+                        + "topic may have been deleted, or an earlier deletion of the group's offsets took effect late."
+                        + " The partitions restart at the log start offset, so records may be delivered again; "
                         + "to choose another position, use `seedlog group seek`", groupId, count);
             }
             results.putAll(created);
