@@ -68,6 +68,7 @@ examples() {
 }
 
 clients() {
+    need_package python3-confluent-kafka
     build_examples
     use_conda_python
     use_checkout

@@ -18,7 +18,8 @@ SUPERVISOR = ["sh", "-c", 'while true; do "$@"; echo "exited with status $?"; sl
 EXACTLY_ONCE = ["loss", "duplicates", "order"]
 APPLICATIONS = {
     "python-idempotent": ([sys.executable, PYTHON / "faulty/shipping.py"], ["loss", "order"]),
-    "python-transactional": ([sys.executable, PYTHON / "fixed/shipping.py"], EXACTLY_ONCE),
+    # Debian's librdkafka 2.0.2 predates a hang in send_offsets_to_transaction; see specs/testing/bugs-found.md.
+    "python-transactional": (["/usr/bin/python3", PYTHON / "fixed/shipping.py"], EXACTLY_ONCE),
     "kafkajs-plain": (["node", BUILT / "node/faulty.js"], ["loss", "order"]),
     "kafkajs-transactional": (["node", BUILT / "node/fixed.js"], EXACTLY_ONCE),
     # Debian's Sarama has no transactions.
