@@ -122,8 +122,8 @@ public final class EventRate {
     /** The events that full key maps account for since the last call. */
     private long takeRecompactionEvents() {
         long count = world.probes().count("log.cleaner.map-full");
-        long segments = count == fullKeyMaps ? 0 : compacted.keySet().stream().filter(this::hasCompactedNewRange)
-                .mapToLong(replica -> compacted.get(replica).getCount()).sum();
+        long segments = count == fullKeyMaps ? 0 : compacted.entrySet().stream().filter(this::hasCompactedNewRange)
+                .mapToLong(replica -> replica.getValue().getCount()).sum();
         fullKeyMaps = count;
         compactedBefore = compacted;
         compacted = new HashMap<>();
@@ -131,9 +131,9 @@ public final class EventRate {
     }
 
     /** A lower offset also counts, because the cleaner starts over after a truncation or a lost checkpoint. */
-    private boolean hasCompactedNewRange(String replica) {
-        LongSummaryStatistics before = compactedBefore.get(replica);
-        return before == null || before.getMax() != compacted.get(replica).getMax();
+    private boolean hasCompactedNewRange(Map.Entry<String, LongSummaryStatistics> replica) {
+        LongSummaryStatistics before = compactedBefore.get(replica.getKey());
+        return before == null || before.getMax() != replica.getValue().getMax();
     }
 
     private long countedEvents() {
