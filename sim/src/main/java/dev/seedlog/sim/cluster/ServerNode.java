@@ -64,6 +64,7 @@ public final class ServerNode {
     private final Map<String, String> settings;
     private final Totals totals;
     private final Set<String> providedDirectories = new TreeSet<>();
+    private final Set<String> replacedDirectories = new TreeSet<>();
     /** The locations in the object store with which it was started. */
     private final Set<String> storeUrls = new TreeSet<>();
     /** The shards of its last process. */
@@ -221,6 +222,16 @@ public final class ServerNode {
             node.disk().loseDirectory(directory);
         }
         node.disk().provide(directory);
+        replacedDirectories.add(directory);
+        confirmLoss(directory);
+    }
+
+    /** Confirms earlier disk replacements again, because restored metadata may refer to the former disks. */
+    public void confirmReplacedDirectories() {
+        replacedDirectories.stream().filter(node.disk()::isDirectory).forEach(this::confirmLoss);
+    }
+
+    private void confirmLoss(String directory) {
         node.disk().touch(directory + "/" + LogFileNames.REPLACED);
     }
 

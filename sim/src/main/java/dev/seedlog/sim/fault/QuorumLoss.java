@@ -161,6 +161,7 @@ final class QuorumLoss {
             if (copies.isStale(copy)) {
                 recorder.reached(RunSituation.STALE_METADATA_RECOVERED);
                 copies.rewindTo(copy);
+                cluster.nodes().forEach(ServerNode::confirmReplacedDirectories);
                 // Oracles must not mistake the backup's last image, before the recovery records, for a new change.
                 beforeRewind.accept(copy.endOffset() + 1);
             }
