@@ -36,9 +36,14 @@ final class Formatter {
         return Files.exists(identityOf(node));
     }
 
+    /** A node's log directories and metadata log directory, without duplicates. */
+    static List<String> directoriesOf(NodeConfig node) {
+        return Stream.concat(node.logDirs().stream(), Stream.of(node.metadataLogDir())).distinct().toList();
+    }
+
     /** The directories of a node that are formatted. */
     static List<String> formatted(NodeConfig node) {
-        return Stream.concat(node.logDirs().stream(), Stream.of(node.metadataLogDir())).distinct()
+        return directoriesOf(node).stream()
                 .filter(directory -> Files.exists(Path.of(directory, LogFileNames.META_PROPERTIES))).toList();
     }
 

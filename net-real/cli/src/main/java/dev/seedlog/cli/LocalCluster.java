@@ -29,7 +29,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +125,8 @@ public final class LocalCluster implements AutoCloseable {
         for (int node = 1; node <= ports.nodes(); node++) {
             configs.add(prepare(node));
         }
+        requireSeparateDirectories(configs);
+        configs.forEach(LocalCluster::prepareDirectories);
         FormatOptions options =
                 new FormatOptions(requireNonNull(Formatter.clusterIdOf(configs)), InitialVoters.NONE, true,
                         ClusterFeatures.LATEST,
@@ -132,6 +136,26 @@ public final class LocalCluster implements AutoCloseable {
         }
         for (int node = 1; node <= ports.nodes(); node++) {
             start(node);
+        }
+    }
+
+    private static void requireSeparateDirectories(List<NodeConfig> nodes) {
+        Set<String> used = new TreeSet<>();
+        for (NodeConfig node : nodes) {
+            for (String directory : Formatter.directoriesOf(node)) {
+                if (!used.add(directory)) {
+                    throw new ConfigException("The nodes cannot share the directory '" + directory
+                            + "', but --override applies to all nodes. Use --dir to choose where the data is stored");
+                }
+            }
+        }
+    }
+
+    /** Creates a new node's directories. A formatted node's missing directory may be on an unmounted disk. */
+    private static void prepareDirectories(NodeConfig node) {
+        List<String> problems = DataDirectories.prepare(node, false, Formatter.formatted(node).isEmpty());
+        if (!problems.isEmpty()) {
+            throw new ConfigException(problems);
         }
     }
 

@@ -1,8 +1,11 @@
 package dev.seedlog.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.main.Main;
 import java.io.IOException;
 import java.net.URL;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals and POSIX permissions")
@@ -32,10 +37,10 @@ class LocalClusterTest {
     private final BlockingQueue<String> ready = new LinkedBlockingQueue<>();
     private final BlockingQueue<Integer> ended = new LinkedBlockingQueue<>();
 
-    private LocalCluster cluster(int nodes, int basePort) {
+    private LocalCluster cluster(int nodes, int basePort, String... overrides) {
         return new LocalCluster(new ClusterPorts(nodes, basePort), folder,
                 NodeJvm.ofThisProcess(Main.class),
-                List.of(), new LocalCluster.Listener() {
+                List.of(overrides), new LocalCluster.Listener() {
                     @Override
                     public void ready(int node, String address, long pid) {
                         ready.add(node + " " + address);
@@ -95,6 +100,34 @@ class LocalClusterTest {
             assertTrue(ready.poll(60, TimeUnit.SECONDS) != null, "it is ready again");
         }
         assertEquals(ExitStatus.OK, ended.poll(60, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void createsOverriddenLogDirectoriesOnlyForANewNode() throws Exception {
+        Path second = folder.resolve("second");
+        String override = "log.dirs=" + folder.resolve("first") + "," + second;
+        try (LocalCluster cluster = cluster(1, freePorts(), override)) {
+            cluster.start();
+            assertTrue(ready.poll(60, TimeUnit.SECONDS) != null, "the node is ready");
+        }
+        Files.move(second, folder.resolve("unmounted"));
+        assertRejected(1, override, "'" + second + "' of log.dirs does not exist");
+        assertFalse(Files.exists(second));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log.dirs", "metadata.log.dir"})
+    void rejectsASharedDirectoryBeforeFormatting(String setting) throws IOException {
+        Path shared = Files.createDirectory(folder.resolve("shared"));
+        assertRejected(NODES, setting + "=" + shared, "cannot share the directory '" + shared + "'");
+        assertFalse(Files.exists(shared.resolve("meta.properties")));
+    }
+
+    private void assertRejected(int nodes, String override, String expected) throws IOException {
+        try (LocalCluster cluster = cluster(nodes, freePorts(), override)) {
+            String message = assertThrows(ConfigException.class, cluster::start).getMessage();
+            assertTrue(message.contains(expected), message);
+        }
     }
 
     @Test
