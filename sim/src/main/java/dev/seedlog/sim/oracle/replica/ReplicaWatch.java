@@ -32,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,7 +62,7 @@ public final class ReplicaWatch implements LogObserver {
     private final TierWatch tiers;
     private final ShareWatch shares;
     private final Set<Leader> leaders = new HashSet<>();
-    private final Map<CorruptionStart, Long> corruptionEndOffsets = new HashMap<>();
+    private final Map<LoadedLog, TreeMap<Long, Long>> corruptRanges = new HashMap<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
     private HighWatermarkObserver highWatermarks = (server, partition, offset) -> {};
@@ -83,7 +84,7 @@ public final class ReplicaWatch implements LogObserver {
     private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
     }
 
-    private record CorruptionStart(SimNode node, int incarnation, TopicPartition partition, long offset) {
+    private record LoadedLog(SimNode node, int incarnation, TopicPartition partition) {
     }
 
     private record Replica(SimNode node, int incarnation, Uuid topicId, String directory) {
@@ -245,19 +246,24 @@ public final class ReplicaWatch implements LogObserver {
 
     /** Records a corrupt range that a broker has detected. */
     public void onCorruption(ServerNode server, RepairEvent.FoundCorruption event) {
-        corruptionEndOffsets.put(
-                new CorruptionStart(server.node(), server.node().incarnation(), event.partition(), event.startOffset()),
-                event.endOffset());
+        corruptRangesOf(server.node(), event.partition()).put(event.startOffset(), event.endOffset());
+    }
+
+    /** The corrupt ranges that a node's current process has detected, as end offsets by start offset. */
+    private TreeMap<Long, Long> corruptRangesOf(SimNode node, TopicPartition partition) {
+        return corruptRanges.computeIfAbsent(new LoadedLog(node, node.incarnation(), partition),
+                unseen -> new TreeMap<>());
     }
 
     /**
      * A broker treats a last segment that was cut within a batch like other corruption: it keeps its log end offset and
      * repairs the range later. {@link ReplicaLog} cannot restore those bytes, so only the final check requires them.
+     * The range starts below the readable end if the preceding batches have bit rot, which {@code ReplicaLog} undoes.
      */
     private Differences exceptCorruptTail(Replica replica, TopicPartition partition, long readableEndOffset,
             Differences wrong) {
-        long endOffset = corruptionEndOffsets.getOrDefault(
-                new CorruptionStart(replica.node, replica.incarnation, partition, readableEndOffset), 0L);
+        Map.Entry<Long, Long> range = corruptRangesOf(replica.node, partition).floorEntry(readableEndOffset);
+        long endOffset = range == null ? 0 : range.getValue();
         return (offset, what) -> {
             if (offset < readableEndOffset || offset >= endOffset) {
                 wrong.add(offset, what);
