@@ -56,6 +56,14 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         return lastRun.hasHostRebooted;
     }
 
+    /**
+     * Whether a crash can explain wrong bytes above the recovery point. A killed process leaves at most a partial
+     * batch. Kafka may preallocate segments, and leaves no evidence of whether the host has rebooted.
+     */
+    boolean mayCrashLeaveWrongBytes() {
+        return lastRun.hasHostRebooted || lastRun.wasKafka;
+    }
+
     /** The offset below which the checkpoints show that records were committed or flushed. */
     long heldUpTo() {
         return Math.max(recoveryPoint, highWatermark);

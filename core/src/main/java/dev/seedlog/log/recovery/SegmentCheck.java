@@ -20,6 +20,7 @@ final class SegmentCheck {
     private int epoch;
     private long position;
     private boolean misplaced;
+    private boolean hasWrongBytes;
     private @Nullable String problem;
 
     /**
@@ -67,6 +68,8 @@ final class SegmentCheck {
                 epoch = batch.partitionLeaderEpoch();
                 expectedOffset = batch.nextOffset();
                 position = scan.nextPosition();
+            } else {
+                hasWrongBytes = !scan.isPartialBatch();
             }
         }
         return problem != null;
@@ -103,6 +106,11 @@ final class SegmentCheck {
     /** Whether the segment's base offset does not follow on from the previous segment, so the log ends before it. */
     boolean isMisplaced() {
         return misplaced;
+    }
+
+    /** Whether the scan stopped at an invalid batch that is not merely cut short by the end of the file. */
+    boolean hasWrongBytes() {
+        return hasWrongBytes;
     }
 
     /** Why the segment's valid part ends, or null if all of it is valid. */

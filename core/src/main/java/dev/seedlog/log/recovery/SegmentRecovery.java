@@ -248,15 +248,23 @@ final class SegmentRecovery {
                     + " replicated again");
         }
         checkUnreadableEnd(segment);
+        if (log.isReplicated && requireCheck().hasWrongBytes() && !hints.mayCrashLeaveWrongBytes()) {
+            missing.found(Loss.Finding.CORRUPT_END);
+        }
         int number = log.segments.floor(segment.baseOffset());
         tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0)
                 : new CorruptTail(log, number + 1, segment, requireCheck().position());
     }
 
+    /**
+     * Handles a corrupt range that reaches the end of the log. The range is assumed to end at the recovery point, but
+     * after a crash, any number of acknowledged records may have followed that checkpoint.
+     */
     private void onCorruptEnd(Segment active) {
         if (!hints.clean()) {
             checkUnreadableEnd(active);
-        } else if (log.isReplicated && checkedEndOffset > hints.highWatermark()) {
+        }
+        if (log.isReplicated && (!hints.clean() || checkedEndOffset > hints.highWatermark())) {
             missing.found(Loss.Finding.CORRUPT_END);
         }
     }

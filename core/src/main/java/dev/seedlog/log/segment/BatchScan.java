@@ -184,6 +184,13 @@ public final class BatchScan {
         return nextPosition;
     }
 
+    /** Whether the scanned range ends within the current batch, as it does after an interrupted write. */
+    public boolean isPartialBatch() {
+        long remaining = end - position;
+        return remaining < RecordBatch.HEADER_SIZE_BYTES || batch.magic() == RecordBatch.MAGIC
+                && batch.batchLength() > remaining - RecordBatch.LENGTH_PREFIX_BYTES;
+    }
+
     /** The reason why the last step was INVALID. */
     public String problem() {
         return problem;

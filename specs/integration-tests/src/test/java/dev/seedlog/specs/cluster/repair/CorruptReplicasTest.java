@@ -15,6 +15,7 @@ import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.specs.cluster.TopicClient;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas with corrupt bytes repair themselves. The log has 20 batches of one record, five in each segment. */
@@ -212,6 +214,59 @@ class CorruptReplicasTest {
 
         awaitRepaired(1, 2, 3);
         assertEquals(original.length - SEGMENT_BATCHES * batchBytes, quarantinedBytes(1));
+    }
+
+    private enum TailFault {
+        CUT_WITHIN_A_CHECKPOINTED_BATCH, ZEROED_FROM_A_CHECKPOINTED_BATCH, LOST_AFTER_A_CORRUPT_BATCH,
+        CORRUPT_LAST_RECORD, CORRUPT_LAST_HEADER
+    }
+
+    /** The last segment has four batches, but the checkpoints know only two. The affected broker returns first. */
+    @ParameterizedTest
+    @EnumSource
+    void aCorruptTailHidesNoRecordsAboveTheCheckpoints(TailFault fault) {
+        start("delete", 1, 2, 3);
+        topic.produceAll(1, 2);
+        cluster.runFor(Duration.ofSeconds(6));
+        topic.produceAll(1, 2);
+        original = records(1);
+        IntStream.of(1, 2, 3).forEach(broker -> cluster.node(broker).kill());
+        cluster.runFor(Duration.ofSeconds(30));
+        String last = file(BATCHES, LogFileNames.LOG);
+        byte[] prefix = Arrays.copyOf(disk(1).content(last), IN_RECORD);
+        switch (fault) {
+            case CUT_WITHIN_A_CHECKPOINTED_BATCH -> disk(1).overwrite(last, prefix);
+            case ZEROED_FROM_A_CHECKPOINTED_BATCH -> disk(1).overwrite(last, new byte[4 * batchBytes]);
+            case LOST_AFTER_A_CORRUPT_BATCH -> {
+                flip(1, BATCHES - 1, IN_RECORD);
+                disk(1).lose(last);
+            }
+            case CORRUPT_LAST_RECORD -> flip(1, BATCHES + 3, IN_RECORD);
+            case CORRUPT_LAST_HEADER -> flip(1, BATCHES + 3, IN_MAGIC);
+        }
+        cluster.node(1).start();
+        cluster.runFor(Duration.ofSeconds(30));
+        startAgain(2, 3);
+
+        awaitRepaired(1, 2, 3);
+    }
+
+    /** Both lengths cut the batch short: within the header, and within the record. */
+    @ParameterizedTest
+    @ValueSource(ints = {IN_MAGIC, IN_RECORD})
+    void aWriteThatAKillInterruptedDoesNotPreventAnElection(int writtenBytes) {
+        start("delete", 1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(broker -> cluster.node(broker).kill());
+        cluster.runFor(Duration.ofSeconds(30));
+        String last = file(BATCHES - 1, LogFileNames.LOG);
+        byte[] complete = disk(1).content(last);
+        disk(1).overwrite(last, ByteBuffer.allocate(complete.length + writtenBytes).put(complete)
+                .put(complete, 0, writtenBytes).putLong(complete.length, BATCHES).array());
+        cluster.node(1).start();
+
+        cluster.awaitLeader("orders", 0, 1);
+        startAgain(2, 3);
+        awaitRepaired(1, 2, 3);
     }
 
     /** The hole is known from its marker at the second start, because the inventory of the segments has changed. */
