@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -169,6 +170,12 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
     /** Passes the number and the log start offset of each coordinator's partition to an action. */
     public void forEachLogStart(BiConsumer<Integer, Long> action) {
         led.forEach((number, partition) -> action.accept(number, partition.logStartOffset()));
+    }
+
+    /** Whether this shard coordinates a key, and the latest state, which may be uncommitted, meets a condition. */
+    public boolean test(String key, Predicate<M> condition) {
+        CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
+        return partition != null && condition.test(partition.machine());
     }
 
     /** Passes each coordinator's state machine to a read-only action, such as metrics reporting. */

@@ -149,14 +149,20 @@ public final class ShareGroups implements Groups {
     public Command.Admitted<GroupRecord, Void> end(StateChange change, Set<TopicPartitionId> failed) {
         return at -> {
             ShareDraft draft = ShareDraft.of(context, config, change.groupId(), new DecisionBuilder<>(at));
-            ShareGroup.RunningChange running = draft.group().running();
-            if (running == null || running.id() != change.id()) {
+            if (!isRunning(change)) {
                 throw new RejectedException(ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         "The share coordinator did not respond in time.");
             }
             draft.end(change, failed);
             return finish(draft, null);
         };
+    }
+
+    /** Whether a change is still its group's current change: it has not ended, and no later change has begun. */
+    public boolean isRunning(StateChange change) {
+        ShareGroup.RunningChange running =
+                context.groups().find(change.groupId()) instanceof ShareGroup group ? group.running() : null;
+        return running != null && running.id() == change.id();
     }
 
     private static void requireIdle(ShareDraft draft) {

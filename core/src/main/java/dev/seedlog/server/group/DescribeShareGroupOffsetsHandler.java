@@ -140,7 +140,7 @@ final class DescribeShareGroupOffsetsHandler {
                             partition -> asked.put(new TopicPartitionId(topic.id(), partition), ShareState.NONE));
                 }
             }
-            context.whenAbandoned(states.callAll(StateApis.SUMMARY, groupId, asked, null,
+            context.whenAbandoned(states.callAll(StateApis.SUMMARY, groupId, asked, null, () -> true,
                     context.guardCallback(summaries -> askLeaders(wanted, summaries))));
         }
 

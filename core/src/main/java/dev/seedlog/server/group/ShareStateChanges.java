@@ -12,6 +12,7 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.share.ShareState;
+import dev.seedlog.share.StateApi;
 import dev.seedlog.share.StateApis;
 import dev.seedlog.share.StateItem;
 import java.util.Collection;
@@ -62,11 +63,22 @@ final class ShareStateChanges {
                     Reply.<Void>of(nothing -> reply.respond(results), reply::reject));
         };
         switch (change.kind()) {
-            case INITIALIZE -> states.callAll(StateApis.INITIALIZE, change.groupId(), sent, user, end);
-            case DELETE -> states.callAll(StateApis.DELETE, change.groupId(), sent, user, end);
-            case REPAIR -> states.callAll(StateApis.SUMMARY, change.groupId(), sent, null,
-                    summaries -> recreateMissing(change.groupId(), summaries, user, end));
+            case INITIALIZE -> send(StateApis.INITIALIZE, change, sent, user, end);
+            case DELETE -> send(StateApis.DELETE, change, sent, user, end);
+            case REPAIR -> send(StateApis.SUMMARY, change, sent, null,
+                    summaries -> recreateMissing(change, summaries, user, end));
         }
+    }
+
+    /**
+     * Sends a change's requests, and retries them only until another change or another group coordinator takes over.
+     * DeleteShareGroupState has no epoch, so a later retry could delete state that has been initialized again.
+     */
+    private void send(StateApi<?, ?> api, StateChange change, SortedMap<TopicPartitionId, ShareState> sent,
+            @Nullable String user, Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
+        states.callAll(api, change.groupId(), sent, user,
+                () -> coordinators.test(change.groupId(), groups -> groups.of(ShareGroups.class).isRunning(change)),
+                then);
     }
 
     /**
@@ -74,8 +86,8 @@ final class ShareStateChanges {
      * so the request has the lowest state epoch, which any existing state fences. The partitions restart at the log
      * start offset, because {@code share.auto.offset.reset=latest} would skip the records that were not processed yet.
      */
-    private void recreateMissing(String groupId, SortedMap<TopicPartitionId, StateItem> results, @Nullable String user,
-            Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
+    private void recreateMissing(StateChange change, SortedMap<TopicPartitionId, StateItem> results,
+            @Nullable String user, Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
         SortedMap<TopicPartitionId, ShareState> missing = new TreeMap<>();
         results.forEach((id, summary) -> {
             ShareState state = summary.state();
@@ -84,13 +96,13 @@ final class ShareStateChanges {
                 missing.put(id, ShareState.initial(0, 0));
             }
         });
-        states.callAll(StateApis.INITIALIZE, groupId, missing, user, created -> {
+        send(StateApis.INITIALIZE, change, missing, user, created -> {
             long count = created.values().stream().filter(each -> each.rejection() == null).count();
             if (count > 0) {
                 LOG.warn("Group {}: the state of {} share partitions was missing from __share_group_state. That "
                         + "topic may have been deleted, or an earlier deletion of the group's offsets took effect late."
                         + " The partitions restart at the log start offset, so records may be delivered again; "
-                        + "to choose another position, use `seedlog group seek`", groupId, count);
+                        + "to choose another position, use `seedlog group seek`", change.groupId(), count);
             }
             results.putAll(created);
             then.accept(results);

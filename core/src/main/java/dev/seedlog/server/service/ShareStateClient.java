@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,7 @@ public final class ShareStateClient {
         private final SharePartitionKey key;
         private final StateItem sent;
         private final long deadlineNanos;
+        private BooleanSupplier isCurrent = () -> true;
         /** Null after the call has ended. */
         private @Nullable Consumer<StateItem> then;
 
@@ -128,11 +130,12 @@ public final class ShareStateClient {
     /**
      * Starts a call for each of several partitions of a group.
      *
+     * @param isCurrent checked before each attempt; if it is false, the call ends with COORDINATOR_NOT_AVAILABLE
      * @param then receives the results when all have arrived; immediately if there are no partitions
      * @return cancels the calls
      */
     public Runnable callAll(StateApi<?, ?> api, String groupId, SortedMap<TopicPartitionId, ShareState> sent,
-            @Nullable String user, Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
+            @Nullable String user, BooleanSupplier isCurrent, Consumer<SortedMap<TopicPartitionId, StateItem>> then) {
         SortedMap<TopicPartitionId, StateItem> results = new TreeMap<>();
         List<Call> calls = new ArrayList<>(sent.size());
         sent.forEach((id, state) -> calls.add(call(api, new SharePartitionKey(groupId, id), state, user, result -> {
@@ -141,6 +144,7 @@ public final class ShareStateClient {
                 then.accept(results);
             }
         })));
+        calls.forEach(call -> call.isCurrent = isCurrent);
         if (sent.isEmpty()) {
             then.accept(results);
         }
@@ -155,7 +159,9 @@ public final class ShareStateClient {
         queued = new ArrayList<>();
         Map<Route, List<Call>> byRoute = new TreeMap<>();
         for (Call call : calls) {
-            if (call.then != null) {
+            if (!call.isCurrent.getAsBoolean()) {
+                call.end(StateItem.rejected(call.key.id(), NOT_AVAILABLE));
+            } else if (call.then != null) {
                 byRoute.computeIfAbsent(new Route(call.api.api(), coordinatorOf(call.key), call.key.groupId()),
                         unseen -> new ArrayList<>()).add(call);
             }

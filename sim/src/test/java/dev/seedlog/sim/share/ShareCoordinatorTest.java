@@ -18,10 +18,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -267,6 +269,44 @@ class ShareCoordinatorTest {
                     admin.receive(Api.DELETE_GROUPS, 2, DeleteGroupsResponse::read).results().get(0).errorCode());
             assertEquals(List.of(), q.offsets());
         }
+    }
+
+    /** Seed 466760106922. */
+    @Test
+    void aDeletionIsNotRetriedAfterTheNextChangeHasBegun() {
+        beginDeletionWithoutShareCoordinator();
+
+        q.cluster.node(3).start();
+        q.startAt(2);
+
+        assertEquals(List.of("2 lag 1"), q.pass(5_000).offsets());
+    }
+
+    @Test
+    void aFormerGroupCoordinatorDoesNotRetryADeletion() {
+        beginDeletionWithoutShareCoordinator();
+
+        reassign(InternalTopics.CONSUMER_OFFSETS, 2);
+        q.cluster.node(3).start().awaitServing();
+
+        assertEquals(1, q.pass(5_000).call(StateApis.SUMMARY, ShareState.NONE).state().startOffset());
+    }
+
+    /** Leaves broker 1, the group coordinator, retrying a deletion while broker 3, the share coordinator, is down. */
+    private void beginDeletionWithoutShareCoordinator() {
+        q = WorkQueue.cluster(3, "group.share.initialize.retry.interval.ms", "1000",
+                "offsets.topic.replication.factor", "1").create(1).produce(3).startAt(1);
+        reassign(InternalTopics.CONSUMER_OFFSETS, 1);
+        reassign(WorkQueue.STATE_TOPIC, 3);
+        q.pass(1_000).shareCoordinator().stop();
+        q.cluster.node(1).connect().send(Api.DELETE_GROUPS, 2,
+                DeleteGroupsRequest.builder().groupsNames(List.of(WorkQueue.GROUP)).build());
+        q.pass(2_000);
+    }
+
+    private void reassign(String topic, int brokerId) {
+        q.cluster.call(PlacementCalls.reassign(new TopicPartition(topic, 0), List.of(brokerId)));
+        q.cluster.awaitLeader(topic, 0, brokerId);
     }
 
     /** A share group never expires, and would keep its id from the other types of groups. */
