@@ -142,11 +142,12 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
 
     /**
      * Whether the last known leader is next in line, although it may have lost unflushed records that another replica
-     * still has. This happens when every ISR and ELR member was shut down uncleanly.
+     * still has. This happens when every ISR and ELR member was shut down uncleanly or is incomplete. Only a Kafka
+     * controller leaves incomplete replicas in the ELR.
      */
     public boolean reliesOnLastKnownLeader() {
-        return isr.isEmpty() && elr.isEmpty() && lastKnownElr.size() == 1 && replicas().size() > 1
-                && !isIncomplete(lastKnownElr.getInt(0));
+        return isr.isEmpty() && elr.stream().allMatch(this::isIncomplete) && lastKnownElr.size() == 1
+                && replicas().size() > 1 && !isIncomplete(lastKnownElr.getInt(0));
     }
 
     /** Whether the replicas must report their log ends for the next election. */

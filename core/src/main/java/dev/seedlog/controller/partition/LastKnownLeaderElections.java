@@ -74,7 +74,9 @@ public final class LastKnownLeaderElections {
 
     private void track(Uuid topicId, int number, @Nullable PartitionImage partition) {
         var id = new TopicPartitionId(topicId, number);
-        if (partition != null && partition.reliesOnLastKnownLeader()) {
+        // When acting like a Kafka controller, wait for the ELR even if its members are incomplete.
+        if (partition != null && partition.reliesOnLastKnownLeader()
+                && (partition.elr().isEmpty() || controller.supported().hasExtensions())) {
             deadlinesNanos.putIfAbsent(id, NEVER);
         } else {
             deadlinesNanos.remove(id);

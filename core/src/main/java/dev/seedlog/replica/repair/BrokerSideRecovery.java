@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  * Seedlog controller reads only the log end, so the same report works for both.
  *
  * <p>If another replica has a more up-to-date log, electing the local replica would truncate that log. Kafka has no
- * request to elect a specific replica, so the partition waits for an operator or a Seedlog controller.
+ * request to elect a specific replica, so the partition waits for an operator or a Seedlog controller. The same
+ * applies if the last known leader is intact, because Kafka elects that replica only once the ELR is empty.
  */
 public final class BrokerSideRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSideRecovery.class);
@@ -98,6 +99,8 @@ public final class BrokerSideRecovery {
                         .filter(id -> id != brokerId && metadata.image().cluster().broker(id) != null).toList();
                 compare(replica, others, revealed.getOrDefault(key, Collections.emptyMap()));
                 others.forEach(id -> questions.computeIfAbsent(id, any -> new ArrayList<>()).add(key));
+            } else if (partition.reliesOnLastKnownLeader() && partition.isIncomplete(brokerId)) {
+                warnOfBetterLog(replica, partition.lastKnownElr().getInt(0));
             } else if (replica.assignedDirectory().equals(replicas.moves().directoryOf(replica))) {
                 // Kafka bases the election on the directory that the replica had before the report, so a second report
                 // is needed.
@@ -137,11 +140,15 @@ public final class BrokerSideRecovery {
             env.probes().hit("replica.recovery.own-log-is-best");
             reports.repeatLogEnd(replica.id(), replicas.moves().directoryOf(replica), own);
         } else {
-            env.probes().hit("replica.recovery.other-log-is-best");
-            warnings.add(env.clock().nanoTime(), "Partition " + replica.name() + ": offline, because broker " + brokerId
-                    + " has lost records that broker " + best.broker() + " may have",
-                    ". Kafka's controller does not elect that broker by itself; see specs/guides/migrate.md,"
-                            + " \"A partition has no leader\"");
+            warnOfBetterLog(replica, best.broker());
         }
+    }
+
+    private void warnOfBetterLog(Replica replica, int otherBrokerId) {
+        env.probes().hit("replica.recovery.other-log-is-best");
+        warnings.add(env.clock().nanoTime(), "Partition " + replica.name() + ": offline, because broker " + brokerId
+                + " has lost records that broker " + otherBrokerId + " may have",
+                ". Kafka's controller does not elect that broker by itself; see specs/guides/migrate.md,"
+                        + " \"A partition has no leader\"");
     }
 }

@@ -295,6 +295,23 @@ class CorruptCompactedLogsTest {
         assertHealed();
     }
 
+    /** Seed 466760109876. Kafka removes the killed leader from the ELR, and waits for the incomplete replica. */
+    @Test
+    void aSeedlogControllerElectsTheLastKnownLeaderIfTheElrIsIncomplete() {
+        truncateAnEligibleFollowerUnderKafkasController();
+        cluster.node(1).kill();
+        cluster.awaitUntil("no leader", () -> !partition().hasLeader());
+        cluster.node(1).start();
+        cluster.node(2).restart();
+        cluster.runFor(Duration.ofSeconds(30));
+        assertEquals(List.of(3), partition().nextLeaders());
+
+        cluster.node(4).speak(Dialect.SEEDLOG).restart();
+
+        cluster.awaitLeader("prices", 0, 1);
+        assertHealed();
+    }
+
     /** Returns the actions that restore the batch, by broker. */
     private List<Runnable> corruptAllReplicasAt(long offset) {
         fillTo(30);
