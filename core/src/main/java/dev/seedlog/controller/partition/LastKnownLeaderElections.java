@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elects leaders for partitions whose ISR and ELR members were all shut down uncleanly (KIP-966).
+ * Elects leaders for partitions whose ISR and ELR members all had unclean shutdowns or lost records (KIP-966).
  *
  * <p>Kafka elects the last known leader as soon as its broker is back. Suppose that brokers 1 and 2 lose power, and
  * that intact broker 3 is fenced before them. Broker 1 then leads without its unflushed records, and broker 3
@@ -108,7 +108,7 @@ public final class LastKnownLeaderElections {
             isCheckNeeded = true;
             if (wait.getValue() == NEVER) {
                 wait.setValue(newDeadlineNanos);
-                waits.add(nowNanos, "A partition's ISR and ELR members were all shut down uncleanly",
+                waits.add(nowNanos, "A partition's ISR and ELR members all had unclean shutdowns or lost records",
                         ": " + topic.name() + "-" + id.partitionId() + ". Electing the longest log that is reported"
                                 + " within seedlog.log.comparison.timeout.ms");
             }

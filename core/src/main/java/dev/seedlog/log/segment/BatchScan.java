@@ -184,11 +184,14 @@ public final class BatchScan {
         return nextPosition;
     }
 
-    /** Whether the scanned range ends within the current batch, as it does after an interrupted write. */
+    /**
+     * Whether the scanned range ends within the current batch, as it does after an interrupted write. If the CRC
+     * matches the remaining bytes, the batch is complete and its length field is corrupt.
+     */
     public boolean isPartialBatch() {
         long remaining = end - position;
         return remaining < RecordBatch.HEADER_SIZE_BYTES || batch.magic() == RecordBatch.MAGIC
-                && batch.batchLength() > remaining - RecordBatch.LENGTH_PREFIX_BYTES;
+                && batch.batchLength() > remaining - RecordBatch.LENGTH_PREFIX_BYTES && !isCrcValidUpTo(end);
     }
 
     /** The reason why the last step was INVALID. */

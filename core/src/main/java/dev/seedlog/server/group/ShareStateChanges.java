@@ -71,7 +71,7 @@ final class ShareStateChanges {
     }
 
     /**
-     * Sends a change's requests, and retries them only until another change or another group coordinator takes over.
+     * Sends a change's requests, and retries them only until the next change begins or this coordinator resigns.
      * DeleteShareGroupState has no epoch, so a later retry could delete state that has been initialized again.
      */
     private void send(StateApi<?, ?> api, StateChange change, SortedMap<TopicPartitionId, ShareState> sent,

@@ -35,6 +35,7 @@ class CorruptReplicasTest {
     private static final String VERIFIED = "kafka.log:type=LogScrubber,name=VerifiedBytesPerSec";
     private static final int BATCHES = 20;
     private static final int SEGMENT_BATCHES = 5;
+    private static final int IN_LENGTH = 10;
     private static final int IN_LEADER_EPOCH = 15;
     private static final int IN_MAGIC = 16;
     private static final int IN_RECORD = 75;
@@ -218,7 +219,7 @@ class CorruptReplicasTest {
 
     private enum TailFault {
         CUT_WITHIN_A_CHECKPOINTED_BATCH, ZEROED_FROM_A_CHECKPOINTED_BATCH, LOST_AFTER_A_CORRUPT_BATCH,
-        CORRUPT_LAST_RECORD, CORRUPT_LAST_HEADER
+        CORRUPT_LAST_RECORD, CORRUPT_LAST_MAGIC, CORRUPT_LAST_LENGTH
     }
 
     /** The last segment has four batches, but the checkpoints know only two. The affected broker returns first. */
@@ -242,7 +243,8 @@ class CorruptReplicasTest {
                 disk(1).lose(last);
             }
             case CORRUPT_LAST_RECORD -> flip(1, BATCHES + 3, IN_RECORD);
-            case CORRUPT_LAST_HEADER -> flip(1, BATCHES + 3, IN_MAGIC);
+            case CORRUPT_LAST_MAGIC -> flip(1, BATCHES + 3, IN_MAGIC);
+            case CORRUPT_LAST_LENGTH -> flip(1, BATCHES + 3, IN_LENGTH);
         }
         cluster.node(1).start();
         cluster.runFor(Duration.ofSeconds(30));
