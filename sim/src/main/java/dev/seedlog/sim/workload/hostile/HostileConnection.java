@@ -15,6 +15,7 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
@@ -185,10 +186,29 @@ public final class HostileConnection {
     private void handleResponse(DirectBuffer response) {
         Pending request = pending.remove(response.getInt(0, ByteOrder.BIG_ENDIAN));
         if (request != null) {
-            WireReader reader = new WireReader();
-            reader.wrap(response, 0, response.capacity());
-            ResponseHeader.read(reader, request.api.responseHeaderVersion(request.version));
-            request.onResponse.accept(request.api.readResponse(reader, request.version));
+            request.onResponse.accept(decode(request.api, request.version, response));
+        }
+    }
+
+    /**
+     * Decodes a response, starting at its header. A broker that does not support the version of an ApiVersions request
+     * sends its error in version 0 (KIP-511). During authentication, that error need not be UNSUPPORTED_VERSION.
+     *
+     * @throws WireFormatException if the response is malformed
+     */
+    static WireMessage decode(Api api, short version, DirectBuffer response) {
+        WireReader reader = new WireReader();
+        reader.wrap(response, 0, response.capacity());
+        ResponseHeader.read(reader, api.responseHeaderVersion(version));
+        boolean mayBeVersion0 =
+                api == Api.API_VERSIONS && version > 0 && reader.peekInt16("errorCode") != ErrorCode.NONE.code();
+        try {
+            return api.readResponse(reader, version);
+        } catch (WireFormatException e) {
+            if (!mayBeVersion0) {
+                throw e;
+            }
+            return decode(api, (short) 0, response);
         }
     }
 
