@@ -443,6 +443,9 @@ public final class FlushTracker {
             leftovers = CrashLeftovers.NONE;
             sealed.removeAll(round.sealed());
             inventory.onFlushed(round.activeBaseOffset());
+            if (!dirty.contains(Dirty.PARTITION_DIRECTORY)) {
+                inventory.onDirectoryDurable();
+            }
             if (log.offsets.advanceFlushedEnd(round.endOffset())) {
                 onFlushed.run();
             }

@@ -42,6 +42,8 @@ public final class InventoryFile {
     private @Nullable Segment lastFlushed;
     /** The segments that a running compaction is about to replace. */
     private List<Segment> replaced = List.of();
+    /** Whether the {@link #replaced} segments will stay, and wait for a directory flush to be listed again. */
+    private boolean isReplacementAbandoned;
     /** The highest offset passed to {@link #allowGapsBelow} since the last truncation. */
     private long requestedGapsBelow;
 
@@ -116,7 +118,22 @@ public final class InventoryFile {
     /** Removes the segments that compaction is about to replace, and permits offset gaps in the compacted range. */
     public void prepareReplacement(List<Segment> segments, long compactedBelow, DiskDone done) {
         replaced = List.copyOf(segments);
+        isReplacementAbandoned = false;
         allowGapsBelow(compactedBelow, done);
+    }
+
+    /** Called when the compacted segment has been deleted. Until that is durable, recovery could finish the swap. */
+    public void onReplacementAbandoned() {
+        isReplacementAbandoned = true;
+    }
+
+    /** Called when all changes to the partition directory are durable. */
+    void onDirectoryDurable() {
+        if (isReplacementAbandoned) {
+            isReplacementAbandoned = false;
+            replaced = List.of();
+            changed = true;
+        }
     }
 
     /** Adds the compacted segment to the inventory after it has replaced the original segments. */

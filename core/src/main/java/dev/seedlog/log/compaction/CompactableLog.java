@@ -120,6 +120,12 @@ final class CompactableLog {
         storage.flushes.inventory().prepareReplacement(replaced, compactedBelow, done);
     }
 
+    /** Has the next flush restore the inventory entries that {@link #prepareReplacement} removed. */
+    void abandonReplacement() {
+        storage.flushes.onDirectoryChanged();
+        storage.flushes.inventory().onReplacementAbandoned();
+    }
+
     /** Makes the current recovery point, log start and high watermark durable. */
     void checkpoint(DiskDone done) {
         log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(), done);

@@ -450,6 +450,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
             return;
         }
         Segment unfinished = output == null ? null : output.segment();
+        boolean wasSwapping = swap != null;
         output = null;
         swap = null;
         end(State.ABANDONED);
@@ -457,10 +458,21 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
             if (unfinished != null) {
                 unfinished.delete();
             }
+            if (wasSwapping) {
+                log.abandonReplacement();
+            }
         } catch (DiskException e) {
             log.context().health().fail("compacting " + log.directory(), e);
         }
         wake.run();
+    }
+
+    /** Aborts an undecided segment swap, so that the inventory lists every segment after a clean shutdown. */
+    @Override
+    public void onClosing() {
+        if (swap != null && swap.isUndecided()) {
+            abandon();
+        }
     }
 
     /**

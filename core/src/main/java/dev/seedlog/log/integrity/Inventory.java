@@ -41,7 +41,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
     private static final int FIELDS = 2;
     private static final int SUMMARY_VALUES = 7;
 
-    /** A segment entry. The summary is null if the segment is unsealed, is being replaced or has unverified indexes. */
+    /** A segment entry. The summary is null if the segment is unsealed or is being replaced. */
     public record Listed(long baseOffset, @Nullable SegmentSummary summary) {
     }
 

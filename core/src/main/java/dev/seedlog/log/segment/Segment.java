@@ -128,18 +128,24 @@ public final class Segment {
      *     rebuilt
      */
     public boolean openIndexes(@Nullable SegmentSummary summary) {
-        if (!indexes.open(sizeBytes)
-                || summary != null && (summary.sizeBytes() != sizeBytes || !indexes.check(summary))) {
+        if (!indexes.open(sizeBytes) || summary != null && summary.sizeBytes() != sizeBytes) {
             return false;
         }
-        offsetsChecksum = summary == null ? offsetsChecksum : summary.offsetsChecksum();
+        if (summary != null && summary.coversIndexes()) {
+            if (!indexes.check(summary)) {
+                return false;
+            }
+            offsetsChecksum = summary.offsetsChecksum();
+        }
         return true;
     }
 
-    /** The summary of the sealed segment; null while its indexes are not checked. */
-    public @Nullable SegmentSummary summary() {
-        return contradicted != null || !indexes.isChecked() ? contradicted
-                : indexes.summary(sizeBytes, offsetsChecksum);
+    /** The summary of the sealed segment. It has only the size while the indexes are not checked. */
+    public SegmentSummary summary() {
+        if (contradicted != null) {
+            return contradicted;
+        }
+        return indexes.isChecked() ? indexes.summary(sizeBytes, offsetsChecksum) : SegmentSummary.ofSize(sizeBytes);
     }
 
     /** Whether the segment differs from the given summary. If so, {@link #summary} keeps returning that summary. */

@@ -10,7 +10,7 @@ import dev.seedlog.record.RecordBatch;
  * @param offsetsChecksum a checksum of the batches' base offsets and leader epochs, which the batch CRCs do not cover;
  *     {@link #UNKNOWN} if the segment was truncated or has never been scanned
  * @param maxTimestampMs the largest timestamp, used for time-based retention
- * @param maxTimestampOffset the last offset of the batch with that timestamp
+ * @param maxTimestampOffset the last offset of the batch with that timestamp; -1 if only the size is known
  */
 public record SegmentSummary(int sizeBytes, long offsetsChecksum, long maxTimestampMs, long maxTimestampOffset,
         long offsetIndexChecksum, long timeIndexChecksum, long transactionIndexChecksum) {
@@ -19,6 +19,19 @@ public record SegmentSummary(int sizeBytes, long offsetsChecksum, long maxTimest
     public static final long UNKNOWN = 0;
     /** The {@link #offsetsChecksum} of an empty segment. */
     public static final long EMPTY = 1;
+
+    /**
+     * The summary of a segment whose indexes are not checked, because Kafka wrote them or a crash interrupted a
+     * segment swap. In a compacted log, only the size distinguishes lost batches from compaction gaps.
+     */
+    static SegmentSummary ofSize(int sizeBytes) {
+        return new SegmentSummary(sizeBytes, UNKNOWN, RecordBatch.NO_TIMESTAMP, -1, 0, 0, 0);
+    }
+
+    /** Whether the largest timestamp and the index checksums are known. */
+    boolean coversIndexes() {
+        return maxTimestampOffset >= 0;
+    }
 
     /** The {@link #offsetsChecksum} after one more batch. */
     public static long offsetsChecksumAfter(long checksum, RecordBatch batch) {
