@@ -108,7 +108,11 @@ final class OperatorMistakes {
         closed.stream().filter(log -> logBackups.containsKey(log) && logBackups.get(log).endOffset < endOffset(log))
                 .findFirst()
                 .ifPresent(log -> mistakes.add(inLog(log, () -> requireNonNull(logBackups.remove(log)).restore.run())));
-        BrokerImage registered = requireNonNull(metadata.newest().cluster().broker(server.id()));
+        BrokerImage registered = metadata.newest().cluster().broker(server.id());
+        if (registered == null) {
+            // The broker was decommissioned while it stopped, so the cluster could not recognize an outdated backup.
+            return FaultSite.one(mistakes, random);
+        }
         int process = metadata.processesOf(server.id()).indexOf(registered.incarnationId());
         diskBackups.forEach((directory, backup) -> {
             boolean isOlder = backup.processes <= process
