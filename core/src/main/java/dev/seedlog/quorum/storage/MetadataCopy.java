@@ -121,7 +121,8 @@ public final class MetadataCopy {
     }
 
     private void take(RecordBatch batch) {
-        scannedOffset = batch.nextOffset();
+        // The CRC does not cover the base offset, so a torn write can leave a valid batch with any base offset.
+        scannedOffset += batch.lastOffsetDelta() + 1;
         if (batch.baseOffset() != end.offset() || batch.partitionLeaderEpoch() < end.epoch()) {
             return;
         }

@@ -5,8 +5,11 @@ import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
 
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +81,24 @@ class QuorumScenariosTest {
             t.metadataLogOf(t.node(1)).recoverFrom();
             t.node(1).start().awaitServing();
             t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    /** Seed 424727911711: a torn write zeroed one batch's base offset, and cut the next batch short. */
+    @Test
+    void aTornBaseOffsetDoesNotStopASoleVoter() {
+        try (var t = Scenario.on(simulated(4).brokers(1)).topic("orders", partitions(1))) {
+            var disk = t.node(1).kill().disk();
+            String segment = LogFileNames.file("/data/__cluster_metadata-0", 0, LogFileNames.LOG);
+            byte[] log = disk.content(segment);
+            int firstBatchBytes = RecordBatch.LENGTH_PREFIX_BYTES + ByteBuffer.wrap(log).getInt(Long.BYTES);
+            int tornBytes = firstBatchBytes + RecordBatch.HEADER_SIZE_BYTES;
+            disk.overwrite(segment,
+                    ByteBuffer.allocate(log.length + tornBytes).put(log).put(log, 0, tornBytes).array());
+
+            t.node(1).start().awaitServing();
+
+            t.producer().acksAll().send(10).expectAcked(10);
         }
     }
 
