@@ -122,7 +122,7 @@ public final class InventoryFile {
         allowGapsBelow(compactedBelow, done);
     }
 
-    /** Called when the compacted segment has been deleted. Until that is durable, recovery could finish the swap. */
+    /** Called when the compacted segment is discarded. Until that is durable, recovery could finish the swap. */
     public void onReplacementAbandoned() {
         isReplacementAbandoned = true;
     }

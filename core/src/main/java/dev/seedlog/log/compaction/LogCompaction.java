@@ -471,7 +471,8 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
     @Override
     public void onClosing() {
         if (swap != null && swap.isUndecided()) {
-            abandon();
+            swap.revoke();
+            stop();
         }
     }
 

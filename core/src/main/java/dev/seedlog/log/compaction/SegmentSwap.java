@@ -137,6 +137,21 @@ final class SegmentSwap {
         return true;
     }
 
+    /**
+     * Makes the next recovery discard an undecided swap. This takes a single rename, because a power failure could undo
+     * only some of several deletions, and recovery would then install a segment without its transaction index.
+     */
+    void revoke() {
+        try {
+            if (state == State.COMMITTING) {
+                cleaned.renameLog(LogFileNames.CLEANED);
+            }
+            log.abandonReplacement();
+        } catch (DiskException e) {
+            log.context().health().fail("compacting " + log.directory(), e);
+        }
+    }
+
     private void logReplacement() {
         // The active segment is never compacted, so another segment follows.
         List<Segment> segments = log.segments();

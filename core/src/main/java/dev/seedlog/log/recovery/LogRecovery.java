@@ -347,11 +347,17 @@ public final class LogRecovery {
                     TruncationMarker.remove(log.context.disk(), log.directory);
                 }
                 corruption.removeOutdatedMarkers();
-                if (loaded.recoveryPoint() == LogOffsets.NOT_KNOWN) {
+                if (loaded.recoveryPoint() == LogOffsets.NOT_KNOWN || hasUnlistedCompactedSegment()) {
                     loaded.requestFlush();
                 }
             }
         }
+    }
+
+    /** Whether a segment swap was interrupted, and left inventory entries missing that a flush will restore. */
+    private boolean hasUnlistedCompactedSegment() {
+        return log.inventory != null && log.segments.all().stream().anyMatch(segment -> segment != log.segments.active()
+                && segment.baseOffset() < log.gapsBelow && log.summaryOf(segment) == null);
     }
 
     /** The next state. */

@@ -34,9 +34,13 @@ class InterruptedSwapTest {
                 disk.kill();
                 compacted.restart();
                 assertTrue(compacted.log.corruption().isEmpty(), "false alarm after " + turns + " turns");
+                compacted.cleaner.stop();
+                compacted.turns(MAX_TURNS);
+                disk.kill();
+            } else {
+                compacted.cleaner.stop();
+                compacted.world.stop();
             }
-            compacted.cleaner.stop();
-            compacted.world.stop();
             String first = LogFileNames.file(compacted.log.directory(), 0, LogFileNames.LOG);
             disk.put(disk.exists(first) ? first : first + LogFileNames.SWAP, new byte[0]);
 
