@@ -224,6 +224,7 @@ public final class LogRecovery {
 
     private void endChecking() {
         missingSegments.check();
+        segments.checkLastRecord();
         boolean below = log.logEndOffset < log.logStartOffset;
         missing.found(Loss.Finding.END, Math.max(log.logEndOffset, log.logStartOffset));
         if (log.segments.sizeBytes() > 0 && (below || log.topicId.isZero())) {

@@ -46,9 +46,9 @@ enum Loss {
         /** The log has no segment or no topic id. Only the metadata shows whether it ever had records. */
         EMPTIED,
         /**
-         * The log ends with corrupt records that may extend beyond the checkpointed high watermark. If this replica
-         * led, followers that have more records would truncate them, and followers that have fewer records could
-         * neither catch up nor take over.
+         * The log ends with corrupt records that may extend beyond the checkpointed high watermark, or whose leader
+         * epoch is unknown. If this replica led, followers that have more records would truncate them, and followers
+         * that have fewer records could neither catch up nor take over.
          */
         CORRUPT_END,
         /**

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
@@ -257,14 +258,28 @@ final class SegmentRecovery {
     }
 
     /**
-     * Handles a corrupt range that reaches the end of the log. The range is assumed to end at the recovery point, but
-     * after a crash, any number of acknowledged records may have followed that checkpoint.
+     * Handles a corrupt range that reaches the end of the active segment. The range is assumed to end at the recovery
+     * point, but after a crash, any number of acknowledged records may have followed that checkpoint.
      */
     private void onCorruptEnd(Segment active) {
         if (!hints.clean()) {
             checkUnreadableEnd(active);
         }
         if (log.isReplicated && (!hints.clean() || checkedEndOffset > hints.highWatermark())) {
+            missing.found(Loss.Finding.CORRUPT_END);
+        }
+    }
+
+    /**
+     * Checks the last record, once the log end offset is known. If that record is corrupt, the checkpoints must show
+     * its leader epoch and that it was committed. Otherwise, replication cannot tell where the logs diverge.
+     */
+    void checkLastRecord() {
+        long endOffset = log.logEndOffset;
+        int number = log.segments.floor(endOffset - 1);
+        boolean isCheckpointed = endOffset <= hints.highWatermark() && log.epochsChecksum != Inventory.NO_CHECKSUM;
+        if (log.isReplicated && !isCheckpointed && number >= 0 && endOffset > log.logStartOffset
+                && log.segments.get(number).corruption().overlaps(endOffset - 1, endOffset)) {
             missing.found(Loss.Finding.CORRUPT_END);
         }
     }

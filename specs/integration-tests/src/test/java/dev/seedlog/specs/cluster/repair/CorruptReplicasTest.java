@@ -253,6 +253,24 @@ class CorruptReplicasTest {
         awaitRepaired(1, 2, 3);
     }
 
+    /** Seed 695521208822. Without any leader epoch, the replica truncated to its high watermark while in the ISR. */
+    @ParameterizedTest
+    @ValueSource(strings = {LOG + "/" + LogFileNames.LEADER_EPOCHS, "/data/" + LogFileNames.HIGH_WATERMARKS})
+    void aCorruptTailBeforeAnEmptySegmentIsNotElectedWithoutItsCheckpoints(String lostCheckpoint) {
+        start("delete", 1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(broker -> cluster.node(broker).kill());
+        cluster.runFor(Duration.ofSeconds(30));
+        flip(1, BATCHES - 1, IN_RECORD);
+        disk(1).touch(file(BATCHES, LogFileNames.LOG));
+        disk(1).lose(lostCheckpoint);
+        cluster.node(1).start();
+        cluster.runFor(Duration.ofSeconds(30));
+        assertTrue(cluster.metadata().topics().partition(topic.id(), 0).isIncomplete(1));
+
+        startAgain(2, 3);
+        awaitRepaired(1, 2, 3);
+    }
+
     /** Both lengths cut the batch short: within the header, and within the record. */
     @ParameterizedTest
     @ValueSource(ints = {IN_MAGIC, IN_RECORD})
