@@ -13,10 +13,12 @@ import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.tier.bucket.SegmentName;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * returns. If pinned entries fill the cache, additional reads wait in order and read-ahead stops. A fetch of many
  * partitions is therefore slow, but it neither exhausts the heap (KAFKA-19763) nor evicts the data it has just
  * requested.
+ *
+ * <p>Fetches and timestamp lookups cannot block each other completely, because each {@link Use} is always allowed a few
+ * entries. Otherwise, a lookup could wait for entries that are pinned for a fetch, while that fetch waits behind the
+ * lookup on the same connection.
  *
  * @param <T> the type of the cached values
  */
@@ -51,7 +57,7 @@ final class RemoteCache<T> {
      * least {@code maxBytes / MAX_ENTRIES}.
      */
     private static final int MAX_ENTRIES = 2_048;
-    /** This many entries are allowed even above the size limit, because a timestamp lookup may need two. */
+    /** Each {@link Use} may have this many entries even above the size limit. A timestamp lookup may need two. */
     private static final int MIN_ENTRIES = 2;
 
     private final ShardEnv env;
@@ -92,13 +98,19 @@ final class RemoteCache<T> {
         }
     }
 
+    /** The kind of request that an entry is loaded for. Any request can read the entry afterwards. */
+    enum Use {
+        FETCH, TIMESTAMP_LOOKUP
+    }
+
     /**
      * Describes how to load an entry.
      *
      * @param sizeBytes the bytes charged against the fetch quota
      * @param onChanged called when the entry is loaded, or when a waiting reader must repeat its lookup
      */
-    record Source<T>(Key key, long sizeBytes, long memoryBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
+    record Source<T>(Key key, Use use, long sizeBytes, long memoryBytes, Consumer<StoreDone<T>> read,
+            Runnable onChanged) {
     }
 
     private static final class Entry<T> {
@@ -171,7 +183,7 @@ final class RemoteCache<T> {
         }
         Entry<T> entry = new Entry<>(source, env.clock().nanoTime());
         if (waiting.isEmpty() && quota.waitNanos() == 0 && pinnedBytes() + chargedBytes(entry) <= maxBytes / 4 * 3
-                && makeSpace(chargedBytes(entry))) {
+                && makeSpace(entry)) {
             env.probes().hit("tier.read.ahead");
             load(entry);
         }
@@ -210,13 +222,23 @@ final class RemoteCache<T> {
         return entries.values().stream().filter(this::isPinned).mapToLong(this::chargedBytes).sum();
     }
 
-    /** Evicts unpinned entries as needed, and returns whether an entry of the given size may be loaded. */
-    private boolean makeSpace(long sizeBytes) {
+    private long loadingBytes() {
+        return entries.values().stream().filter(entry -> entry.isLoading).mapToLong(this::chargedBytes).sum();
+    }
+
+    /** Evicts unpinned entries as needed, and returns whether the given entry may be loaded. */
+    private boolean makeSpace(Entry<T> entry) {
+        long sizeBytes = chargedBytes(entry);
         evictDownTo(maxBytes - sizeBytes);
         long excessBytes = usedBytes + sizeBytes - maxBytes;
-        // The object store client holds a second copy of the data during the read.
-        return excessBytes <= 0 || entries.size() < MIN_ENTRIES
-                && reservation.tryRaiseTo(excessBytes + sizeBytes, HeapReservation.Purpose.STORED_BATCH);
+        // The object store client holds a second copy of the data during each read.
+        return excessBytes <= 0 || countOf(entry.source.use) < MIN_ENTRIES
+                && reservation.tryRaiseTo(excessBytes + sizeBytes + loadingBytes(),
+                        HeapReservation.Purpose.STORED_BATCH);
+    }
+
+    private long countOf(Use use) {
+        return entries.values().stream().filter(entry -> entry.source.use == use).count();
     }
 
     private void evictDownTo(long keptBytes) {
@@ -247,10 +269,10 @@ final class RemoteCache<T> {
     private void loadWaiting() {
         long now = env.clock().nanoTime();
         if (waiting.isEmpty()) {
-            makeSpace(0);
+            evictDownTo(maxBytes);
         }
         long delayNanos = usedBytes > maxBytes ? PINNED_NANOS : Long.MAX_VALUE;
-        boolean isBlocked = false;
+        Set<Use> blocked = EnumSet.noneOf(Use.class);
         for (Entry<T> entry : List.copyOf(waiting.values())) {
             long backoffNanos = entry.untilNanos - now;
             if (backoffNanos > 0) {
@@ -258,12 +280,11 @@ final class RemoteCache<T> {
             } else if (now - entry.askedNanos > ABANDONED_NANOS) {
                 waiting.remove(entry.source.key);
                 entry.source.onChanged.run();
-            } else if (!isBlocked && quota.waitNanos() == 0 && makeSpace(chargedBytes(entry))) {
+            } else if (!blocked.contains(entry.source.use) && quota.waitNanos() == 0 && makeSpace(entry)) {
                 waiting.remove(entry.source.key);
                 load(entry);
-            } else if (!isBlocked) {
+            } else if (blocked.add(entry.source.use)) {
                 env.probes().hit(quota.waitNanos() > 0 ? "tier.read.throttled" : "tier.cache.full");
-                isBlocked = true;
                 delayNanos = Math.min(delayNanos, Math.max(CONSUMED_NANOS, quota.waitNanos()));
             }
         }

@@ -13,6 +13,7 @@ import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.tier.RemoteCache.Use;
 import dev.seedlog.tier.bucket.Chunk;
 import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.RemoteSegment;
@@ -55,13 +56,14 @@ final class RemoteReader {
             boolean committedOnly) {
         int segmentNumber = uploaded.indexOf(offset);
         RemoteSegment segment = segmentNumber < uploaded.all().size() ? uploaded.all().get(segmentNumber) : null;
-        SegmentIndex index = segment == null || segment.baseOffset() > offset ? null : indexes.get(indexOf(segment));
+        SegmentIndex index = segment == null || segment.baseOffset() > offset ? null
+                : indexes.get(indexOf(segment, Use.FETCH));
         if (segment == null || index == null) {
             // If the offset is in a gap, the fetch waits for the missing objects to be restored.
             return result(LogRead.COLD, List.of());
         }
         int number = index.chunkOf(offset);
-        RemoteCache.Source<BufferSlice> source = chunkOf(segment, index, number);
+        RemoteCache.Source<BufferSlice> source = chunkOf(segment, index, number, Use.FETCH);
         BufferSlice chunk = getChunk(segment, source);
         if (chunk == null) {
             return result(LogRead.COLD, List.of());
@@ -83,7 +85,7 @@ final class RemoteReader {
         if (to == chunk.lengthBytes()) {
             chunks.onConsumed(source.key());
             if (endOffset >= segment.endOffset()) {
-                indexes.onConsumed(indexOf(segment).key());
+                indexes.onConsumed(keyOf(segment, 0));
             }
         }
         if (to > chunk.lengthBytes() / READ_AHEAD_DIVISOR) {
@@ -98,7 +100,7 @@ final class RemoteReader {
     private @Nullable BufferSlice getChunk(RemoteSegment segment, RemoteCache.Source<BufferSlice> source) {
         BufferSlice chunk = chunks.get(source);
         if (chunk == null) {
-            indexes.keep(indexOf(segment).key());
+            indexes.keep(keyOf(segment, 0));
         }
         return chunk;
     }
@@ -133,14 +135,14 @@ final class RemoteReader {
         int number = firstChunk;
         long localStart = log.logStartOffset();
         for (RemoteSegment segment : uploaded.all().subList(firstSegment, uploaded.all().size())) {
-            SegmentIndex index =
-                    left == 0 || segment.baseOffset() >= localStart ? null : indexes.readAhead(indexOf(segment));
+            SegmentIndex index = left == 0 || segment.baseOffset() >= localStart ? null
+                    : indexes.readAhead(indexOf(segment, Use.FETCH));
             if (index == null) {
                 return;
             }
             int end = Math.min(index.chunks().size(), index.chunkOf(localStart - 1) + 1);
             for (; number < end && left > 0; number++, left--) {
-                chunks.readAhead(chunkOf(segment, index, number));
+                chunks.readAhead(chunkOf(segment, index, number, Use.FETCH));
             }
             number = 0;
         }
@@ -152,12 +154,13 @@ final class RemoteReader {
             if (segment.maxTimestampMs() < timestampMs) {
                 continue;
             }
-            SegmentIndex index = require(indexes.get(indexOf(segment)));
+            SegmentIndex index = require(indexes.get(indexOf(segment, Use.TIMESTAMP_LOOKUP)));
             for (int number = index.chunkOf(fromOffset); number < index.chunks().size(); number++) {
                 BatchPosition found = index.chunks().get(number).maxTimestampMs() < timestampMs ? null
-                        : search(segment, chunkOf(segment, index, number), timestampMs, fromOffset);
+                        : search(segment, chunkOf(segment, index, number, Use.TIMESTAMP_LOOKUP), timestampMs,
+                                fromOffset);
                 if (found != null && found.baseOffset() < segment.endOffset()) {
-                    indexes.onConsumed(indexOf(segment).key());
+                    indexes.onConsumed(keyOf(segment, 0));
                     context.env.probes().hit("tier.read.timestamp");
                     return found;
                 }
@@ -188,17 +191,20 @@ final class RemoteReader {
         return null;
     }
 
-    private RemoteCache.Source<SegmentIndex> indexOf(RemoteSegment segment) {
+    private RemoteCache.Key keyOf(RemoteSegment segment, int chunk) {
+        return new RemoteCache.Key(id, segment.name(), chunk);
+    }
+
+    private RemoteCache.Source<SegmentIndex> indexOf(RemoteSegment segment, Use use) {
         // Charge twice the size, because the decoded index retains the encoded bytes.
-        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), 0), segment.indexBytes(),
-                2L * segment.indexBytes(),
+        return new RemoteCache.Source<>(keyOf(segment, 0), use, segment.indexBytes(), 2L * segment.indexBytes(),
                 done -> objects.readIndex(segment, counted(segment.indexBytes(), done)), onLoaded);
     }
 
-    private RemoteCache.Source<BufferSlice> chunkOf(RemoteSegment segment, SegmentIndex index, int number) {
+    private RemoteCache.Source<BufferSlice> chunkOf(RemoteSegment segment, SegmentIndex index, int number, Use use) {
         Chunk chunk = index.chunks().get(number);
         ChunkBuffers buffers = context.chunkBuffers;
-        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), number),
+        return new RemoteCache.Source<>(keyOf(segment, number), use,
                 chunk.sizeBytes(), buffers.memoryBytes(chunk.sizeBytes()),
                 done -> objects.readChunk(segment, chunk, counted(chunk.sizeBytes(),
                         StoreDone.<BufferSlice>of(bytes -> done.onSuccess(buffers.store(bytes)), done::onFailure))),

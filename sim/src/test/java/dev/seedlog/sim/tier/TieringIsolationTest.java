@@ -72,6 +72,19 @@ class TieringIsolationTest {
         }
     }
 
+    /** Seed 695521209192: the fetch that would have released the cache was queued behind the lookup. */
+    @Test
+    void aSearchByTimestampDoesNotWaitForEntriesThatArePinnedForFetches() {
+        try (var t = TieredTopic.cluster(1, "seedlog.remote.cache.bytes", "1").create()) {
+            t.produce(65).awaitLocalStart(60);
+            for (long offset = 0; offset < 30; offset += 10) {
+                t.fetch(t.leader(), offset);
+            }
+
+            assertEquals(45, t.listOffset(t.acknowledged.get(45L), 500).offset());
+        }
+    }
+
     @Test
     @Tag("slow")
     void recordsWithOldTimestampsRollOneSegmentInEachInterval() {
