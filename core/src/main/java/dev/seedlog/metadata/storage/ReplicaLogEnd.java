@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * AssignReplicasToDirs, which Kafka ignores.
  *
  * @param leaderEpoch the partition's leader epoch; the log does not change during this leaderless epoch
- * @param lastEpoch the leader epoch of the last record; -1 if there is none
+ * @param lastEpoch the leader epoch of the last record, or the epoch at the log end offset if all records have been
+ *     deleted locally; -1 if unknown
  * @param endOffset the log end offset
  * @param highWatermark the offset below which the replica knows its records to be committed
  * @param uncommittedEpochs the start offsets of the leader epochs that have uncommitted records, by epoch
@@ -51,19 +52,20 @@ public record ReplicaLogEnd(int leaderEpoch, int lastEpoch, long endOffset, long
 
     /**
      * Whether this log is known to have every record of another log that may be committed. If two logs have a record
-     * with the same offset and leader epoch, they are identical up to that record.
+     * with the same offset and leader epoch, they are identical up to that record. A log without local records
+     * is not a prefix of every longer log, because its records may still be in tiered storage.
      */
     public boolean covers(ReplicaLogEnd other) {
         int epochAtOthersEnd = uncommittedEpochs.entrySet().stream().filter(epoch -> epoch.getValue() < other.endOffset)
                 .mapToInt(Map.Entry::getKey).max().orElse(lastEpoch);
         // Committed records of an earlier epoch may have been replaced after an earlier data loss.
         return other.endOffset <= highWatermark && other.lastEpoch <= lastEpoch
-                || other.endOffset <= endOffset && (other.lastEpoch < 0 || other.lastEpoch == epochAtOthersEnd);
+                || other.endOffset <= endOffset && other.lastEpoch == epochAtOthersEnd;
     }
 
     /**
-     * Whether this log is more recent than another one, as in a Raft election. Retention may have deleted all records
-     * of a log; then only the offsets count.
+     * Whether this log is more recent than another one, as in a Raft election. If a log's last epoch is unknown,
+     * only the offsets count.
      */
     public boolean isAfter(ReplicaLogEnd other) {
         boolean epochsDecide = lastEpoch >= 0 && other.lastEpoch >= 0 && lastEpoch != other.lastEpoch;

@@ -62,8 +62,9 @@ public final class LogEndReports extends ReplicaReports<LogEndReports.Report, As
                 uncommitted.put(entry.epoch(), entry.startOffset());
             }
         }
-        return new ReplicaLogEnd(partition.leaderEpoch(), log.leaderEpochs().epochOf(log.logEndOffset() - 1),
-                log.logEndOffset(), highWatermark, uncommitted);
+        long endOffset = log.logEndOffset();
+        int lastEpoch = endOffset == 0 ? -1 : log.leaderEpochs().epochOf(Math.max(endOffset - 1, log.logStartOffset()));
+        return new ReplicaLogEnd(partition.leaderEpoch(), lastEpoch, endOffset, highWatermark, uncommitted);
     }
 
     void repeat(TopicPartitionId partition, Report report) {

@@ -24,4 +24,12 @@ class ReplicaLogEndTest {
     void aLogCoversOnlyItsPrefixes(String epochs, int highWatermark, String other, boolean covers) {
         assertEquals(covers, log(epochs, highWatermark).covers(log(other, 0)));
     }
+
+    /** The other log ends at offset 2, and has deleted its records. */
+    @ParameterizedTest
+    @CsvSource({"111, 0, 1, true", "112, 0, 1, true", "111, 0, 2, false", "122, 1, 1, false", "111, 1, -1, false",
+        "111, 2, -1, true"})
+    void deletedRecordsMustMatchToo(String epochs, int highWatermark, int epoch, boolean covers) {
+        assertEquals(covers, log(epochs, highWatermark).covers(new ReplicaLogEnd(9, epoch, 2, 2, new TreeMap<>())));
+    }
 }

@@ -193,11 +193,21 @@ final class TieredTopic implements AutoCloseable {
 
     /** The same for any topic with the same leader. */
     long produce(String topic, Batches batch) {
+        return produce(topic, batch, (short) -1);
+    }
+
+    /** Appends records with acks=1, which consumers are not expected to read. */
+    TieredTopic produceUnreplicated(int count) {
+        IntStream.range(0, count).forEach(i -> produce(NAME, Batches.at(nowMs()), (short) 1));
+        return this;
+    }
+
+    private long produce(String topic, Batches batch, short acks) {
         awaitLeading();
         UnsafeBuffer bytes = batch.records(1, VALUE_BYTES);
         var partition = ProduceRequest.PartitionProduceData.builder()
                 .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build();
-        var request = ProduceRequest.builder().acks((short) -1).timeoutMs(30_000)
+        var request = ProduceRequest.builder().acks(acks).timeoutMs(30_000)
                 .transactionalId(new RecordBatch().wrap(bytes, 0).isTransactional() ? "writer" : null)
                 .topicData(List.of(
                         ProduceRequest.TopicProduceData.builder().name(topic).partitionData(List.of(partition))
