@@ -287,6 +287,11 @@ public final class FlushTracker {
         }
     }
 
+    /** Whether a callback is waiting for a metadata phase to complete. */
+    public boolean hasSnapshotWaiters() {
+        return !onMetadataRest.isEmpty();
+    }
+
     /** Called after a write. Starts or schedules a flush according to {@code flush.messages} and {@code flush.ms}. */
     void onWritten(long records) {
         unflushedRecords += records;

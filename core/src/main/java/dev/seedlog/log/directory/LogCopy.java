@@ -172,7 +172,11 @@ public final class LogCopy {
             restart();
         }
         if (copy.isAppendable() && empty && !producersLoaded) {
-            producersLoaded = true;
+            if (log.flushes().hasSnapshotWaiters()) {
+                return false;
+            }
+            // A tiered log that has restarted at a new offset installs its producer state later.
+            producersLoaded = !log.isMissingProducerState();
             loadProducers(first);
         }
         return copy.isAppendable();
@@ -282,6 +286,11 @@ public final class LogCopy {
      * @return whether the files were replaced
      */
     public boolean replace() {
+        if (log.flushes().hasSnapshotWaiters()) {
+            // The old files are never flushed after the switch, so the waiters would never be called.
+            release();
+            return false;
+        }
         log.flushes().hold();
         boolean quiet = log.flushes().isIdle() && log.isQuiet() && copy.isQuiet() && log.corruption().isEmpty()
                 && !log.state().rewrites.isRunning(Kind.REPAIR);

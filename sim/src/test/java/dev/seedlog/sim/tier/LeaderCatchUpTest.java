@@ -42,6 +42,33 @@ class LeaderCatchUpTest {
         }
     }
 
+    /** Seed 928524882938. A move pauses the log's flushes while it waits for the target directory's checkpoint. */
+    @Test
+    void aLogDirectoryMoveWaitsUntilTheProducerStateIsInstalled() {
+        try (var t = TieredTopic.cluster(1, "log.dirs", "/data/a,/data/b").create()) {
+            Batches retried = Batches.at(t.nowMs()).producer(7, 0, 0);
+            t.produce(3).produce(retried);
+            t.produce(31).awaitLocalStart(30).fail(StoreFault.OUTAGE);
+            SimulatedNode leader = t.leader().loseDisk().format().start().awaitServing();
+            t.awaitProblem("cannot lead").store.clearFaults();
+            // The catch-up is retried after about a second, which must fall into the move's attempt to switch files.
+            t.runFor(500);
+            String target = leader.logDirs().get(leader.server().directoryOf(PARTITION).startsWith("/data/a") ? 1 : 0);
+            leader.disk().faults().stick(path -> path.startsWith(target + "/" + LogFileNames.LOG_STARTS));
+            assertTrue(t.cluster.call(PlacementCalls.moveToDirectory(PARTITION, target)).isOk());
+
+            t.cluster.awaitUntil(() -> t.hits("tier.leader.continued") > 0);
+            t.runFor(100);
+            leader.disk().faults().unstick();
+            t.cluster.awaitUntil(() -> (target + "/" + PARTITION).equals(leader.server().directoryOf(PARTITION)));
+
+            assertEquals(3, t.produce(retried));
+            t.acknowledged.tailMap(30L).clear();
+            t.produce(15).leader().restart().awaitServing();
+            assertEquals(3, t.produce(retried));
+        }
+    }
+
     @Test
     void transactionsWhoseMarkersWereLostEndAsTheyHad() {
         try (var t = TieredTopic.cluster(1, "transaction.partition.verification.enable", "false").create()) {
