@@ -12,6 +12,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.tier.RemoteCache.Use;
 import dev.seedlog.tier.bucket.Chunk;
@@ -74,6 +75,12 @@ final class RemoteReader {
         if (first.baseOffset() >= bound || first.sizeBytes() > maxBytes && !minOneBatch) {
             return result(first.baseOffset() >= bound ? LogRead.NOTHING : LogRead.TOO_LARGE, List.of());
         }
+        if (first.nextOffset() > segment.endOffset()) {
+            // After repeated unclean elections, a segment can be cut within a batch, whose last offsets now belong to
+            // other records. An empty batch moves the consumer to the end of the segment.
+            BufferSlice empty = MutableRecordBatch.empty(segment.endOffset() - 1, first.partitionLeaderEpoch());
+            return result(LogRead.found(new MemoryRegion(empty), false), List.of());
+        }
         int from = first.bufferOffset();
         int to;
         long endOffset;
@@ -81,7 +88,7 @@ final class RemoteReader {
             to = cursor.position();
             endOffset = cursor.batch().nextOffset();
         } while (cursor.next() == BatchCursor.Step.BATCH && cursor.position() - from <= maxBytes
-                && cursor.batch().baseOffset() < bound);
+                && cursor.batch().baseOffset() < bound && cursor.batch().nextOffset() <= segment.endOffset());
         if (to == chunk.lengthBytes()) {
             chunks.onConsumed(source.key());
             if (endOffset >= segment.endOffset()) {
@@ -159,7 +166,7 @@ final class RemoteReader {
                 BatchPosition found = index.chunks().get(number).maxTimestampMs() < timestampMs ? null
                         : search(segment, chunkOf(segment, index, number, Use.TIMESTAMP_LOOKUP), timestampMs,
                                 fromOffset);
-                if (found != null && found.baseOffset() < segment.endOffset()) {
+                if (found != null && found.lastOffset() < segment.endOffset()) {
                     indexes.onConsumed(keyOf(segment, 0));
                     context.env.probes().hit("tier.read.timestamp");
                     return found;

@@ -245,13 +245,39 @@ class KnownTieringBugsTest {
         }
     }
 
+    /** Seed 928524880988: broker 2's local log starts at offset 10, within a batch that broker 1 has uploaded. */
+    @Test
+    void aBatchThatAnUncleanLeaderCutsIsNotServed() {
+        try (var t = TieredTopic.on(2)) {
+            t.cluster.allowDataLoss().node(2).stop();
+            t.fail(StoreFault.OUTAGE);
+            t.produceUnreplicated(3, 8).leader().stop();
+            t.store.clearFaults();
+            electUncleanly(t, 2).produce(15).awaitLocalStart(10, 2).leader().stop();
+            electUncleanly(t, 1).awaitUploaded(16).leader().stop();
+            electUncleanly(t, 2).awaitUploaded(10);
+
+            List<Long> nextOffsets = new ArrayList<>();
+            for (long offset : List.of(0L, 8L)) {
+                TieredTopic.forEachBatch(t.fetch(t.leader(), offset), batch -> nextOffsets.add(batch.nextOffset()));
+            }
+
+            assertEquals(List.of(8L, 10L), nextOffsets);
+            t.expectReadsFrom(10);
+        }
+    }
+
+    private static TieredTopic electUncleanly(TieredTopic t, int brokerId) {
+        t.cluster.node(brokerId).start().awaitServing();
+        assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+        return t.awaitLeading();
+    }
+
     /** Elects broker 2 while it sees earlier objects. Then the later ones return, and an outage begins. */
     private static void electUncleanlyBeside(TieredTopic t, Map<String, byte[]> earlier) {
         t.leader().stop();
         Map<String, byte[]> later = t.restore(t.url(""), earlier);
-        t.cluster.node(2).start().awaitServing();
-        assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
-        t.awaitLeading().runFor(1_000);
+        electUncleanly(t, 2).runFor(1_000);
         t.fail(StoreFault.OUTAGE);
         t.restore(t.url(""), later);
     }

@@ -15,7 +15,7 @@ class TieredLastKnownLeaderTest {
         try (var t = TieredTopic.cluster(2, "log.flush.interval.messages", "1")
                 .create(new int[] {1, 2}, "local.retention.ms", "500")) {
             t.produce(5).cluster.node(1).isolateFrom(t.cluster.node(2));
-            t.produceUnreplicated(20).runFor(500);
+            t.produceUnreplicated(20, 1).runFor(500);
             t.cluster.node(1).kill().heal();
             t.cluster.awaitLeader(NAME, 0, 2);
             t.produce(5).awaitLocalStart(10, 2);

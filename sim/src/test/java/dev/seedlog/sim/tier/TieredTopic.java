@@ -193,18 +193,18 @@ final class TieredTopic implements AutoCloseable {
 
     /** The same for any topic with the same leader. */
     long produce(String topic, Batches batch) {
-        return produce(topic, batch, (short) -1);
+        return produce(topic, batch, 1, (short) -1);
     }
 
-    /** Appends records with acks=1, which consumers are not expected to read. */
-    TieredTopic produceUnreplicated(int count) {
-        IntStream.range(0, count).forEach(i -> produce(NAME, Batches.at(nowMs()), (short) 1));
+    /** Appends batches with acks=1, which consumers are not expected to read. */
+    TieredTopic produceUnreplicated(int batches, int recordsPerBatch) {
+        IntStream.range(0, batches).forEach(i -> produce(NAME, Batches.at(nowMs()), recordsPerBatch, (short) 1));
         return this;
     }
 
-    private long produce(String topic, Batches batch, short acks) {
+    private long produce(String topic, Batches batch, int records, short acks) {
         awaitLeading();
-        UnsafeBuffer bytes = batch.records(1, VALUE_BYTES);
+        UnsafeBuffer bytes = batch.records(records, VALUE_BYTES);
         var partition = ProduceRequest.PartitionProduceData.builder()
                 .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build();
         var request = ProduceRequest.builder().acks(acks).timeoutMs(30_000)

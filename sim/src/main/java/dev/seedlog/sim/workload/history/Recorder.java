@@ -303,14 +303,14 @@ public final class Recorder {
         return admins.invoke(F.DELETE_RECORDS, new OpValue.Bounds(key, before, -1), Extras.NONE);
     }
 
-    /** Records that an operator is about to discard a range of corrupt records. The end offset is exclusive. */
+    /** Records that an operator or an unclean leader discards a range of records. The end offset is exclusive. */
     public void discards(TopicPartition partition, long startOffset, long endOffset) {
         OpValue.Bounds range = new OpValue.Bounds(requireNonNull(presentKey(partition)), startOffset, endOffset);
         discarded.add(range);
         history.nemesis(F.DISCARD_RECORDS, range);
     }
 
-    /** Whether an operator may have {@linkplain #discards discarded} a record. */
+    /** Whether a record may have been {@linkplain #discards discarded}. */
     public boolean isDiscarded(TopicPartition partition, long offset) {
         return discarded.stream().anyMatch(range -> Objects.equals(presentKey(partition), range.key())
                 && range.start() <= offset && offset < range.end());
