@@ -60,6 +60,8 @@ public final class SegmentVerification {
     /** The start and the declared end of the last batch whose checksum was wrong. */
     private long corruptPosition;
     private long corruptEndPosition;
+    /** Whether the invalid bytes at {@link #valid} are a torn tail, unless the log continues after them. */
+    private boolean mayBeTornTail;
 
     /** A file position between two batches, with the end offset and leader epoch of the preceding batch. */
     private record Boundary(int position, long offset, int epoch) {
@@ -104,7 +106,8 @@ public final class SegmentVerification {
      * Verifies a whole segment during recovery.
      *
      * @param flushedEndOffset the log has at least the records below this offset
-     * @param tornFromOffset invalid bytes from this offset on may be a torn write: the verification ends at them
+     * @param tornFromOffset invalid bytes from this offset on may be a torn write. The verification ends at them,
+     *     unless a valid batch with the expected offset follows
      */
     public static SegmentVerification inRecovery(LogContext context, LogView log, LogContents contents,
             Segment segment, long flushedEndOffset, long tornFromOffset) {
@@ -114,14 +117,31 @@ public final class SegmentVerification {
     /** Performs the next step, and returns true when the verification is complete. */
     public boolean advance() {
         if (search == null) {
-            return verifySlice();
+            return mayBeTornTail || verifySlice();
         }
         if (search.advance()) {
             long found = search.found();
             search = null;
-            resumeAt(found == BatchSearch.NONE ? sizeBytes : Math.min(found, sizeBytes));
+            if (found == BatchSearch.NONE && isTornBatchNext()) {
+                endRange((int) corruptEndPosition, tornFromOffset);
+            } else {
+                resumeAt(found == BatchSearch.NONE ? sizeBytes : Math.min(found, sizeBytes));
+            }
         }
         return false;
+    }
+
+    /**
+     * Whether the header of the first unflushed batch directly follows the corrupt batch. Recovery must truncate that
+     * torn write, or it would end up in the middle of the log.
+     */
+    private boolean isTornBatchNext() {
+        if (corruptEndPosition <= valid.position || sizeBytes - corruptEndPosition < RecordBatch.HEADER_SIZE_BYTES) {
+            return false;
+        }
+        BatchScan scan = context.scan().start(segment.file(), corruptEndPosition, sizeBytes, BatchScan.SCAN_BYTES);
+        scan.next();
+        return valid.offset < tornFromOffset && scan.batch().baseOffset() == tornFromOffset;
     }
 
     private boolean verifySlice() {
@@ -218,7 +238,10 @@ public final class SegmentVerification {
         if (contradictsLast && offsetAfterGap != UNKNOWN) {
             offsetAfterGap = UNKNOWN;
         } else if (valid.offset >= tornFromOffset && offsetAfterGap == UNKNOWN) {
-            return true;
+            if (position > valid.position || step == BatchScan.Step.BATCH && scan.isCrcValid()) {
+                return true;
+            }
+            mayBeTornTail = true;
         }
         confirmGap();
         if (position > valid.position) {
@@ -281,6 +304,11 @@ public final class SegmentVerification {
     }
 
     private boolean endRange(int position, long offset) {
+        if (mayBeTornTail && (position == sizeBytes || offset != valid.offset)) {
+            return true;
+        }
+        // An earlier recovery may have included a torn write in a corrupt range, and the log then grew after it.
+        mayBeTornTail = false;
         corruption.add(segment, new CorruptRange(valid.offset, offset, valid.position, position, problem));
         valid = new Boundary(position, offset, valid.epoch);
         validBeforeLast = null;

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.disk.SimDisk;
 import dev.seedlog.specs.cluster.TopicClient;
@@ -24,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -287,6 +290,40 @@ class CorruptReplicasTest {
         cluster.awaitLeader("orders", 0, 1);
         startAgain(2, 3);
         awaitRepaired(1, 2, 3);
+    }
+
+    /**
+     * Seed 928524884584. A torn write follows the only replica's corrupt last batch, and the log grows before the batch
+     * is restored. A torn write without a complete header cannot be told from the corrupt batch, and stays in the file.
+     */
+    @ParameterizedTest
+    @CsvSource({IN_RECORD + ", 0", IN_MAGIC + ", 1"})
+    void aTornWriteAfterACorruptBatchDoesNotCutOffLaterRecords(int writtenBytes, int corruptPartitions) {
+        cluster.config("log.roll.ms", "3600000").config("log.flush.offset.checkpoint.interval.ms", "5000").start();
+        topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(new int[] {1}).minInsyncReplicas(1));
+        topic.produceAll(1, 1);
+        cluster.runFor(Duration.ofSeconds(6));
+        cluster.node(1).kill().config("log.flush.offset.checkpoint.interval.ms", "3600000");
+        String segment = file(0, LogFileNames.LOG);
+        byte[] batch = disk(1).content(segment);
+        disk(1).overwrite(segment, ByteBuffer.allocate(batch.length + writtenBytes).put(batch)
+                .put(batch, 0, writtenBytes).putLong(batch.length, 1).array());
+        Runnable restore = flip(1, 0, IN_RECORD);
+        startAgain(1);
+        cluster.awaitLeader("orders", 0, 1);
+        topic.produceAll(1, 3);
+
+        cluster.node(1).kill();
+        restore.run();
+        startAgain(1);
+
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
+        assertEquals(corruptPartitions, cluster.node(1).metric(CORRUPT));
+
+        SimulatedNode broker = cluster.node(1).stop();
+        broker.run(broker.server().discardCorruptProgram(new TopicPartition("orders", 0), true));
+        startAgain(1);
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
     }
 
     /** The hole is known from its marker at the second start, because the inventory of the segments has changed. */
