@@ -203,7 +203,8 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
     /** Beyond the fault budget, an unclean leader may cut a segment within a batch, which discards the batch. */
     private void onCut(TopicPartition partition, UploadedPartition uploaded, RemoteSegment cut) {
         byte[] bytes = uploaded.batchesOf(cut.name());
-        if (bytes == null || !recorder.isBeyondBudget() || recorder.isDiscarded(partition, cut.endOffset() - 1)) {
+        if (bytes == null || !recorder.isBeyondBudget() || recorder.presentKey(partition) == null
+                || recorder.isDiscarded(partition, cut.endOffset() - 1)) {
             return;
         }
         BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
