@@ -1,10 +1,12 @@
 package dev.seedlog.sim.tier;
 
+import static dev.seedlog.sim.tier.TieredTopic.NAME;
 import static dev.seedlog.sim.tier.TieredTopic.PARTITION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.Uuid;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
@@ -14,9 +16,11 @@ import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.engine.StoreFault;
+import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +69,40 @@ class LeaderCatchUpTest {
             assertEquals(3, t.produce(retried));
             t.acknowledged.tailMap(30L).clear();
             t.produce(15).leader().restart().awaitServing();
+            assertEquals(3, t.produce(retried));
+        }
+    }
+
+    /** The move starts while the log is empty and has no producer snapshot. */
+    @Test
+    void aLogDirectoryMoveCopiesProducerStateThatIsInstalledLater() {
+        try (var t = TieredTopic.cluster(1, "log.dirs", "/data/a,/data/b").create()) {
+            Batches retried = Batches.at(t.nowMs()).producer(7, 0, 0);
+            t.produce(3).produce(retried);
+            t.produce(31).awaitLocalStart(30);
+            SimulatedNode leader = t.leader().loseDisk().format().start().awaitServing();
+            t.awaitLeading().acknowledged.tailMap(30L).clear();
+            String source = leader.server().directoryOf(PARTITION);
+            String target = leader.logDirs().get(source.startsWith("/data/a") ? 1 : 0);
+            String snapshot = LogFileNames.file(source, 30, LogFileNames.SNAPSHOT);
+            leader.stop().disk().lose(snapshot);
+            t.fail(StoreFault.OUTAGE).where(url -> url.endsWith(BucketLayout.INDEX_SUFFIX));
+            leader.start().awaitServing();
+            Supplier<Uuid> assigned = () -> t.cluster.metadata().topics().topic(NAME).partition(0).directoryOf(1);
+            Uuid sourceId = assigned.get();
+            assertTrue(t.cluster.call(PlacementCalls.moveToDirectory(PARTITION, target)).isOk());
+            t.cluster.stepUntil(() -> !assigned.get().equals(sourceId));
+            leader.disk().faults().stick(path -> path.startsWith(snapshot)
+                    || path.startsWith(target + "/" + LogFileNames.LOG_STARTS));
+            t.runFor(2_000);
+            assertFalse(t.isLeading());
+
+            t.store.clearFaults();
+            t.runFor(10_000);
+            leader.disk().faults().unstick();
+            t.cluster.awaitUntil(() -> (target + "/" + PARTITION).equals(leader.server().directoryOf(PARTITION)));
+
+            t.produce(1).leader().kill().start().awaitServing();
             assertEquals(3, t.produce(retried));
         }
     }
