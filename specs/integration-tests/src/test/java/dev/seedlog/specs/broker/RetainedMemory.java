@@ -28,12 +28,13 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The memory that the nodes of a cluster keep reachable, on and off the heap. Unlike {@link UsedHeap}, it leaves out
- * simulated disks and the oracle, and it names the objects that hold a buffer. Sizes assume compressed references.
+ * simulated disks, the object store (including the upload parts that it has received) and the oracle, and it names the
+ * objects that hold a buffer. Sizes assume compressed references.
  */
 public final class RetainedMemory {
     private static final Pattern OUTSIDE = Pattern.compile("dev.seedlog.(specs\\..*|sim\\.(oracle|report)\\..*"
             + "|sim.driver.Wire.*|simworld.disk.(SimDisk|SimFile|SimDirectory|TurnJournal)"
-            + "|simworld.store.SimObjectStore)");
+            + "|simworld.store.SimObjectStore(\\$Parts)?)");
     private static final int HEADER_BYTES = 12;
     private static final int ARRAY_HEADER_BYTES = 16;
     private static final int SHOWN_HOLDERS = 8;
