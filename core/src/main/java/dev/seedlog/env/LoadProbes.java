@@ -35,6 +35,31 @@ public interface LoadProbes {
         // Only the simulator compares the pool with the accounts.
     }
 
+    /**
+     * A client connection's request has begun to wait.
+     *
+     * @param server identifies the connections that one event loop serves
+     * @param lane identifies the request's queue on that event loop, and is compared with {@code equals}
+     */
+    default void requestQueued(Object connection, Object server, Object lane) {
+        // Only the simulator checks the order of requests.
+    }
+
+    /** A client connection's request starts, whether or not it has waited. */
+    default void requestStarted(Object connection, Object server, Object lane) {
+        // Only the simulator checks the order of requests.
+    }
+
+    /** A connection was closed while its request waited. */
+    default void requestDropped(Object connection) {
+        // Only the simulator checks the order of requests.
+    }
+
+    /** A request is waiting, although no other shard is congested. This is reported once a second. */
+    default void requestStillQueued(Object connection) {
+        // Only the simulator checks what requests wait for.
+    }
+
     /** A control loop iteration has ended, in which this number of client requests from shards were started. */
     default void controlRequestsStarted(int count) {
         // Only the simulator checks the scheduler.

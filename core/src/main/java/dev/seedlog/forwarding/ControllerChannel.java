@@ -11,6 +11,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.TrafficMeter;
+import dev.seedlog.request.Lane;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.wire.Api;
@@ -385,7 +386,7 @@ public final class ControllerChannel implements ControllerGateway {
                 decide(controller);
             } else {
                 inFlight.put(number, this);
-                scheduler.enqueue(user, this);
+                scheduler.enqueue(Lane.ofForwarded(user), this);
             }
         }
 
@@ -505,7 +506,7 @@ public final class ControllerChannel implements ControllerGateway {
             Reply<A> waitingReply = reply;
             if (user != null) {
                 users.computeIfPresent(user, (same, count) -> count == 1 ? null : count - 1);
-                scheduler.cancel(user, this);
+                scheduler.cancel(Lane.ofForwarded(user), this);
             }
             inFlight.remove(number);
             request = null;

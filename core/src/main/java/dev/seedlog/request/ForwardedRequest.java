@@ -82,7 +82,7 @@ public final class ForwardedRequest extends RequestOrigin {
                 account.close();
             }
         }
-        return new MemoryCharge(account);
+        return new MemoryCharge(account, null);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
+import dev.seedlog.request.memory.LongPoll;
 import dev.seedlog.request.memory.MemoryCharge;
 import dev.seedlog.request.memory.ResponseMemory;
 import dev.seedlog.request.memory.ResponseRegions;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestContext {
 
+    /** Keeps a client whose long polls are shortened from polling in a tight loop. */
+    private static final int SHORTENED_POLL_THROTTLE_MS = 100;
+
     private final RequestOrigin connection;
     private final Api api;
     private final RequestHeader header;
@@ -61,6 +65,7 @@ public final class RequestContext {
     private @Nullable MemoryCharge charge;
     /** The part of the charge that was added through this context. */
     private long heldBytes;
+    private LongPoll longPoll = LongPoll.UNTRACKED;
 
     /** Creates the context of a request that another shard has read. */
     public RequestContext(RequestOrigin connection, Api api, RequestHeader header) {
@@ -198,6 +203,12 @@ public final class RequestContext {
         return new RetainedBytes(BufferSlice.of(received.toByteArray()), charge());
     }
 
+    /** Lets the memory budget complete this request early. Called after the request's memory has been charged. */
+    public LongPoll beginLongPoll() {
+        longPoll = charge().beginLongPoll();
+        return longPoll;
+    }
+
     /** Releases the request's memory as soon as nothing retains it, because the response was sent. */
     public void release() {
         heldBytes = 0;
@@ -247,6 +258,7 @@ public final class RequestContext {
     }
 
     private void ended(@Nullable WireMessage message) {
+        longPoll.end();
         Consumer<@Nullable WireMessage> observer = onEnded;
         if (observer != null) {
             onEnded = null;
@@ -438,6 +450,9 @@ public final class RequestContext {
         // The controller may have throttled the client already.
         int decided = message == null ? 0 : message.throttleTimeMs();
         throttleTimeMs = throttle == null ? decided : Math.max(decided, throttle.getAsInt());
+        if (longPoll.wasShortened()) {
+            throttleTimeMs = Math.max(throttleTimeMs, SHORTENED_POLL_THROTTLE_MS);
+        }
         if (throttleTimeMs > decided && message != null) {
             response = message.withThrottleTimeMs(throttleTimeMs);
         }

@@ -8,6 +8,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.request.memory.RequestClass;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,25 +47,75 @@ class RequestSchedulerTest implements Clock {
     @Test
     void aShardRunsRequestsImmediatelyUnlessItsSliceIsUsedOrOthersWait() {
         RequestScheduler shard = RequestScheduler.ofShard(this, timers, Probes.NONE);
-        assertTrue(shard.tryRun(task("mallory", 10)));
-        assertFalse(shard.tryRun(task("alice", 0)));
-        shard.enqueue("alice", task("alice", 0));
+        assertTrue(shard.tryRun(lane("mallory"), task("mallory", 10)));
+        assertFalse(shard.tryRun(lane("alice"), task("alice", 0)));
+        shard.enqueue(lane("alice"), task("alice", 0));
         iterationNanos = workNanos;
-        assertFalse(shard.tryRun(task("mallory", 10)));
+        assertFalse(shard.tryRun(lane("mallory"), task("mallory", 10)));
         assertEquals(List.of("alice"), iterate(0));
     }
 
     @Test
     void aCancelledTaskDoesNotRun() {
         RequestScheduler.Task task = task("alice", 0);
-        control.enqueue("alice", task);
-        control.cancel("alice", task);
+        control.enqueue(lane("alice"), task);
+        control.cancel(lane("alice"), task);
         assertEquals(List.of(), iterate(0));
+    }
+
+    @Test
+    void aBlockedTaskKeepsItsPlaceAndDelaysOnlyItsLane() {
+        RequestScheduler shard = RequestScheduler.ofShard(this, timers, Probes.NONE);
+        Lane batches = new Lane("alice", "CLIENTS", RequestClass.LARGE_PRODUCE);
+        Lane commits = new Lane("alice", "CLIENTS", RequestClass.LARGE_OTHER);
+        BlockedTask first = new BlockedTask();
+        shard.enqueue(batches, first);
+        assertEquals(List.of(), iterate(0));
+        assertFalse(shard.mayBypass(batches));
+        assertFalse(shard.tryRun(batches, task("second", 0)));
+        shard.enqueue(batches, task("second", 0));
+        assertTrue(shard.tryRun(commits, task("commit", 0)));
+        assertEquals(List.of(), iterate(0));
+        assertTrue(shard.hasBlockedLanes());
+        first.isBlocked = false;
+        shard.retryBlocked();
+        assertEquals(List.of("first", "second"), iterate(0));
+        assertTrue(shard.mayBypass(batches));
+    }
+
+    @Test
+    void cancellingABlockedTaskStartsTheNextTask() {
+        RequestScheduler shard = RequestScheduler.ofShard(this, timers, Probes.NONE);
+        BlockedTask first = new BlockedTask();
+        shard.enqueue(lane("alice"), first);
+        shard.enqueue(lane("alice"), task("second", 0));
+        assertEquals(List.of(), iterate(0));
+        shard.cancel(lane("alice"), first);
+        assertEquals(List.of("second"), iterate(0));
+    }
+
+    /** A task that waits for memory. */
+    private final class BlockedTask implements RequestScheduler.Task {
+        private boolean isBlocked = true;
+
+        @Override
+        public boolean isBlocked() {
+            return isBlocked;
+        }
+
+        @Override
+        public int run() {
+            return task("first", 0).run();
+        }
+    }
+
+    private static Lane lane(String user) {
+        return Lane.ofForwarded(user);
     }
 
     private void enqueue(String user, int count, long costMs) {
         for (int i = 0; i < count; i++) {
-            control.enqueue(user, task(user, costMs));
+            control.enqueue(lane(user), task(user, costMs));
         }
     }
 

@@ -55,7 +55,7 @@ public final class ControlServing {
         forwarded.addAll(apis(), localApis, RequestStages.afterRouting(authorizer, metadata, audit));
         requests = new IncomingRequests(mailbox,
                 IncomingRequests.Pipelines.of(forwarded, new AuthorizationStage(authorizer, metadata), failures),
-                env.clock(), memory, scheduler, gate);
+                env.clock(), env.timers(), memory, scheduler, gate);
     }
 
     /** The APIs that shards must forward to the control loop. */

@@ -114,7 +114,7 @@ public final class ShardServing {
         RequestScheduler scheduler = RequestScheduler.ofShard(env.clock(), env.timers(), env.probes());
         IncomingRequests incoming = new IncomingRequests(shard.mailbox(), IncomingRequests.Pipelines.of(routed,
                 new AuthorizationStage(shard.authorizer(), metadata), shard.failures()),
-                env.clock(), shard.memory(), scheduler, null);
+                env.clock(), env.timers(), shard.memory(), scheduler, null);
         clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), scheduler,
                 pipeline, admission, authentications, ListenerPrincipals.of(config));
         clients.hold();

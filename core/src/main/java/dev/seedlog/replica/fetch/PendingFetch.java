@@ -1,5 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
@@ -78,6 +80,10 @@ public final class PendingFetch implements Waiter {
         /** Sends new high watermarks without completing the fetch. Returns false if that is not possible. */
         default boolean trySendInterim(List<FetchedPartition> found) {
             return false;
+        }
+
+        /** The fetch begins to wait for records. {@code expireEarly} ends that wait before max_wait_ms. */
+        default void onWaiting(Runnable expireEarly) {
         }
 
         /** Called when a resumed fetch throws an unexpected exception. The receiver must abandon the fetch. */
@@ -186,6 +192,7 @@ public final class PendingFetch implements Waiter {
         wait.startIn(Nanos.ofMillis(waitMs));
         rereads = new Rereads(partitions, timers, () -> resume(false));
         session.part().await(this);
+        receiver.onWaiting(() -> requireNonNull(wait).startIn(0));
         return true;
     }
 

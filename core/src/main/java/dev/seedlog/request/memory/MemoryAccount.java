@@ -35,7 +35,6 @@ public final class MemoryAccount {
     private long bytes;
     /** The part of {@link #bytes} that is retained. */
     private long retainedBytes;
-    private long decodedBytes;
     private @Nullable AccountReservation reservation;
     private int waiters;
     /** The size to which the account may grow during {@link #grant}; otherwise 0. */
@@ -111,10 +110,17 @@ public final class MemoryAccount {
         return budget.canHold(bufferBytes);
     }
 
-    /** Like {@link #hasSpace}, for a single buffer, which is reserved from the node's heap if it is large. */
-    public boolean mayAllocate(long bufferBytes) {
-        return budget.needsReservation(bufferBytes) ? reservation().hasSpace(bufferBytes)
-                : bytes + bufferBytes <= grantedTotalBytes || hasSpace(bufferBytes);
+    /**
+     * Whether a buffer for a request frame may be allocated now. A large buffer is reserved from the node's heap.
+     *
+     * @param isFrameStarted whether the frame has been granted memory before, and therefore goes before new frames
+     */
+    public boolean mayAllocate(long bufferBytes, boolean isFrameStarted) {
+        if (budget.needsReservation(bufferBytes)) {
+            return reservation().hasSpace(bufferBytes);
+        }
+        boolean isNext = isFrameStarted || ofNode || !budget.hasWaitingFrame(this);
+        return bytes + bufferBytes <= grantedTotalBytes || isNext && hasSpace(bufferBytes);
     }
 
     /** Ends a wait. The callback may allocate the awaited bytes even if the budget is still short. */
@@ -136,31 +142,29 @@ public final class MemoryAccount {
     }
 
     /**
-     * Runs the callback once, in a later event loop iteration, when enough memory is available. The callback does not
+     * Runs the callback once, in a later event loop iteration, when {@link #mayAllocate} is true. The callback does not
      * run after {@link #close}.
-     *
-     * @param moreBytes 0 to wait until the budget is no longer exhausted
      */
-    public void await(long moreBytes, Runnable onSpace) {
-        budget.await(this, moreBytes, onSpace);
+    public void awaitBuffer(long bufferBytes, boolean isFrameStarted, Runnable onSpace) {
+        budget.await(this, bufferBytes, isFrameStarted, onSpace);
     }
 
-    /** Whether the user may start a request of this size, given the memory that the user's queued work retains. */
-    public boolean mayStartRequest(int requestBytes) {
-        return budget.mayStartRequest(this, requestBytes);
+    /** Like {@link #awaitBuffer}, but waits until the budget is no longer exhausted. */
+    public void awaitEvictions(Runnable onSpace) {
+        budget.await(this, 0, true, onSpace);
     }
 
-    /** Whether a new request of this size must queue behind the requests that already wait for admission. */
-    public boolean mustQueue(int requestBytes) {
-        return budget.mustQueue(this, requestBytes);
+    /** Whether the user may start a request of this class, given the user's draining memory in that class. */
+    public boolean mayStartRequest(RequestClass requestClass) {
+        return budget.mayStartRequest(this, requestClass);
     }
 
-    /** Counts already charged bytes in {@link DecodedRequests}. */
-    void addDecoded(long moreBytes) {
-        if (!isClosed() && moreBytes != 0) {
-            decodedBytes += moreBytes;
-            budget.decoded().add(retainingUser(), moreBytes);
-        }
+    void addDraining(RequestClass requestClass, long moreBytes) {
+        budget.addDraining(retainingUser(), requestClass, moreBytes);
+    }
+
+    WaitingLongPolls longPolls() {
+        return budget.longPolls();
     }
 
     /** The most that one decoded request or one response may take. */
@@ -179,7 +183,6 @@ public final class MemoryAccount {
     /** Releases all bytes that are not retained. */
     public void close() {
         if (!isClosed()) {
-            addDecoded(-decodedBytes);
             charge(retainedBytes - bytes);
             user = retainingUser();
             owner = null;
@@ -187,7 +190,7 @@ public final class MemoryAccount {
         }
     }
 
-    /** Counts a call of {@link #await}. */
+    /** Counts a call of {@link #awaitBuffer} or {@link #awaitEvictions}. */
     void beginWait() {
         waiters++;
     }

@@ -10,12 +10,12 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.request.memory.MemorySurvey.Usage;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,21 +25,25 @@ import org.jspecify.annotations.Nullable;
  * memory, for example by closing the connection.
  *
  * <ul>
+ * <li>When three quarters of the budget are in use, large {@linkplain LongPoll long polls} are completed early.
  * <li>The budget is <em>short</em> when seven eighths of it are in use. Incoming request frames then wait for memory,
- *     and each connection is limited to one request at a time. Clients only notice a delay, because requests and
- *     responses that are actively being transferred soon release their memory.
- * <li>Waiting does not help when the memory is stalled, that is, held by data that is not being sent or received. If a
- *     frame is waiting and more than half of the memory is stalled, accounts are evicted, starting with the users that
- *     hold the most memory. The same happens if the waiting frames themselves hold nearly all of the memory.
+ *     each user's frames in arrival order, and each connection is limited to one request at a time. Clients only notice
+ *     a delay, because requests and responses that are actively being transferred soon release their memory.
+ * <li>Waiting only frees memory that is being sent, received or processed. If the remaining memory leaves too little
+ *     for a waiting frame, accounts are evicted, starting with the users that hold the most.
  * <li>The size of a decoded request or a response is not known until it has been built, so usage can exceed the budget.
  *     The budget is then <em>exhausted</em>, and accounts are evicted before the next request is handled.
  * </ul>
  *
  * <p><b>A charge belongs to the memory, not to the connection.</b> Work that is queued for another event loop or a
  * later iteration <em>retains</em> its request's memory ({@link Retainable}), which stays charged even if the client
- * disconnects. Eviction cannot free retained memory, so it is limited at admission instead: a user's next request waits
- * while the user retains too much in relation to the memory that is still free. For example, if a shard falls behind, a
- * producer's queued batches can fill a third of the budget. The producer then waits, and reconnecting does not help.
+ * disconnects. Eviction cannot free retained memory, so it is limited at admission instead.
+ *
+ * <p><b>A request that has been read waits only for draining memory,</b> which is retained memory that this node's own
+ * work will free. It never waits for <em>parked</em> memory, whose requests wait for a client, a timer or another node.
+ * Each user has an allowance of draining memory for each {@link RequestClass}. For example, if a shard falls behind, a
+ * producer's queued batches can fill a third of the budget. The producer then waits, and reconnecting does not help,
+ * but the same user's offset commits continue.
  *
  * <p>Connections from other cluster nodes can use reserve memory beyond the budget's normal size, so that clients
  * cannot block replication or the metadata quorum.
@@ -48,8 +52,6 @@ import org.jspecify.annotations.Nullable;
  * HeapReservation}, and does not count against this budget.
  */
 public final class MemoryBudget {
-    /** Requests up to this size, such as heartbeats, are the last requests to be delayed. */
-    public static final int SMALL_REQUEST_BYTES = 1024;
     /** A request that waits for longer than this counts as stalled, so that it can be evicted for other requests. */
     public static final long STALLED_REQUEST_NANOS = Nanos.ofSeconds(3);
 
@@ -67,13 +69,14 @@ public final class MemoryBudget {
     private final Timers timers;
     private final Timer wake;
     private final Timer retry;
-    private final DecodedRequests decoded;
+    private final WaitingLongPolls longPolls = new WaitingLongPolls();
     private final Set<MemoryAccount> accounts = new LinkedHashSet<>();
-    /** The retained bytes of each user who has any. */
-    private final Map<String, Long> retainedByUser = new LinkedHashMap<>();
+    /** The draining bytes of each user who has any, by request class. */
+    private final Map<RequestClass, Map<String, Long>> drainingBytes = new EnumMap<>(RequestClass.class);
     private List<Waiter> waiters = new ArrayList<>();
-    /** The requests that wait for earlier work to complete, by their account or queue, in arrival order. */
-    private final Map<Object, Admission> admissions = new LinkedHashMap<>();
+    /** The number of each user's waiters that the user's new frames must queue behind. */
+    private final Map<String, Integer> waitingFrames = new LinkedHashMap<>();
+    private Runnable onDrained = () -> {};
     private long limitBytes;
     private long shortBytes;
     /** The part of the last eighth that small users may wait for, so that large ones cannot starve them. */
@@ -90,12 +93,13 @@ public final class MemoryBudget {
     private @Nullable NodeHeap heap;
     private long reportedBytes;
 
-    /** An account that is waiting for the given number of bytes to become available. */
-    private record Waiter(MemoryAccount account, long bytes, Runnable onSpace, long sinceRetry) {
-    }
-
-    /** A request that waits to be started. */
-    private record Admission(BooleanSupplier isAdmitted, Runnable then) {
+    /**
+     * An account that is waiting for the given number of bytes to become available.
+     *
+     * @param queuedUser the user whose new frames wait behind this waiter, or null if the waiter delays no other frame
+     */
+    private record Waiter(MemoryAccount account, long bytes, boolean isFrameStarted, @Nullable String queuedUser,
+            Runnable onSpace, long sinceRetry) {
     }
 
     public MemoryBudget(long limitBytes, Timers timers, Probes probes) {
@@ -103,7 +107,9 @@ public final class MemoryBudget {
         this.reserveBytes = limitBytes / RESERVE_PART;
         this.probes = probes;
         this.timers = timers;
-        this.decoded = new DecodedRequests(timers);
+        for (RequestClass requestClass : RequestClass.values()) {
+            drainingBytes.put(requestClass, new LinkedHashMap<>());
+        }
         this.wake = timers.create("memory budget", () -> serveWaiters(waiter -> false));
         this.retry = timers.create("stalled memory", this::evictStalled);
         setLimit(limitBytes);
@@ -112,6 +118,11 @@ public final class MemoryBudget {
     /** Lets accounts reserve memory for large allocations from the node's heap. */
     public void reserveFrom(NodeHeap nodeHeap) {
         heap = nodeHeap;
+    }
+
+    /** Sets the action that runs whenever {@link MemoryAccount#mayStartRequest} may have become true. */
+    public void whenDrained(Runnable action) {
+        onDrained = action;
     }
 
     boolean canHold(long bytes) {
@@ -198,20 +209,34 @@ public final class MemoryBudget {
 
     /** Whether an account waits for memory. */
     public boolean hasWaiters() {
-        return !waiters.isEmpty() || !admissions.isEmpty();
+        return !waiters.isEmpty();
     }
 
     /**
-     * Evicts accounts if the budget is exhausted. An eviction closes connections and cancels their requests, so this
-     * must not be called while a request is handled.
+     * Completes long polls early if memory is low, and evicts accounts if the budget is exhausted. An eviction closes
+     * connections and cancels their requests, so this must not be called while a request is handled.
      */
     public void enforce() {
+        shortenLongPolls();
         if (isExhausted()) {
             probes.hit("memory.exhausted");
             // Frees more than is needed, so that a flood of small charges does not sort all accounts for each.
             MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
             evict(survey.largest(Usage::bytes, usedBytes() - closedBytes - shortBytes - spareBytes));
         }
+    }
+
+    /** Keeps enough memory free for one more request of the maximum size. A few long polls are not worth ending. */
+    private void shortenLongPolls() {
+        long missingBytes = usedBytes() + maxRequestBytes() - limitBytes;
+        if (missingBytes > 0 && longPolls.bytes() > spareBytes) {
+            probes.hit("memory.long-polls-shortened");
+            longPolls.shrinkTo(Math.max(spareBytes / 2, longPolls.bytes() - missingBytes - spareBytes));
+        }
+    }
+
+    WaitingLongPolls longPolls() {
+        return longPolls;
     }
 
     boolean hasSpace(boolean forNode, long bytes) {
@@ -225,46 +250,30 @@ public final class MemoryBudget {
     }
 
     /**
-     * A user's allowance shrinks as the budget fills up, so that some memory is always left for other users (Choudhury
-     * and Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998). Small requests have a
-     * larger allowance, so that heartbeats and Metadata requests continue while the same user's batches wait.
+     * An allowance shrinks as the budget fills up, so that some memory is always left for other users (Choudhury and
+     * Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998). It is never negative, so a
+     * request starts at the latest when the earlier requests of its user and class have drained.
      */
-    boolean mayStartRequest(MemoryAccount account, int requestBytes) {
+    boolean mayStartRequest(MemoryAccount account, RequestClass requestClass) {
         if (account.isOfNode() && areNodesProtected()) {
             return true;
         }
-        long freeBytes = Math.max(0, limitBytes - usedBytes());
-        long allowedBytes =
-                requestBytes <= SMALL_REQUEST_BYTES && freeBytes > 0 ? limitBytes - retainedBytes : freeBytes / 2;
-        return retainedBytes <= allowedBytes
-                || retainedBytes < limitBytes && retainedByUser.getOrDefault(account.user(), 0L) <= allowedBytes;
+        long allowedBytes = Math.max(0, limitBytes - usedBytes()) / 2;
+        Map<String, Long> userBytes = requireNonNull(drainingBytes.get(requestClass));
+        return retainedBytes < limitBytes && userBytes.getOrDefault(account.user(), 0L) <= allowedBytes;
     }
 
-    /** Whether a user may start another large request, other than a Produce request ({@link DecodedRequests}). */
-    public boolean mayDecodeLargeRequest(String user) {
-        return decoded.mayStartAnother(user, limitBytes - usedBytes());
-    }
-
-    DecodedRequests decoded() {
-        return decoded;
-    }
-
-    /** A user who is close to the allowance must not overtake waiting requests, which could otherwise starve. */
-    boolean mustQueue(MemoryAccount account, int requestBytes) {
-        return requestBytes > SMALL_REQUEST_BYTES && !admissions.isEmpty() && !account.isOfNode()
-                && retainedByUser.getOrDefault(account.user(), 0L) >= (limitBytes - usedBytes()) / HEADROOM_PART;
-    }
-
-    /** Whether memory is so low that connections should avoid reading bytes that would have to wait. */
-    public boolean isContended() {
-        return !waiters.isEmpty() || !admissions.isEmpty() && usedBytes() > limitBytes / 2;
-    }
-
-    /** Checks the conditions of {@link #awaitAdmission} in the next event loop iteration. */
-    public void retryAdmissions() {
-        if (!admissions.isEmpty() && !wake.armed()) {
-            wake.startIn(0);
+    void addDraining(String user, RequestClass requestClass, long moreBytes) {
+        requireNonNull(drainingBytes.get(requestClass)).merge(user, moreBytes,
+                (before, more) -> before + more == 0 ? null : before + more);
+        if (moreBytes < 0) {
+            onDrained.run();
         }
+    }
+
+    /** Whether a new frame of the account's user has to wait behind an earlier frame. */
+    boolean hasWaitingFrame(MemoryAccount account) {
+        return !waitingFrames.isEmpty() && waitingFrames.containsKey(account.user());
     }
 
     /** Without an authorizer any client can claim to be a node, so the protection must end somewhere. */
@@ -283,8 +292,9 @@ public final class MemoryBudget {
         if (moreRetainedBytes != 0) {
             retainedBytes += moreRetainedBytes;
             probes.load().retainedMemoryChanged(moreRetainedBytes, retainedBytes);
-            retainedByUser.merge(account.retainingUser(), moreRetainedBytes,
-                    (before, more) -> before + more == 0 ? null : before + more);
+        }
+        if (moreRetainedBytes < 0) {
+            onDrained.run();
         }
         if (heap != null && Math.abs(usedBytes - reportedBytes) > maxBytes / REPORTED_PART) {
             reportedBytes = usedBytes;
@@ -295,57 +305,52 @@ public final class MemoryBudget {
         }
     }
 
-    void await(MemoryAccount account, long bytes, Runnable onSpace) {
+    void await(MemoryAccount account, long bytes, boolean isFrameStarted, Runnable onSpace) {
         probes.hit("memory.waited");
         account.beginWait();
-        waiters.add(new Waiter(account, bytes, onSpace, retries));
+        boolean isQueued = bytes > 0 && !account.isOfNode() && !needsReservation(bytes);
+        String queuedUser = isQueued ? account.user() : null;
+        if (queuedUser != null) {
+            waitingFrames.merge(queuedUser, 1, Integer::sum);
+        }
+        waiters.add(new Waiter(account, bytes, isFrameStarted, queuedUser, onSpace, retries));
         if (!retry.armed()) {
             retry.startIn(0);
         }
     }
 
-    /**
-     * Runs a callback once, in a later event loop iteration, when completed work has made a condition true. Such a wait
-     * causes no evictions.
-     *
-     * @param waiter identifies the wait. If it is an account, closing the account cancels the wait.
-     */
-    public void awaitAdmission(Object waiter, BooleanSupplier isAdmitted, Runnable then) {
-        probes.hit("memory.admission-waited");
-        admissions.put(waiter, new Admission(isAdmitted, then));
-        retryAdmissions();
-        if (!retry.armed()) {
-            retry.startIn(RETRY_NANOS);
-        }
-    }
-
     void close(MemoryAccount account) {
         accounts.remove(account);
-        admissions.remove(account);
         closedBytes += account.budgetBytes();
     }
 
     /** Runs when the first account waits, and then periodically, because memory stalls as time passes. */
     private void evictStalled() {
+        waiters.stream().filter(waiter -> waiter.account.isClosed()).forEach(waiter -> dequeue(waiter.queuedUser));
         waiters.removeIf(waiter -> waiter.account.isClosed());
-        if (hasWaiters()) {
-            retry.startIn(RETRY_NANOS);
-        }
         if (waiters.isEmpty()) {
-            admitRequests();
             return;
+        }
+        retry.startIn(RETRY_NANOS);
+        if (longPolls.bytes() > spareBytes) {
+            longPolls.shrinkTo(spareBytes / 2);
         }
         MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
         waiters.sort(Comparator.comparingLong(waiter -> survey.userBytes(waiter.account)));
-        long stalledExcess = survey.total(Usage::stalledBytes) - shortBytes / 2;
-        long restingExcess = survey.total(Usage::restingBytes) - grantableBytes(shortBytes);
-        if (stalledExcess > 0) {
-            evict(survey.largest(Usage::stalledBytes, stalledExcess));
-        } else if (restingExcess > 0) {
-            evict(survey.largest(Usage::restingBytes, restingExcess));
+        long movingBytes = closedBytes + survey.total(Usage::bytes) - survey.total(Usage::restingBytes);
+        long missingBytes =
+                usedBytes() - movingBytes + Math.max(shortBytes / HEADROOM_PART, maxQueuedBytes()) - shortBytes;
+        if (missingBytes > 0) {
+            boolean isMostlyStalled = survey.total(Usage::stalledBytes) > shortBytes / 2;
+            evict(survey.largest(isMostlyStalled ? Usage::stalledBytes : Usage::restingBytes, missingBytes));
         }
         serveSmallUsers(survey);
         retries++;
+    }
+
+    /** The largest buffer that other frames wait behind. It must fit once all moving memory has been freed. */
+    private long maxQueuedBytes() {
+        return waiters.stream().filter(waiter -> waiter.queuedUser != null).mapToLong(Waiter::bytes).max().orElse(0);
     }
 
     /**
@@ -375,32 +380,42 @@ public final class MemoryBudget {
         }
     }
 
-    private void admitRequests() {
-        for (Object waiter : List.copyOf(admissions.keySet())) {
-            Admission admission = admissions.get(waiter);
-            if (admission != null && admission.isAdmitted.getAsBoolean()) {
-                admissions.remove(waiter);
-                admission.then.run();
-            }
-        }
-    }
-
-    /** A waiter that does not fit lets later ones pass, so that a large frame does not block small ones. */
+    /**
+     * Serves each user's frames in arrival order, so that small frames cannot starve a large frame. A frame that has
+     * been granted memory before goes first, because finishing it frees that memory.
+     */
     private void serveWaiters(Predicate<Waiter> fitsIntoSpare) {
         enforce();
-        admitRequests();
         List<Waiter> earlier = waiters;
+        earlier.sort(Comparator.comparing(waiter -> !waiter.isFrameStarted));
         waiters = new ArrayList<>();
+        List<Waiter> unserved = new ArrayList<>();
+        Set<String> blockedUsers = new LinkedHashSet<>();
         for (Waiter waiter : earlier) {
+            String user = waiter.queuedUser;
             if (waiter.account.isClosed()) {
-                continue;
-            }
-            if (waiter.bytes == 0 ? !isExhausted()
-                    : waiter.account.mayAllocate(waiter.bytes) || fitsIntoSpare.test(waiter)) {
+                dequeue(user);
+            } else if (!blockedUsers.contains(user)
+                    && (fits(waiter) || waiter.bytes > 0 && fitsIntoSpare.test(waiter))) {
+                dequeue(user);
                 waiter.account.grant(waiter.bytes, waiter.onSpace);
             } else {
-                waiters.add(waiter);
+                unserved.add(waiter);
+                if (user != null) {
+                    blockedUsers.add(user);
+                }
             }
+        }
+        waiters.addAll(0, unserved);
+    }
+
+    private boolean fits(Waiter waiter) {
+        return waiter.bytes == 0 ? !isExhausted() : waiter.account.mayAllocate(waiter.bytes, true);
+    }
+
+    private void dequeue(@Nullable String user) {
+        if (user != null) {
+            waitingFrames.computeIfPresent(user, (same, count) -> count == 1 ? null : count - 1);
         }
     }
 }

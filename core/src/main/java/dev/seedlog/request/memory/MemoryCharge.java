@@ -8,14 +8,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryCharge implements Retainable {
     private final @Nullable MemoryAccount account;
+    /** The class whose allowance the retained memory counts against. Null if no request waits for this memory. */
+    private @Nullable RequestClass drainingClass;
     private long bytes;
-    private long decodedBytes;
     private int holders;
     private boolean hasRequestEnded;
 
-    /** @param account null for a request that no budget limits */
-    public MemoryCharge(@Nullable MemoryAccount account) {
+    /**
+     * @param account null for a request that no budget limits
+     * @param requestClass null for a request that another event loop has admitted
+     */
+    public MemoryCharge(@Nullable MemoryAccount account, @Nullable RequestClass requestClass) {
         this.account = account;
+        this.drainingClass = requestClass;
     }
 
     /** Charges more memory, or less if the number is negative. Has no effect after the charge has ended. */
@@ -25,16 +30,13 @@ public final class MemoryCharge implements Retainable {
         }
     }
 
-    /** Counts the current charge as a large request, which the user's later large requests may wait for. */
-    public void countAsLargeRequest() {
-        setDecoded(bytes);
+    long bytes() {
+        return bytes;
     }
 
-    private void setDecoded(long newBytes) {
-        if (account != null) {
-            account.addDecoded(newBytes - decodedBytes);
-        }
-        decodedBytes = newBytes;
+    /** Treats the request as a long poll, which the caller must end. */
+    public LongPoll beginLongPoll() {
+        return LongPoll.begin(this, account);
     }
 
     /** Moves the charge from the shard's budget to the node's heap, if the charge is large and the heap has space. */
@@ -58,10 +60,15 @@ public final class MemoryCharge implements Retainable {
         }
     }
 
+    @Override
+    public void park() {
+        addDraining(holders > 0 ? -bytes : 0);
+        drainingClass = null;
+    }
+
     /** Called when the request's response has been sent. */
     public void endRequest() {
         hasRequestEnded = true;
-        setDecoded(0);
         if (holders == 0) {
             change(-bytes, 0);
         }
@@ -71,6 +78,13 @@ public final class MemoryCharge implements Retainable {
         bytes += moreBytes;
         if (account != null) {
             account.change(moreBytes, moreRetainedBytes);
+        }
+        addDraining(moreRetainedBytes);
+    }
+
+    private void addDraining(long moreBytes) {
+        if (account != null && drainingClass != null && moreBytes != 0) {
+            account.addDraining(drainingClass, moreBytes);
         }
     }
 }

@@ -11,4 +11,10 @@ public interface Retainable {
 
     /** Removes a holder. */
     void release();
+
+    /**
+     * Notes that a holder now waits for another node. The memory stays charged, but it is no longer draining, so the
+     * user's later requests do not wait for it.
+     */
+    void park();
 }

@@ -8,6 +8,7 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.forwarding.Envelope;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
+import dev.seedlog.request.Lane;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -77,8 +78,9 @@ public final class EnvelopeHandler {
             context.resume(() -> serve(context, client, header, copy));
             return copy.lengthBytes();
         };
-        scheduler.enqueue(client.user(), task);
-        context.whenAbandoned(() -> scheduler.cancel(client.user(), task));
+        Lane lane = Lane.ofForwarded(client.user());
+        scheduler.enqueue(lane, task);
+        context.whenAbandoned(() -> scheduler.cancel(lane, task));
     }
 
     private void serve(RequestContext context, ClientInfo client, RequestHeader header, BufferSlice request) {

@@ -40,10 +40,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private static final int REQUEST_BYTES = 1024;
     /**
      * Limits on the unanswered requests, other than Produce requests, and on their memory. Such a request can be small
-     * and have a large response. Kafka handles only one request of a connection at a time.
+     * and have a large response, or wait for a commit on a shard that serves all
+     * other shards' connections. Kafka handles only one request of a connection at a time.
      */
     private static final int MAX_PIPELINED_REQUESTS = 8;
-    private static final int MAX_PIPELINED_BYTES = 1024 * 1024;
+    private static final int MAX_PIPELINED_BYTES = 16 * 1024;
+    private static final int MAX_PIPELINED_NODE_BYTES = 1024 * 1024;
     /** While memory is short, no request is read if the send queue takes more memory than this. */
     private static final int MAX_UNSENT_BYTES = 128 * 1024;
     /** The size of a read unless the client is producing. Bytes that were read too early have to wait in the heap. */
@@ -133,7 +135,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public MemoryCharge openCharge() {
-        return new MemoryCharge(account);
+        return new MemoryCharge(account, admission.requestClass());
     }
 
     /** The name under which the client's resource usage is added up. */
@@ -265,6 +267,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         // The budget may no longer be short.
         pauseOrResume();
         measure();
+        if (admission.isWaitingForNode() && !admission.isHeldBack()) {
+            host.loadProbes().requestStillQueued(this);
+        }
         long nowNanos = host.nanoTime();
         ConnectionTimeouts timeouts = host.limits().timeouts();
         if (state == State.AWAITING_ADMISSION || host.holding()) {
@@ -396,8 +401,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (inFlight.size() >= host.limits().maxRequestsInFlight()) {
             return true;
         }
-        return !isProducing && inFlight.size() > 1 && (inFlight.size() >= MAX_PIPELINED_REQUESTS && !account.isOfNode()
-                || memory.requestBytes() - memory.frameBytes() > MAX_PIPELINED_BYTES);
+        if (isProducing || inFlight.size() <= 1) {
+            return false;
+        }
+        long pipelinedBytes = memory.requestBytes() - memory.frameBytes();
+        return account.isOfNode() ? pipelinedBytes > MAX_PIPELINED_NODE_BYTES
+                : inFlight.size() >= MAX_PIPELINED_REQUESTS || pipelinedBytes > MAX_PIPELINED_BYTES;
     }
 
     private void drain() {
@@ -433,7 +442,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private boolean hasMemoryToSend() {
         if (account.isExhausted()) {
             sending = Sending.AWAITING_MEMORY;
-            account.await(0, () -> {
+            account.awaitEvictions(() -> {
                 sending = Sending.READY;
                 drain();
             });

@@ -40,6 +40,8 @@ final class ConnectionIdentity {
     private PluginCaller.Pending building = PluginCaller.Pending.NONE;
     private State state = State.CONNECTED;
     private ClientInfo client;
+    /** Caches the user of {@link #client}, which every request needs. */
+    private @Nullable String user;
     /** The reason to audit if the connection closes with a TLS failure. */
     private String tlsFailure = "the TLS handshake or session failed or timed out";
 
@@ -82,7 +84,13 @@ final class ConnectionIdentity {
 
     /** Clients without an identity count as one user, so that they cannot outweigh others with many addresses. */
     String budgetUser() {
-        return state == State.CONNECTED || client.principal() == null ? "unauthenticated clients" : client.user();
+        if (state == State.CONNECTED || client.principal() == null) {
+            return "unauthenticated clients";
+        }
+        if (user == null) {
+            user = client.user();
+        }
+        return user;
     }
 
     /** Called before received bytes are processed. May close the connection. */
@@ -125,6 +133,7 @@ final class ConnectionIdentity {
     private void identified(Principal principal) {
         state = State.AWAITING_REQUEST;
         client = new ClientInfo(principal, client.address(), client.listenerName(), null, null, !hasTls());
+        user = null;
         if (hasTls()) {
             owner.metrics().authentications().succeeded();
         }
@@ -150,6 +159,7 @@ final class ConnectionIdentity {
     /** Called when SASL authentication succeeds. {@code tokenId} is null unless the client used a delegation token. */
     void authenticated(Principal principal, @Nullable String tokenId) {
         client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId, null, false);
+        user = null;
         owner.allowLargeRequests();
         host.introduced(owner);
     }

@@ -8,6 +8,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ListenerShare;
+import dev.seedlog.env.LoadProbes;
 import dev.seedlog.env.PluginCaller;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
@@ -127,6 +128,7 @@ public final class ConnectionManager {
         this.pipeline = pipeline;
         this.budget = budget;
         this.scheduler = scheduler;
+        budget.whenDrained(scheduler::retryBlocked);
         this.frameBuffers = new FrameBuffers(Long.MAX_VALUE, env.timers());
         if (env.shards() != null) {
             frameBuffers.withinBudgetOf(env.shards());
@@ -196,7 +198,7 @@ public final class ConnectionManager {
     public void holdBackSessions(boolean hold) {
         if (hold != areSessionsHeldBack) {
             areSessionsHeldBack = hold;
-            budget.retryAdmissions();
+            scheduler.retryBlocked();
         }
     }
 
@@ -205,7 +207,7 @@ public final class ConnectionManager {
     }
 
     private void pauseOrResumeAll() {
-        budget.retryAdmissions();
+        scheduler.retryBlocked();
         new ArrayList<>(connections).forEach(ClientConnection::pauseOrResume);
     }
 
@@ -240,7 +242,7 @@ public final class ConnectionManager {
         retainedFrames.endTurn();
         frameBuffers.endTurn();
         env.probes().load().buffersRecycled(frameBuffers.usedBytes(), budget.retainedBytes(), connectionFrameBytes);
-        memory.endTurn(budget.hasWaiters());
+        memory.endTurn(budget.hasWaiters() || scheduler.hasBlockedLanes());
         // Sockets are written after this call, so the unsent bytes are not known until the next event loop iteration.
         List<ClientConnection> written = sentBefore;
         for (int i = 0; i < written.size(); i++) {
@@ -255,9 +257,14 @@ public final class ConnectionManager {
     /** Called after a connection has processed received bytes. */
     void afterRead() {
         budget.enforce();
-        if (budget.isContended()) {
+        if (isContended()) {
             limitReads(FrameBuffers.MIN_BYTES);
         }
+    }
+
+    /** Whether memory is so low that connections should avoid reading bytes that would have to wait. */
+    private boolean isContended() {
+        return budget.hasWaiters() || scheduler.hasBlockedLanes() && budget.usedBytes() > budget.limitBytes() / 2;
     }
 
     int maxReadBytes() {
@@ -326,6 +333,10 @@ public final class ConnectionManager {
 
     RequestScheduler scheduler() {
         return scheduler;
+    }
+
+    LoadProbes loadProbes() {
+        return env.probes().load();
     }
 
     MemoryBudget budget() {
@@ -523,7 +534,7 @@ public final class ConnectionManager {
 
     private void closeStalled() {
         new ArrayList<>(connections).forEach(ClientConnection::checkDeadlines);
-        if (!budget.isContended()) {
+        if (!isContended()) {
             limitReads(Integer.MAX_VALUE);
         }
         budget.enforce();

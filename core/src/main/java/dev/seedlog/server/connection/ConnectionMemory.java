@@ -52,9 +52,10 @@ final class ConnectionMemory implements FrameMemory {
             wantedBytes /= GROWTH;
         }
         int capacity = FrameBuffers.capacityFor(wantedBytes);
+        boolean isFrameStarted = frameBytes > FrameBuffers.MIN_BYTES;
         // The smallest buffer costs no more than the bytes that would wait for it.
-        if (capacity > FrameBuffers.MIN_BYTES && !account.mayAllocate(capacity)) {
-            account.await(capacity, () -> {
+        if (capacity > FrameBuffers.MIN_BYTES && !account.mayAllocate(capacity, isFrameStarted)) {
+            account.awaitBuffer(capacity, isFrameStarted, () -> {
                 onFree.run();
                 onResumed.run();
             });

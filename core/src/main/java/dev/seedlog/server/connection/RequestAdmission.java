@@ -3,17 +3,17 @@ package dev.seedlog.server.connection;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.request.Lane;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryAccount;
-import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.RequestClass;
 import dev.seedlog.wire.Api;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a connection's next request starts. A request waits while its user's queued work retains too much memory
- * ({@link MemoryBudget}), then for event loop time ({@link RequestScheduler}), and possibly for a quota. The request's
- * frame is kept without being decoded, and the connection reads no later request in the meantime.
+ * Starts a connection's next request, or makes it wait in its lane of the {@link RequestScheduler}, or for a quota. The
+ * request's frame is kept without being decoded, and the connection reads no later request in the meantime.
  */
 final class RequestAdmission implements RequestScheduler.Task {
     private final ClientConnection connection;
@@ -23,14 +23,13 @@ final class RequestAdmission implements RequestScheduler.Task {
     private State state = State.IDLE;
     /** Null in the state IDLE. */
     private @Nullable BufferSlice waiting;
-    /** The scheduler queue that the request waits in, in the state AWAITING_TIME. */
-    private String queueName = "";
+    /** The lane of the latest request. */
+    private Lane lane = Lane.ofForwarded("");
 
-    /** What the request waits for. Memory is checked again after a wait for time. Each state can return to IDLE. */
+    /** Both waiting states are entered from IDLE. A throttled request is queued before it starts. */
     private enum State {
         IDLE,
-        AWAITING_MEMORY,
-        AWAITING_TIME,
+        QUEUED,
         THROTTLED
     }
 
@@ -44,15 +43,34 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     /** Starts a request that has just been received, or makes it wait. */
     void onFrame(BufferSlice frame) {
-        if (!hasMemory(frame) || account.mustQueue(frame.lengthBytes())) {
+        selectLane(RequestClass.of(apiOf(frame), frame.lengthBytes()));
+        if (!tryStart(frame)) {
             waiting = memory.keep(frame);
-            awaitMemory();
-        } else if (!isScheduled(frame)) {
-            serve(frame);
-        } else if (!host.scheduler().tryRun(() -> serve(frame))) {
-            waiting = memory.keep(frame);
-            awaitTime();
+            enqueue();
         }
+    }
+
+    private void selectLane(RequestClass requestClass) {
+        String user = connection.user();
+        if (requestClass != lane.requestClass() || !user.equals(lane.user())) {
+            lane = new Lane(user, connection.listenerName(), requestClass);
+        }
+    }
+
+    private boolean tryStart(BufferSlice frame) {
+        if (!account.isOfNode() && !requestClass().isProduce()) {
+            return !isBlocked() && host.scheduler().tryRun(lane, () -> serve(frame));
+        }
+        boolean mayStart = (account.isOfNode() || host.scheduler().mayBypass(lane)) && !isBlocked();
+        if (mayStart) {
+            serve(frame);
+        }
+        return mayStart;
+    }
+
+    /** The class of the request that is waiting or being started. */
+    RequestClass requestClass() {
+        return lane.requestClass();
     }
 
     /** Keeps a request until {@link #onUnmuted}, because the client has exceeded a quota. */
@@ -63,7 +81,7 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     void onUnmuted() {
         if (state == State.THROTTLED) {
-            proceed();
+            enqueue();
         }
     }
 
@@ -73,51 +91,43 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     /** Whether the request waits because the node is busy, and not because of the client's quota. */
     boolean isWaitingForNode() {
-        return isWaiting() && state != State.THROTTLED;
+        return state == State.QUEUED;
     }
 
     /** Drops the waiting request. */
     void close() {
         if (isWaiting()) {
-            host.scheduler().cancel(queueName, this);
+            host.scheduler().cancel(lane, this);
+            host.loadProbes().requestDropped(connection);
             takeWaiting();
         }
     }
 
     @Override
+    public boolean isBlocked() {
+        return isHeldBack() || !account.mayStartRequest(requestClass());
+    }
+
+    /** Whether the request waits for another shard to process its messages. */
+    boolean isHeldBack() {
+        return host.holding() || requestClass().isFetch() && !account.isOfNode() && host.areSessionsHeldBack();
+    }
+
+    @Override
     public int run() {
-        if (!hasMemory(requireNonNull(waiting))) {
-            awaitMemory();
-            return 0;
-        }
-        int frameBytes = serve(takeWaiting());
+        int timedBytes = serve(takeWaiting());
         connection.measure();
         connection.pauseOrResume();
-        return frameBytes;
+        return timedBytes;
     }
 
+    /** Returns the bytes that count as the request's work. {@code TurnBudget} counts the records. */
     private int serve(BufferSlice frame) {
+        if (!account.isOfNode()) {
+            host.loadProbes().requestStarted(connection, host, lane);
+        }
         connection.serve(frame);
-        return frame.lengthBytes();
-    }
-
-    private boolean hasMemory(BufferSlice frame) {
-        if (host.holding() || !account.mayStartRequest(frame.lengthBytes())) {
-            return false;
-        }
-        Api api = apiOf(frame);
-        if (account.isOfNode() || api == Api.PRODUCE) {
-            return true;
-        }
-        boolean changesSession = api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE;
-        return !(changesSession && host.areSessionsHeldBack())
-                && (frame.lengthBytes() <= MemoryBudget.SMALL_REQUEST_BYTES
-                        || host.budget().mayDecodeLargeRequest(connection.user()));
-    }
-
-    /** Delaying a Produce request can cost a copy, so it is only delayed if the iteration has become very long. */
-    private boolean isScheduled(BufferSlice frame) {
-        return !account.isOfNode() && (apiOf(frame) != Api.PRODUCE || host.scheduler().isIterationLong());
+        return requestClass().isProduce() ? 0 : frame.lengthBytes();
     }
 
     private static @Nullable Api apiOf(BufferSlice frame) {
@@ -125,25 +135,12 @@ final class RequestAdmission implements RequestScheduler.Task {
                 : Api.forId(frame.buffer().getShort(frame.offset(), ByteOrder.BIG_ENDIAN));
     }
 
-    private void awaitMemory() {
-        BufferSlice frame = requireNonNull(waiting);
-        state = State.AWAITING_MEMORY;
-        host.budget().awaitAdmission(account, () -> hasMemory(frame), this::proceed);
-    }
-
-    private void proceed() {
-        if (isScheduled(requireNonNull(waiting))) {
-            awaitTime();
-        } else {
-            run();
+    private void enqueue() {
+        state = State.QUEUED;
+        if (!account.isOfNode()) {
+            host.loadProbes().requestQueued(connection, host, lane);
         }
-    }
-
-    /** A node's first requests must not wait behind clients on another listener that have the same address. */
-    private void awaitTime() {
-        state = State.AWAITING_TIME;
-        queueName = connection.listenerName() + " " + connection.user();
-        host.scheduler().enqueue(queueName, this);
+        host.scheduler().enqueue(lane, this);
     }
 
     private BufferSlice takeWaiting() {

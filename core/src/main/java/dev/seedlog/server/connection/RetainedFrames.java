@@ -78,5 +78,10 @@ public final class RetainedFrames {
                 buffers.release(buffer);
             }
         }
+
+        @Override
+        public void park() {
+            charge.park();
+        }
     }
 }

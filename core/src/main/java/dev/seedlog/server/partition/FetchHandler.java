@@ -17,6 +17,7 @@ import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.memory.LongPoll;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.quota.LimitedClient;
 import dev.seedlog.server.service.ClusterNodes;
@@ -86,6 +87,7 @@ public final class FetchHandler {
         FetchLimits limits = new FetchLimits(Math.min(request.maxBytes(), maxBytes(context, reader)),
                 request.minBytes(), request.maxWaitMs());
         boolean acceptsInterim = reader.isFollower() && AcceptsInterimField.isIn(request);
+        LongPoll poll = context.beginLongPoll();
         PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, reader, limits,
                 new PendingFetch.Receiver() {
                     @Override
@@ -104,6 +106,11 @@ public final class FetchHandler {
                     public boolean trySendInterim(List<FetchedPartition> found) {
                         return acceptsInterim && context.connection().trySendInterim(context,
                                 response(context, sessionId, found, false).build());
+                    }
+
+                    @Override
+                    public void onWaiting(Runnable expireEarly) {
+                        poll.beginWait(expireEarly);
                     }
 
                     @Override

@@ -201,7 +201,9 @@ final class ProduceHandler {
                 TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.requireLeader();
-            UnverifiedBatch batch = new UnverifiedBatch(verification, context.retain(records));
+            RetainedBytes retained = context.retain(records);
+            retained.memory().park();
+            UnverifiedBatch batch = new UnverifiedBatch(verification, retained);
             context.whenAbandoned(batch::release);
             undecided++;
             verification.await(context.guardCallback(error -> {

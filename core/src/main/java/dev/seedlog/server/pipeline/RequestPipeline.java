@@ -8,7 +8,6 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.request.SaslAuthenticator;
-import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireFormatException;
@@ -123,10 +122,6 @@ public final class RequestPipeline {
         connection.begin(context);
         context.hold(reader.memoryBytes());
         handle(context, row, body);
-        if (request.lengthBytes() > MemoryBudget.SMALL_REQUEST_BYTES && api != Api.PRODUCE && !context.responded()
-                && connection.isAuthenticated()) {
-            context.charge().countAsLargeRequest();
-        }
     }
 
     /**

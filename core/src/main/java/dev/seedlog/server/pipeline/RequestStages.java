@@ -26,7 +26,7 @@ public final class RequestStages {
             RequestStage routing, AuditLog audit) {
         return Stream.concat(
                 Stream.of(new QuotaStage(quotas, clock), new AuthorizationStage(authorizer, metadata),
-                        new NodeRequestStage(), routing),
+                        new NodeRequestStage(authorizer), routing),
                 Stream.of(afterRouting(authorizer, metadata, audit))).toArray(RequestStage[]::new);
     }
 

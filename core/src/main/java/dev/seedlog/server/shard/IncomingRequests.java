@@ -8,9 +8,12 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
+import dev.seedlog.request.Lane;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.request.memory.MemoryCharge;
@@ -41,12 +44,14 @@ import org.jspecify.annotations.Nullable;
  * while too many response bytes are in transit. Those requests have not built their responses yet.
  *
  * <p>Produce requests and requests between nodes are handled immediately. Other requests from one user and shard are
- * handled in order, when the {@link RequestScheduler} allows it. No request waits for this event loop's own retained
- * requests, so two shards cannot deadlock.
+ * handled in order, when the {@link RequestScheduler} allows it. No request waits for the memory of this event loop's
+ * other requests, so two shards cannot deadlock.
  */
 public final class IncomingRequests {
     /** Produce frames up to this size go back with the response, so that the sender is not woken just for them. */
     private static final int MAX_DEFERRED_BYTES = 128 * 1024;
+    /** Limits that delay, because the response may wait for a follower while other requests wait for the memory. */
+    private static final long MAX_DEFERRED_NANOS = Nanos.ofMillis(100);
     private static final int SMALL_RESPONSE_BYTES = 4 * 1024;
     /** The fraction of the budget for responses to one user on one shard. It fits into that shard's headroom. */
     private static final int USER_WINDOW_PART = 16;
@@ -81,7 +86,7 @@ public final class IncomingRequests {
     }
 
     /** @param gate delays the control loop's responses; null on a shard */
-    public IncomingRequests(ShardMailbox mailbox, Pipelines pipelines, Clock clock, MemoryBudget budget,
+    public IncomingRequests(ShardMailbox mailbox, Pipelines pipelines, Clock clock, Timers timers, MemoryBudget budget,
             RequestScheduler scheduler, @Nullable MetadataGate gate) {
         this.mailbox = mailbox;
         this.pipelines = pipelines;
@@ -90,7 +95,7 @@ public final class IncomingRequests {
         this.scheduler = scheduler;
         this.gate = gate;
         for (int shard = 0; shard < mailbox.count(); shard++) {
-            sources.add(new Source(shard));
+            sources.add(new Source(shard, timers));
         }
     }
 
@@ -107,6 +112,8 @@ public final class IncomingRequests {
             sources.get(from).abandon(abandon);
         } else if (message instanceof RequestMessage.Returned returned) {
             returned.memory().forEach(Retainable::release);
+        } else if (message instanceof RequestMessage.Parked parked) {
+            parked.memory().forEach(Retainable::park);
         } else {
             return false;
         }
@@ -139,10 +146,12 @@ public final class IncomingRequests {
         private final List<Retainable> finished = new ArrayList<>();
         private long finishedBytes;
         private boolean mayDeferReturn = true;
+        private final Timer deferral;
         private long shardTransitBytes;
 
-        Source(int shard) {
+        Source(int shard, Timers timers) {
             this.shard = shard;
+            this.deferral = timers.create("deferred memory return", () -> mailbox.sendWaiting(shard));
         }
 
         void accept(RequestMessage.Request request) {
@@ -168,11 +177,20 @@ public final class IncomingRequests {
             mayDeferReturn = false;
         }
 
+        void sendSoon(RequestMessage message) {
+            mailbox.sendWithNext(shard, message);
+            if (!deferral.armed()) {
+                deferral.startIn(MAX_DEFERRED_NANOS);
+            }
+        }
+
         void returnMemory() {
             if (!finished.isEmpty()) {
-                mailbox.sendWithNext(shard, new RequestMessage.Returned(List.copyOf(finished)));
-                if (!mayDeferReturn || calls.isEmpty() || finishedBytes > MAX_DEFERRED_BYTES) {
-                    mailbox.sendWaiting(shard);
+                var returned = new RequestMessage.Returned(List.copyOf(finished));
+                if (mayDeferReturn && !calls.isEmpty() && finishedBytes <= MAX_DEFERRED_BYTES) {
+                    sendSoon(returned);
+                } else {
+                    mailbox.send(shard, returned);
                 }
                 finished.clear();
                 finishedBytes = 0;
@@ -184,33 +202,27 @@ public final class IncomingRequests {
     /** One user's waiting requests from one shard. */
     private final class UserQueue implements RequestScheduler.Task {
         private final Source source;
-        private final String user;
+        private final Lane lane;
         private final ArrayDeque<Call> calls = new ArrayDeque<>(1);
         private long userTransitBytes;
 
         UserQueue(Source source, String user) {
             this.source = source;
-            this.user = user;
+            this.lane = Lane.ofForwarded(user);
         }
 
         void add(Call call) {
             calls.add(call);
-            if (calls.size() == 1 && !scheduler.tryRun(this)) {
+            if (calls.size() == 1 && !scheduler.tryRun(lane, this)) {
                 schedule();
             }
         }
 
         @Override
         public int run() {
-            int requestBytes =
-                    !calls.isEmpty() && hasResponseMemory() && hasRequestMemory() ? calls.remove().start() : 0;
+            int requestBytes = !calls.isEmpty() && hasResponseMemory() ? calls.remove().start() : 0;
             schedule();
             return requestBytes;
-        }
-
-        private boolean hasRequestMemory() {
-            return calls.isEmpty() || calls.element().frameBytes <= MemoryBudget.SMALL_REQUEST_BYTES
-                    || budget.mayDecodeLargeRequest(user);
         }
 
         /** A shard without responses in transit is always served, so that a stalled shard cannot block it. */
@@ -222,12 +234,10 @@ public final class IncomingRequests {
         void schedule() {
             if (calls.isEmpty()) {
                 if (userTransitBytes == 0) {
-                    source.users.remove(user, this);
+                    source.users.remove(lane.user(), this);
                 }
-            } else if (!hasRequestMemory()) {
-                budget.awaitAdmission(this, this::hasRequestMemory, this::schedule);
             } else if (hasResponseMemory()) {
-                scheduler.enqueue(user, this);
+                scheduler.enqueue(lane, this);
             } else {
                 source.blocked.add(this);
             }
@@ -268,6 +278,11 @@ public final class IncomingRequests {
             blocked.forEach(UserQueue::schedule);
             queue.schedule();
         }
+
+        @Override
+        public void park() {
+            charge.park();
+        }
     }
 
     /** One request. Counts the holders of the sending shard's memory on this event loop. */
@@ -284,6 +299,7 @@ public final class IncomingRequests {
         @LateInit
         private WorkTime time;
         private int holders = 1;
+        private boolean isParked;
         /** Both are set when the response enters the gate. */
         private Runnable leaveGate = () -> {};
         private @Nullable Retainable gatedMemory;
@@ -339,6 +355,14 @@ public final class IncomingRequests {
                 source.finished.addAll(memory);
                 source.finishedBytes += frameBytes;
                 source.mayDeferReturn &= isProduce && source.calls.containsKey(number);
+            }
+        }
+
+        @Override
+        public void park() {
+            if (!isParked) {
+                isParked = true;
+                source.sendSoon(new RequestMessage.Parked(memory));
             }
         }
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Response} or {@link Disconnect} with the same request number.
  *
  * <p>The sender of a message stays charged for the message's memory. The receiver must not use the {@link Retainable}
- * objects in a message, except to send each of them back once, in a {@link Returned} message.
+ * objects in a message, except to send them back in a {@link Parked} message, and once in a {@link Returned}
+ * message.
  */
 sealed interface RequestMessage extends ShardMessage {
     /** A request to handle. */
@@ -67,6 +68,10 @@ sealed interface RequestMessage extends ShardMessage {
 
     /** The client has disconnected. The receiver returns the request's memory after dropping the request. */
     record Abandon(long number, Retainable memory) implements RequestMessage {
+    }
+
+    /** The requests that use this memory now wait for another node. The memory is returned later. */
+    record Parked(List<Retainable> memory) implements RequestMessage {
     }
 
     /** Releases memory that the sending event loop has finished using. */

@@ -2,6 +2,7 @@ package dev.seedlog.server.share;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
+import dev.seedlog.request.memory.LongPoll;
 import dev.seedlog.server.service.BrokerShard;
 import java.util.BitSet;
 import java.util.stream.LongStream;
@@ -30,6 +31,7 @@ final class PendingShareFetch {
     /** The bytes that each shard holds back for min_bytes. */
     private final long[] waitingBytes;
     private final Timer wait;
+    private final LongPoll poll;
     private AcquireLimits limits;
     private int nextShard;
     private boolean isAsking;
@@ -46,12 +48,13 @@ final class PendingShareFetch {
     }
 
     PendingShareFetch(ShareSessions sessions, ShareSession session, ShareRequest request, PendingShareResponse response,
-            AcquireLimits limits, BrokerShard shard) {
+            AcquireLimits limits, LongPoll poll, BrokerShard shard) {
         this.sessions = sessions;
         this.session = session;
         this.member = request.member();
         this.response = response;
         this.limits = limits;
+        this.poll = poll;
         waitingBytes = new long[shard.owners().count()];
         nextShard = session.firstShard();
         wait = shard.env().timers().create("share fetch", this::expire);
@@ -74,6 +77,12 @@ final class PendingShareFetch {
             // An expiry before the current shard replies would ask more shards, which no longer have the session.
             wait.stop();
             advance();
+        }
+    }
+
+    private void expireEarly() {
+        if (patience == WaitState.WAITS) {
+            wait.startIn(0);
         }
     }
 
@@ -129,8 +138,11 @@ final class PendingShareFetch {
         } else if (patience != WaitState.WAITS || !limits.isEmpty() || response.failedPartitions() >= session.size()) {
             patience = WaitState.STOPPED;
             wait.stop();
+            poll.end();
             session.onComplete(this);
             response.onPartComplete();
+        } else {
+            poll.beginWait(this::expireEarly);
         }
     }
 

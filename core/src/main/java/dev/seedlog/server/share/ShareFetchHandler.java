@@ -203,7 +203,8 @@ final class ShareFetchHandler {
                 Acquisition.Mode.values()[sent.shareAcquireMode()]), allowedBytes,
                 Math.min(sent.minBytes(), allowedBytes), true, 0);
         if (limits.hasSpace()) {
-            PendingShareFetch fetch = new PendingShareFetch(sessions, session, request, response, limits, shard);
+            PendingShareFetch fetch =
+                    new PendingShareFetch(sessions, session, request, response, limits, context.beginLongPoll(), shard);
             response.addPart();
             context.whenAbandoned(fetch::stop);
             fetch.begin(sent.maxWaitMs());

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * within {@link #send}. The connection stays open for other requests.
  */
 public final class PeerChannel {
+    /** The client software name (KIP-511) with which a node asks its peer for priority over clients. */
+    public static final String SOFTWARE_NAME = "seedlog-node";
+
     /** Every release serves this version of ApiVersions. */
     private static final short API_VERSIONS_VERSION = 0;
     private static final int MAX_WAITING = 10_000;

@@ -53,7 +53,7 @@ final class PeerIdentity {
     }
 
     ApiVersionsRequest request() {
-        return ApiVersionsRequest.builder().clientSoftwareName("seedlog-node").clientSoftwareVersion("1")
+        return ApiVersionsRequest.builder().clientSoftwareName(PeerChannel.SOFTWARE_NAME).clientSoftwareVersion("1")
                 .clusterId(clusterId).nodeId(nodeId).build();
     }
 

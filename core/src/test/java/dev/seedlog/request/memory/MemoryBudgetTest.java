@@ -116,28 +116,85 @@ class MemoryBudgetTest {
     @Test
     void retainedMemoryDelaysItsUserEvenOnANewConnection() {
         Holder first = new Holder("mallory", 0);
-        MemoryCharge queued = new MemoryCharge(first.account);
+        MemoryCharge queued = new MemoryCharge(first.account, RequestClass.LARGE_PRODUCE);
         queued.add(3_000);
         queued.retain();
         first.account.close();
         MemoryAccount second = new Holder("mallory", 0).account;
-        assertFalse(second.mayStartRequest(2_000));
-        assertTrue(second.mayStartRequest(100), "heartbeats continue");
-        assertTrue(new Holder("alice", 0).account.mayStartRequest(2_000));
+        assertFalse(second.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertTrue(second.mayStartRequest(RequestClass.LARGE_OTHER), "offset commits continue");
+        assertTrue(new Holder("alice", 0).account.mayStartRequest(RequestClass.LARGE_PRODUCE));
         queued.release();
-        assertTrue(second.mayStartRequest(2_000));
+        assertTrue(second.mayStartRequest(RequestClass.LARGE_PRODUCE));
         assertEquals(0, budget.usedBytes());
     }
 
     @Test
-    void largeRequestsThatWaitForEachOtherAreOnlyDelayedBriefly() {
-        MemoryCharge joins = new MemoryCharge(new Holder("alice", 0).account);
-        joins.add(5_000);
-        joins.countAsLargeRequest();
-        assertFalse(budget.mayDecodeLargeRequest("alice"));
-        assertTrue(budget.mayDecodeLargeRequest("bob"));
-        passMillis(3_000);
-        assertTrue(budget.mayDecodeLargeRequest("alice"));
+    void noRequestWaitsForParkedMemory() {
+        MemoryAccount account = new Holder("alice", 0).account;
+        new MemoryCharge(account, RequestClass.LARGE_OTHER).add(3_000);
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_OTHER), "JoinGroup requests wait for other members");
+        MemoryCharge batch = new MemoryCharge(account, RequestClass.LARGE_PRODUCE);
+        batch.add(3_000);
+        batch.retain();
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        batch.park();
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE), "the batch waits for its coordinator");
+        batch.release();
+        batch.retain();
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+    }
+
+    @Test
+    void aUsersSmallFramesDoNotOvertakeALargeFrame() {
+        Holder holder = new Holder("bob", 6_000);
+        holder.moving = true;
+        new Holder("alice", 0).await(1_500);
+        Holder small = new Holder("alice", 0);
+        assertFalse(small.account.mayAllocate(900, false));
+        assertTrue(new Holder("carol", 0).account.mayAllocate(900, false));
+        small.await(900);
+        passMillis(1);
+        assertEquals(List.of(), events);
+        holder.account.charge(-1_000);
+        passMillis(1);
+        assertEquals(6_500, budget.usedBytes());
+    }
+
+    @Test
+    void aPartlyReceivedFrameGoesBeforeNewFrames() {
+        Holder holder = new Holder("bob", 6_900);
+        holder.moving = true;
+        new Holder("alice", 0).await(1_000);
+        Holder started = new Holder("alice", 100);
+        started.isFrameStarted = true;
+        started.await(1_000);
+        holder.account.charge(-1_000);
+        passMillis(1);
+        assertEquals(1_100, started.account.bytes());
+    }
+
+    @Test
+    void theLargestUsersLongPollsAreShortenedBeforeAnyEviction() {
+        MemoryBudget large = new MemoryBudget(800_000, timers, Probes.NONE);
+        LongPoll ofAlice = waitingPoll(large, "alice", 150_000);
+        waitingPoll(large, "mallory", 100_000);
+        waitingPoll(large, "mallory", 340_000);
+        large.enforce();
+        assertEquals(List.of(), events);
+        LongPoll last = waitingPoll(large, "mallory", 100_000);
+        large.enforce();
+        assertEquals(List.of("mallory completes 340000"), events);
+        assertEquals(340_000, large.retainedBytes());
+        assertFalse(ofAlice.wasShortened() || last.wasShortened());
+    }
+
+    private LongPoll waitingPoll(MemoryBudget in, String user, long bytes) {
+        MemoryCharge charge = new MemoryCharge(in.open(new Holder(user, 0)), RequestClass.LARGE_FETCH);
+        charge.add(bytes);
+        LongPoll poll = charge.beginLongPoll();
+        poll.beginWait(() -> events.add(user + " completes " + bytes));
+        return poll;
     }
 
     @Test
@@ -171,6 +228,7 @@ class MemoryBudgetTest {
         private final String user;
         private final MemoryAccount account = budget.open(this);
         private boolean moving;
+        private boolean isFrameStarted;
 
         private Holder(String user, long bytes) {
             this.user = user;
@@ -178,8 +236,8 @@ class MemoryBudgetTest {
         }
 
         private void await(long bytes) {
-            account.await(bytes, () -> {
-                assertTrue(account.mayAllocate(bytes), "a connection asks again before it allocates");
+            account.awaitBuffer(bytes, isFrameStarted, () -> {
+                assertTrue(account.mayAllocate(bytes, isFrameStarted), "a connection asks again before it allocates");
                 account.charge(bytes);
                 events.add(user + " served");
             });

@@ -19,7 +19,11 @@ import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestScheduler;
+import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.MemoryCharge;
+import dev.seedlog.request.memory.RequestClass;
+import dev.seedlog.request.memory.Retainable;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.Api;
@@ -99,6 +103,32 @@ class CrossShardRequestsTest {
     }
 
     @Test
+    void aBatchThatWaitsForAnotherNodeDoesNotDelayItsUser() {
+        MemoryAccount account = sender.budget.open(new MemoryAccount.Owner() {
+            @Override
+            public String user() {
+                return "alice";
+            }
+
+            @Override
+            public void evict() {
+                throw new AssertionError("evicted");
+            }
+        });
+        MemoryCharge batch = new MemoryCharge(account, RequestClass.LARGE_PRODUCE);
+        batch.add(BUDGET_BYTES / 2);
+        batch.retain();
+        handler = context -> context.retain(BufferSlice.EMPTY).memory().park();
+        send("alice", List.of(batch));
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        run(sender, owner);
+        clock.advanceMillis(100);
+        run(sender, owner);
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertEquals(BUDGET_BYTES / 2, sender.budget.retainedBytes());
+    }
+
+    @Test
     void responsesInTransitDelayOnlyTheirOwnUser() {
         List.of("alice", "alice", "alice", "bob").forEach(this::send);
         run(sender);
@@ -148,6 +178,10 @@ class CrossShardRequestsTest {
     }
 
     private ForwardedRequest send(String user) {
+        return send(user, List.of());
+    }
+
+    private ForwardedRequest send(String user, List<Retainable> buffers) {
         ForwardedRequest origin = ForwardedRequest.of(sender.budget, null,
                 new ClientInfo(new Principal("User", user), new HostPort("10.0.0.1", 4_000), "PLAINTEXT"), client);
         RequestContext context = new RequestContext(origin, Api.SYNC_GROUP, RequestHeader.builder()
@@ -157,7 +191,7 @@ class CrossShardRequestsTest {
         if (isOfNode) {
             context.markAsNode();
         }
-        long number = sender.outgoing.ask(1, context, SyncGroupRequest.builder().build(), List.of(), client);
+        long number = sender.outgoing.ask(1, context, SyncGroupRequest.builder().build(), buffers, client);
         context.whenAbandoned(() -> sender.outgoing.abandon(1, number));
         return origin;
     }
@@ -181,8 +215,8 @@ class CrossShardRequestsTest {
             mailbox = new ShardMailbox(mailboxes[number], this::onMessage);
             outgoing = new CrossShardRequests(mailbox, pipeline(""), timers, budget);
             incoming = new IncomingRequests(mailbox,
-                    new IncomingRequests.Pipelines(pipeline(""), pipeline(", authorized again")), clock, budget,
-                    RequestScheduler.ofShard(clock, timers, Probes.NONE), null);
+                    new IncomingRequests.Pipelines(pipeline(""), pipeline(", authorized again")), clock, timers,
+                    budget, RequestScheduler.ofShard(clock, timers, Probes.NONE), null);
         }
 
         private RequestPipeline pipeline(String suffix) {

@@ -12,7 +12,9 @@ import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.PeerChannel;
 import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.FetchRequest;
@@ -124,12 +126,13 @@ class ClientMemoryTest extends SingleNodeTest {
     void responsesBehindAWaitingRequestAreCharged() {
         createTopic("t", 1);
         WireClient hoarding = node.connect();
+        double before = metric("Used");
         hoarding.send(Api.FETCH, DataPath.FETCH_VERSION, waitingFetch().build());
         for (int i = 0; i < 20; i++) {
             hoarding.send(Api.DESCRIBE_CONFIGS, 4, describeBroker(1));
         }
         cluster.runFor(Duration.ofSeconds(1));
-        assertTrue(metric("Used") > BUDGET_BYTES / 2 || hoarding.isClosed());
+        assertTrue(metric("Used") > before + 50_000, "used: " + metric("Used"));
         assertIsServedInPieces(client);
     }
 
@@ -207,6 +210,31 @@ class ClientMemoryTest extends SingleNodeTest {
         assertIsServedInPieces(client);
         assertTrue(metric("Evictions") > 0);
         assertFalse(follower.isClosed());
+    }
+
+    @Test
+    void aNodeIsRecognizedByItsHandshake() {
+        WireClient peer = node.connect();
+        peer.call(Api.API_VERSIONS, 3, ApiVersionsRequest.builder().clientSoftwareName(PeerChannel.SOFTWARE_NAME)
+                .clientSoftwareVersion("1").build(), ApiVersionsResponse::read);
+        peer.sendRaw(start(150_000));
+        connect(4, start(20_000));
+        assertIsServedInPieces(client);
+        assertTrue(metric("Evictions") > 0);
+        assertFalse(peer.isClosed());
+    }
+
+    @Test
+    void longPollsThatFillTheBudgetReturnEarlyAndNoneIsClosed() {
+        createTopic("t", 100);
+        FetchRequest poll = DataPath.fetchRequest("t", IntStream.range(0, 100)
+                .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new))
+                .minBytes(1).maxWaitMs(Integer.MAX_VALUE).build();
+        List<WireClient> consumers = connect(30, WireClient.frame(Api.FETCH, 12, 1, poll));
+        assertIsServedInPieces(client);
+        assertEquals(0, closed(consumers));
+        WireClient served = consumers.stream().filter(WireClient::hasResponse).findFirst().orElseThrow();
+        assertEquals(100, ByteBuffer.wrap(served.receiveFrame()).getInt(Integer.BYTES + 1), "the throttle time");
     }
 
     @Test

@@ -1,0 +1,41 @@
+package dev.seedlog.request.memory;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The long polls in one {@link MemoryBudget} that are waiting for records, and can be completed early. */
+final class WaitingLongPolls {
+    private final Set<LongPoll> polls = new LinkedHashSet<>();
+    private long bytes;
+
+    void add(LongPoll poll) {
+        polls.add(poll);
+        bytes += poll.waitingBytes();
+    }
+
+    void remove(LongPoll poll) {
+        polls.remove(poll);
+        bytes -= poll.waitingBytes();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Shortens long polls until the rest hold at most {@code maxBytes}, starting with the largest user's largest. */
+    void shrinkTo(long maxBytes) {
+        Map<String, Long> userBytes = new LinkedHashMap<>();
+        polls.forEach(poll -> userBytes.merge(poll.user(), poll.waitingBytes(), Long::sum));
+        List<LongPoll> largestFirst = new ArrayList<>(polls);
+        largestFirst.sort(Comparator.<LongPoll>comparingLong(poll -> userBytes.getOrDefault(poll.user(), 0L))
+                .thenComparingLong(LongPoll::waitingBytes).reversed());
+        for (int i = 0; i < largestFirst.size() && bytes > maxBytes; i++) {
+            largestFirst.get(i).shorten();
+        }
+    }
+}
