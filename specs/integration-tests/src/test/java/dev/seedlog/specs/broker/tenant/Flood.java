@@ -14,6 +14,7 @@ import dev.seedlog.specs.broker.tenant.Overload.Condition;
 import dev.seedlog.wire.sasl.SaslNetwork;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,14 +33,20 @@ final class Flood implements ShardProgram {
     private final HostPort broker;
     private final UnsafeBuffer frame;
     private final Runnable onEvicted;
+    private final BooleanSupplier isVictimWaiting;
     private final List<Sender> senders = new ArrayList<>();
     private final Timer timer;
     private final int connections;
     private final int requestsPerConnection;
     private int remainingRequests;
 
-    /** @param onEvicted runs whenever the broker closes a connection */
-    Flood(ShardEnv env, Overload overload, HostPort broker, byte[] frame, Runnable onEvicted) {
+    /**
+     * @param onEvicted runs whenever the broker closes a connection
+     * @param isVictimWaiting while this is true, a connection that has sent all of its requests starts over
+     */
+    Flood(ShardEnv env, Overload overload, HostPort broker, byte[] frame, Runnable onEvicted,
+            BooleanSupplier isVictimWaiting) {
+        this.isVictimWaiting = isVictimWaiting;
         String user = overload.user().saslName;
         this.env = user == null ? env : SaslNetwork.of(env, TenantCluster.credentials(user));
         this.overload = overload;
@@ -97,6 +104,9 @@ final class Flood implements ShardProgram {
         }
 
         void send() {
+            if (sentBytes == totalBytes && isVictimWaiting.getAsBoolean()) {
+                sentBytes = 0;
+            }
             int end = overload.has(Condition.SLOW_SENDERS) ? Math.min(totalBytes, sentBytes + totalBytes / TICKS + 1)
                     : totalBytes;
             while (isConnected && sentBytes < end) {

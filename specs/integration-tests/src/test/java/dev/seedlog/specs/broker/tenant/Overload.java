@@ -27,7 +27,9 @@ record Overload(Request request, User user, Set<Condition> conditions) {
     enum User {
         UNAUTHENTICATED(null),
         WITHOUT_ACLS("nobody"),
-        TENANT("mallory");
+        TENANT("mallory"),
+        /** The principal with which the brokers authenticate if a follower is restarted. */
+        SUPER_USER("admin");
 
         final String saslName;
 
@@ -46,7 +48,16 @@ record Overload(Request request, User user, Set<Condition> conditions) {
         STALLED_SHARD,
         SLOW_CONTROLLER,
         CHANGING_METADATA,
-        MANY_PARTITIONS
+        MANY_PARTITIONS,
+        /** A coordinator write is pending, so that most group requests and acks=all writes wait for another node. */
+        PAUSED_FOLLOWER,
+        /** Many of the flooding user's large JoinGroup requests wait for one member. */
+        SLOW_MEMBER,
+        /** A follower must rejoin the ISR, on the same listener and with the same principal as the flood. */
+        RESTARTED_FOLLOWER;
+
+        /** The conditions that are tried in all pairs. */
+        static final EnumSet<Condition> PAIRED = EnumSet.range(MANY_CONNECTIONS, MANY_PARTITIONS);
     }
 
     /**
@@ -82,7 +93,8 @@ record Overload(Request request, User user, Set<Condition> conditions) {
     static List<Overload> all(Tenant tenant) {
         List<Overload> all = new ArrayList<>();
         for (Api api : tenant.apis()) {
-            Stream.of(User.values()).forEach(user -> all.add(new Overload(Request.of(api), user, Set.of())));
+            Stream.of(User.UNAUTHENTICATED, User.WITHOUT_ACLS, User.TENANT)
+                    .forEach(user -> all.add(new Overload(Request.of(api), user, Set.of())));
         }
         Payload batch = Payload.of(BufferSlice.of(
                 DataPath.bytes(Batches.at(tenant.timestampMs()).records(1, LARGE_BYTES))));
@@ -92,20 +104,30 @@ record Overload(Request request, User user, Set<Condition> conditions) {
         addPairs(all, User.WITHOUT_ACLS, Request.of(Api.FETCH).withManyPartitions());
         addPairs(all, User.WITHOUT_ACLS, Request.of(Api.PRODUCE)
                 .with(Payload.of(BufferSlice.of(new byte[1])), "records").withManyPartitions());
-        addPairs(all, User.TENANT, metadata);
-        addPairs(all, User.TENANT, Request.of(Api.PRODUCE).named("of 900 kB", 100).with(batch, "records")
+        addTenantCases(all, metadata);
+        addTenantCases(all, Request.of(Api.PRODUCE).named("of 900 kB", 100).with(batch, "records")
                 .with((short) 1, "acks"));
-        addPairs(all, User.TENANT, Request.of(Api.SHARE_FETCH).withManyPartitions());
-        addPairs(all, User.TENANT, Request.of(Api.OFFSET_COMMIT).named("with metadata", COPIES)
+        addTenantCases(all, Request.of(Api.SHARE_FETCH).withManyPartitions());
+        addTenantCases(all, Request.of(Api.OFFSET_COMMIT).named("with metadata", COPIES)
                 .with("m".repeat(4_000), "committedMetadata"));
-        addPairs(all, User.TENANT, Request.of(Api.CREATE_TOPICS).named("dry run", 800).with(true, "validateOnly")
+        addTenantCases(all, Request.of(Api.CREATE_TOPICS).named("dry run", 800).with(true, "validateOnly")
                 .with(200, "numPartitions"));
         return all;
     }
 
+    private static void addTenantCases(List<Overload> all, Request request) {
+        addPairs(all, User.TENANT, request);
+        for (Condition condition : EnumSet.complementOf(Condition.PAIRED)) {
+            User user = condition == Condition.RESTARTED_FOLLOWER ? User.SUPER_USER : User.TENANT;
+            all.add(new Overload(request, user, EnumSet.of(Condition.SLOW_SHARD, condition)));
+            all.add(new Overload(request, user,
+                    EnumSet.of(Condition.MANY_CONNECTIONS, Condition.SLOW_SHARD, condition)));
+        }
+    }
+
     private static void addPairs(List<Overload> all, User user, Request request) {
-        for (Condition first : Condition.values()) {
-            for (Condition second : Condition.values()) {
+        for (Condition first : Condition.PAIRED) {
+            for (Condition second : Condition.PAIRED) {
                 if (first.compareTo(second) < 0) {
                     all.add(new Overload(request, user, EnumSet.of(first, second)));
                 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fixed sample of the overload sweep. Each of these cases once exhausted memory or disconnected ordinary clients. */
+/** A fixed sample of the overload sweep. Each of these cases once exhausted memory or harmed ordinary clients. */
 class OverloadSweepTest {
     private static final List<Overload> CASES = Overload.all(new TenantCluster().abuser);
 
@@ -23,6 +23,9 @@ class OverloadSweepTest {
         "Produce of 900 kB, tenant, many connections, slow shard",
         "Fetch of many partitions, without acls, many connections, slow shard",
         "OffsetCommit with metadata, tenant, many connections, stalled shard",
+        "Produce of 900 kB, tenant, many connections, slow shard, slow member",
+        "OffsetCommit with metadata, tenant, many connections, slow shard, paused follower",
+        "Produce of 900 kB, super user, many connections, slow shard, restarted follower",
         "CreateTopics dry run, tenant, many connections, slow controller"})
     void nodesStayWithinTheirLimits(String name) {
         run(name);

@@ -28,12 +28,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs one {@link Overload} on a new cluster, while a second tenant works. No measurement uses a budget's counters:
- * memory is found by following references, and work is what the JVM reports for the thread that runs the nodes.
+ * Runs one {@link Overload} on a new cluster, while a second tenant and the flooding user's own consumers work. No
+ * measurement uses a budget's counters: memory is found by following references, and work is what the JVM reports for
+ * the thread that runs the nodes.
  */
 final class OverloadTrial implements IoObserver {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -42,19 +44,22 @@ final class OverloadTrial implements IoObserver {
     private static final long MEASUREMENT_INTERVAL_BYTES = 200 << 20;
     private static final long FLOOD_NANOS = Nanos.ofMillis(2_000);
     private static final long SLOW_ITERATION_NANOS = Nanos.ofMillis(50);
+    /** The flood does not end while a timed request has waited for this long. */
+    private static final long DELAYED_NANOS = Nanos.ofMillis(100);
     private static final int MANY_PARTITIONS = 2_000;
+    /** Enough to make a follower's first fetch a large request. */
+    private static final int FOLLOWED_PARTITIONS = 200;
     /** The control loop of a node with one shard. */
     private static final int CONTROLLER_LOOP = 1;
 
     private final Overload overload;
-    private final TenantCluster cluster = new TenantCluster(Map.of("queued.max.request.bytes",
-            String.valueOf(BUDGET_BYTES), "socket.request.max.bytes", "2000000"));
-    private final SimWorld world = cluster.driver.world();
-    private final List<SimNode> processes = cluster.driver.nodes().stream().map(SimulatedNode::machine).toList();
+    private final TenantCluster cluster;
+    private final SimWorld world;
+    private final List<SimNode> processes;
+    private final SameUserClients sameUser;
     private final Map<Measure, Long> peaks = new EnumMap<>(Measure.class);
     /** Larger than one read, so that the request needs its own buffer. */
-    private final Payload neighborBatch =
-            Payload.of(BufferSlice.of(DataPath.bytes(Batches.at(cluster.neighbor.timestampMs()).records(1, 20_000))));
+    private final Payload neighborBatch;
     private List<String> largestHolders = List.of();
     private long idleBytes;
     private long idleDirectBytes;
@@ -62,6 +67,8 @@ final class OverloadTrial implements IoObserver {
     private long allocatedBefore;
     private long allocatedSinceMeasurement;
     private long disconnections;
+    /** When the request that is being timed was sent. */
+    private long waitingSinceNanos = Long.MAX_VALUE;
 
     /** What is measured, with the limit at which a trial fails. Memory is the growth on all three nodes together. */
     enum Measure {
@@ -72,6 +79,8 @@ final class OverloadTrial implements IoObserver {
         /** Stands for the work of an iteration, because CPU time depends on the host. */
         ALLOCATED("KiB allocated in one iteration", TenantCluster.HEAP_BYTES / 2 >> 10),
         WAIT("ms that another user waited", 1_500),
+        SAME_USER_WAIT("ms that the same user's consumers waited", 1_500),
+        REJOIN("ms until a follower rejoined the ISRs of an idle topic", 5_000),
         DISCONNECTED("cooperative clients disconnected", 0);
 
         final String title;
@@ -85,6 +94,18 @@ final class OverloadTrial implements IoObserver {
 
     private OverloadTrial(Overload overload) {
         this.overload = overload;
+        Map<String, String> settings = new TreeMap<>(Map.of("queued.max.request.bytes", String.valueOf(BUDGET_BYTES),
+                "socket.request.max.bytes", "2000000"));
+        if (overload.has(Condition.RESTARTED_FOLLOWER)) {
+            settings.put("inter.broker.listener.name", "TENANTS");
+            settings.put("sasl.mechanism.inter.broker.protocol", "PLAIN");
+        }
+        cluster = new TenantCluster(settings);
+        world = cluster.driver.world();
+        processes = cluster.driver.nodes().stream().map(SimulatedNode::machine).toList();
+        sameUser = new SameUserClients(cluster);
+        neighborBatch = Payload
+                .of(BufferSlice.of(DataPath.bytes(Batches.at(cluster.neighbor.timestampMs()).records(1, 20_000))));
         Stream.of(Measure.values()).forEach(measure -> peaks.put(measure, 0L));
     }
 
@@ -111,6 +132,13 @@ final class OverloadTrial implements IoObserver {
             cluster.driver.createTopic(TopicSpec.named("mallory-wide").partitions(MANY_PARTITIONS).replicas(2));
             cluster.driver.runFor(Duration.ofSeconds(1));
         }
+        if (overload.has(Condition.RESTARTED_FOLLOWER)) {
+            cluster.driver.createTopic(TopicSpec.named("followed").partitions(FOLLOWED_PARTITIONS).replicas(2, 3));
+            cluster.driver.node(3).stop();
+        }
+        if (overload.has(Condition.SLOW_MEMBER)) {
+            sameUser.startSlowRebalance();
+        }
         Tenant abuser = cluster.abuser;
         Api api = overload.request().api();
         ValidValues values = abuser.values(abuser.newName());
@@ -127,11 +155,15 @@ final class OverloadTrial implements IoObserver {
         idleDirectBytes = idle.directBytes();
         world.observeIo(this);
         long endNanos = world.nowNanos() + FLOOD_NANOS;
-        WireClient administrator = cluster.driver.node(3).connect();
+        WireClient administrator = overload.has(Condition.CHANGING_METADATA) ? cluster.driver.node(3).connect() : null;
         slowDown();
         SimNode flood = cluster.driver.startClient(Flood.HOST,
-                (env, control) -> new Flood(env, overload, cluster.saslAddress(), frame, () -> disconnections++));
+                (env, control) -> new Flood(env, overload, cluster.saslAddress(), frame, () -> disconnections++,
+                        this::isVictimDelayed));
         world.in(FLOOD_NANOS / 4 * 3, this::measureMemory);
+        if (overload.has(Condition.RESTARTED_FOLLOWER)) {
+            time(Measure.REJOIN, this::restartFollower);
+        }
         while (world.nowNanos() < endNanos) {
             for (int i = 0; i < 10; i++) {
                 if (overload.has(Condition.CHANGING_METADATA)) {
@@ -139,20 +171,35 @@ final class OverloadTrial implements IoObserver {
                 }
                 cluster.driver.runFor(Duration.ofMillis(10));
             }
-            if (!overload.has(Condition.STALLED_SHARD)) {
-                checkNeighbor();
+            if (overload.has(Condition.PAUSED_FOLLOWER)) {
+                time(Measure.SAME_USER_WAIT, sameUser::heartbeat);
+            } else if (!overload.has(Condition.STALLED_SHARD)) {
+                checkVictims();
             }
         }
+        if (overload.has(Condition.PAUSED_FOLLOWER)) {
+            cluster.driver.node(3).resume();
+        }
         cluster.driver.runFor(Duration.ofMillis(200));
-        checkNeighbor();
-        record(Measure.DISCONNECTED, isCooperative() ? disconnections : 0);
+        checkVictims();
+        record(Measure.DISCONNECTED, isCooperative() ? disconnections + sameUser.disconnectedMembers() : 0);
         flood.kill();
         cluster.driver.runFor(Duration.ofMillis(200));
         checkNeighbor();
         assertEquals(cluster.leader(), cluster.driver.leaderOf("alice", 0), "the broker must not be fenced");
     }
 
-    /** Slows down the shard of the flooded partition, or the active controller. */
+    private void restartFollower() {
+        cluster.driver.runFor(Duration.ofMillis(300));
+        cluster.driver.node(3).start();
+        long deadlineNanos = world.nowNanos() + Nanos.ofMillis(Measure.REJOIN.limit);
+        while (world.nowNanos() < deadlineNanos && !cluster.leader().metadata().topics().topic("followed").partitions()
+                .values().stream().allMatch(partition -> partition.isr().size() == 2)) {
+            cluster.driver.runFor(Duration.ofMillis(50));
+        }
+    }
+
+    /** Slows down the shard of the flooded partition, the active controller or the follower. */
     private void slowDown() {
         SimNode broker = cluster.leader().machine();
         int shard = new PartitionOwners(0, TenantCluster.SHARDS).of("mallory", 0);
@@ -166,6 +213,10 @@ final class OverloadTrial implements IoObserver {
         if (overload.has(Condition.SLOW_CONTROLLER)) {
             cluster.driver.node(1).machine().slowDown(CONTROLLER_LOOP, SLOW_ITERATION_NANOS);
         }
+        if (overload.has(Condition.PAUSED_FOLLOWER)) {
+            cluster.driver.node(3).pause();
+            sameUser.startCommit();
+        }
     }
 
     private void changeMetadata(WireClient administrator) {
@@ -175,15 +226,35 @@ final class OverloadTrial implements IoObserver {
         administrator.send(api, 1, RequestGenerator.generate(api, (short) 1, values));
     }
 
+    /** A user who does not read responses, or keeps disconnecting, may have any connection evicted. */
+    private void checkVictims() {
+        checkNeighbor();
+        if (overload.user() == Overload.User.TENANT && isCooperative()) {
+            time(Measure.SAME_USER_WAIT, sameUser::commit);
+            time(Measure.SAME_USER_WAIT, sameUser::heartbeat);
+        }
+    }
+
+    /** False once every limit has been exceeded, because the simulated disks keep the flood's records in the heap. */
+    private boolean isVictimDelayed() {
+        long waitedNanos = world.nowNanos() - Math.min(world.nowNanos(), waitingSinceNanos);
+        return waitedNanos > DELAYED_NANOS && waitedNanos <= Nanos.ofMillis(Measure.REJOIN.limit);
+    }
+
+    private void time(Measure measure, Runnable step) {
+        waitingSinceNanos = world.nowNanos();
+        step.run();
+        record(measure, TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - waitingSinceNanos));
+        waitingSinceNanos = Long.MAX_VALUE;
+    }
+
     /** The second tenant uses the control loop, a partition, a coordinator and the controller. */
     private void checkNeighbor() {
         ValidValues values = cluster.neighbor.values("alice");
         values.put(neighborBatch, "records");
         for (Api api : List.of(Api.METADATA, Api.PRODUCE, Api.OFFSET_COMMIT, Api.INCREMENTAL_ALTER_CONFIGS)) {
-            long startNanos = world.nowNanos();
-            assertEquals(Set.of(), Tenant.errorsIn(cluster.neighbor.call(api, values)),
-                    api.apiName() + " failed for the second tenant");
-            record(Measure.WAIT, TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - startNanos));
+            time(Measure.WAIT, () -> assertEquals(Set.of(), Tenant.errorsIn(cluster.neighbor.call(api, values)),
+                    api.apiName() + " failed for the second tenant"));
         }
     }
 

@@ -105,7 +105,8 @@ final class TenantCluster {
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,TENANTS:SASL_PLAINTEXT")
                 .config("listener.name.tenants.sasl.enabled.mechanisms", "PLAIN")
                 .config("listener.name.tenants.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain"
-                        + ".PlainLoginModule required user_admin=x user_mallory=x user_alice=x user_nobody=x;");
+                        + ".PlainLoginModule required username=admin password=x"
+                        + " user_admin=x user_mallory=x user_alice=x user_nobody=x;");
     }
 
     private Tenant addTenant(String user, int partitions) {
