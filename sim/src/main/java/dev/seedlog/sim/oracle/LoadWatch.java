@@ -9,7 +9,8 @@ import dev.seedlog.simworld.SimNode;
 import java.util.function.LongSupplier;
 
 /**
- * Checks that the memory and the work of client requests are bounded in one process, and reports the first violation.
+ * Checks that the memory and the work of client requests are bounded in one process, and that no waiting request
+ * starves. Reports the first violation.
  *
  * <p>A budget that misses some memory still appears to be within its limit. Charges are therefore also compared with
  * the buffers that the pool has handed out. Likewise, requests are counted where they start, not in the scheduler.
@@ -17,9 +18,12 @@ import java.util.function.LongSupplier;
 final class LoadWatch implements LoadProbes {
 
     private static final int MAX_CONTROL_LOOP_REQUESTS = 32;
+    /** The checks are a second apart. The control loop may pause a user for one second. */
+    private static final int MAX_IDLE_CHECKS = 3;
 
     private final SimNode node;
     private final Recorder recorder;
+    private final LaneWatch lanes = new LaneWatch();
     /** The memory that queued work retains in all budgets of the process. */
     private long processRetainedBytes;
     private boolean hasReported;
@@ -59,6 +63,32 @@ final class LoadWatch implements LoadProbes {
                 broken("memory-uncharged",
                         "uses " + usedBytes + " bytes of request buffers, but charges only " + chargedBytes);
             }
+        }
+    }
+
+    @Override
+    public void requestQueued(Object connection, Object server, Object lane) {
+        lanes.add(connection, server, lane);
+    }
+
+    @Override
+    public void requestStarted(Object connection, Object server, Object lane) {
+        if (lanes.hasEarlierRequest(connection, server, lane)) {
+            broken("request-overtaken", "started a request before an earlier request in " + lane);
+        }
+        lanes.remove(connection);
+    }
+
+    @Override
+    public void requestDropped(Object connection) {
+        lanes.remove(connection);
+    }
+
+    @Override
+    public void requestStillQueued(Object connection) {
+        if (processRetainedBytes == 0 && lanes.countIdleCheck(connection) > MAX_IDLE_CHECKS) {
+            broken("request-stalled", "kept a request waiting for " + MAX_IDLE_CHECKS
+                    + " seconds, although no queued work was going to free memory");
         }
     }
 

@@ -28,7 +28,8 @@ public final class OpenSeeds {
             "denied-wrongly", "fenced-wrongly", "group-rejected", "harness-failed", "hot-loop",
             "authentication-rejected", "control-loop-flooded", "memory-uncharged", "cold-read",
             "memory-exceeded", "memory-leaked", "never-ends", "no-progress", "out-of-memory", "state-limit-exceeded",
-            "quota-exceeded", "rejected", "repeated-elections", "throttled-too-long", "transaction-rejected");
+            "quota-exceeded", "rejected", "repeated-elections", "request-overtaken", "request-stalled",
+            "throttled-too-long", "transaction-rejected");
     private static final Pattern FILE_NAME = Pattern.compile("seed-(-?[0-9]{1,18})(\\.shrunk(-[0-9]+)?)?\\.edn");
 
     private final Map<Long, OpenPlan> plans;

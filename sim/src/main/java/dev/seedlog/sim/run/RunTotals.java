@@ -135,6 +135,7 @@ final class RunTotals {
         situations.add(RunSituation.CURRENT_PASSWORD_TRIED, totals.get(Count.AUTHENTICATIONS));
         situations.add(RunSituation.MEMORY_EXHAUSTED, world.probes().count("memory.exhausted"));
         situations.add(RunSituation.ADMISSION_WAITED, world.probes().count("memory.admission-waited"));
+        situations.add(RunSituation.LONG_POLL_SHORTENED, world.probes().count("memory.long-polls-shortened"));
         situations.add(RunSituation.REQUESTS_DEFERRED, world.probes().count("requests.deferred"));
         situations.add(RunSituation.READ_PREFETCHED, world.probes().count("log.read.prefetched"));
         situations.add(RunSituation.BOMB_REJECTED, world.probes().count("hostile.bomb-rejected"));

@@ -18,4 +18,16 @@ public final class PlantedMemoryBugs {
             account.change(0, -account.retainedBytes());
         }
     }
+
+    /** Lets no client request start while half of the budget is in use, whatever holds that memory. */
+    public static final class ParkedMemoryAwaited {
+        private ParkedMemoryAwaited() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Argument(0) MemoryAccount account, @Advice.FieldValue("usedBytes") long usedBytes,
+                @Advice.FieldValue("limitBytes") long limitBytes, @Advice.Return(readOnly = false) boolean mayStart) {
+            mayStart &= account.isOfNode() || usedBytes <= limitBytes / 2;
+        }
+    }
 }

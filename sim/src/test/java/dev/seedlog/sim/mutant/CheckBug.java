@@ -203,6 +203,12 @@ enum CheckBug {
     /** An event loop iteration handles all queued client requests. */
     UNLIMITED_TIME_SLICE("control-loop-flooded", VerdictOfSeed.NONE,
             Bug.in("request.RequestScheduler", "run/1", PlantedRequestBugs.NoTimeSpent.class)),
+    /** A Produce request starts whenever there is memory, even if earlier requests are waiting for that memory. */
+    PRODUCE_OVERTAKES("request-overtaken", VerdictOfSeed.NONE,
+            Bug.in("request.RequestScheduler", "mayBypass/1", PlantedBugs.Always.class)),
+    /** A request waits while any requests, including long polls, hold half of the memory budget. */
+    PARKED_MEMORY_AWAITED("request-stalled", VerdictOfSeed.NONE,
+            Bug.in("request.memory.MemoryBudget", "mayStartRequest/2", PlantedMemoryBugs.ParkedMemoryAwaited.class)),
     /** All records count as recently appended, even after a restart. */
     EVERYTHING_CACHED("cold-read", VerdictOfSeed.ALL,
             Bug.in("log.RecentAppends", "covers/2", PlantedBugs.Always.class)),
@@ -368,7 +374,8 @@ enum CheckBug {
             case FENCED_LATE -> !plan.topology().isSole();
             case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
                     OptionalClient.of(plan).contains(OptionalClient.STUBBORN);
-            case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES, RETAINED_MEMORY_RELEASED, UNLIMITED_TIME_SLICE ->
+            case ANY_SEQUENCE_NUMBER, ANY_MEMBER_ACKNOWLEDGES, RETAINED_MEMORY_RELEASED, UNLIMITED_TIME_SLICE,
+                    PRODUCE_OVERTAKES, PARKED_MEMORY_AWAITED ->
                     OptionalClient.of(plan).contains(OptionalClient.HOSTILE);
             case CHECKSUM_IGNORED, VALIDATED_TOPIC_CREATED, LABEL_VALUES_OMITTED, BROKER_EPOCH_IGNORED ->
                     OptionalClient.of(plan).contains(OptionalClient.FUZZER);

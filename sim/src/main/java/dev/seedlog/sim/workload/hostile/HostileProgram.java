@@ -52,6 +52,7 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new OversizedState());
         actions.add(new ZombieRequests());
         actions.add(new RequestFlood());
+        actions.add(new LongPollFlood());
         return actions;
     }
 
