@@ -341,6 +341,11 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     }
 
     @Override
+    public List<String> budgetWarnings() {
+        return budget.warnings(image, usage);
+    }
+
+    @Override
     public ReplicaCapacity replicaCapacity() {
         int maxDiskPercent = balancerSettings().maxDiskPercent();
         return new ReplicaCapacity(broker -> budget.maxReplicas(broker, image), usage,

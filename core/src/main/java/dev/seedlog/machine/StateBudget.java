@@ -7,7 +7,6 @@ import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,6 @@ public final class StateBudget {
 
     private final String resource;
     private final ConfigKey key;
-    private final LongSupplier max;
     private final Clock clock;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
     private long rejections;
@@ -31,18 +29,11 @@ public final class StateBudget {
     /**
      * @param resource the name in metrics and errors
      * @param key the setting from which the limit is derived
-     * @param max returns the limit of an account that has none of its own
      */
-    public StateBudget(String resource, ConfigKey key, LongSupplier max, Clock clock) {
+    public StateBudget(String resource, ConfigKey key, Clock clock) {
         this.resource = resource;
         this.key = key;
-        this.max = max;
         this.clock = clock;
-    }
-
-    /** The limit of an account that has none of its own. */
-    public long max() {
-        return max.getAsLong();
     }
 
     /** An upper bound for the heap that a string takes; 0 for null. */
@@ -77,10 +68,15 @@ public final class StateBudget {
         BudgetMetrics.report(report, resource, used, limit, rejections);
     }
 
+    /** See {@link BudgetMetrics#warning}. */
+    public Optional<String> warning(long used, long limit) {
+        return BudgetMetrics.warning(resource, key.name(), used, limit);
+    }
+
     /** The warning for state of this size that a node is about to load; empty if it is within the limit. */
-    public Optional<String> excess(long used) {
-        return used <= max() ? Optional.empty()
-                : Optional.of("The budget " + resource + " is exceeded: " + used + " of " + max() + " are used. The"
+    public Optional<String> excess(long used, long limit) {
+        return used <= limit ? Optional.empty()
+                : Optional.of("The budget " + resource + " is exceeded: " + used + " of " + limit + " are used. The"
                         + " node starts, but rejects requests that add state. Give it more heap, or raise " + key);
     }
 }

@@ -3,6 +3,9 @@ package dev.seedlog.machine;
 import dev.seedlog.metric.MetricReport;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory used by one type of coordinator on a shard, and keeps any single user from exhausting it. Each
@@ -39,20 +42,22 @@ public final class UserBudget {
     /** Failovers renew the margins. They shrink at this multiple of the limit, and end at that of the setting. */
     private static final int MAX_LIMITS_WITH_MARGINS = 2;
 
-    private final StateBudget share;
-    private final long totalBytes;
+    private final StateBudget budget;
+    private final LongSupplier totalBytes;
+    private final IntSupplier topicPartitions;
     private final Map<String, Long> bytesByUser = new LinkedHashMap<>();
     private long usedBytes;
     private long ownedBytes;
     private int partitions;
 
     /**
-     * @param share has the limit that each partition adds
-     * @param totalBytes the setting, which is the sum of the shares of all partitions
+     * @param totalBytes returns the setting, which is divided equally among the partitions of the internal topic
+     * @param topicPartitions returns the number of those partitions; 0 while the topic does not exist
      */
-    public UserBudget(StateBudget share, long totalBytes) {
-        this.share = share;
+    public UserBudget(StateBudget budget, LongSupplier totalBytes, IntSupplier topicPartitions) {
+        this.budget = budget;
         this.totalBytes = totalBytes;
+        this.topicPartitions = topicPartitions;
     }
 
     /** Sets the number of partitions that this shard leads. */
@@ -65,8 +70,13 @@ public final class UserBudget {
         return usedBytes;
     }
 
+    /** The limit that each partition adds. */
+    private long allowanceBytes() {
+        return totalBytes.getAsLong() / Math.max(1, topicPartitions.getAsInt());
+    }
+
     private long limitBytes() {
-        return share.max() * Math.max(1, partitions);
+        return allowanceBytes() * Math.max(1, partitions);
     }
 
     /** Counts bytes of any entry; they are negative if it shrinks. */
@@ -98,26 +108,32 @@ public final class UserBudget {
         long unownedBytes = usedBytes - ownedBytes - (isUnowned ? adoptedBytes : 0);
         double ownedPart = Math.max(0, 1 - (double) unownedBytes / limitBytes);
         long guaranteedBytes =
-                Math.max(share.max() / GUARANTEED_PART, Math.min(promisedBytes, partitionBytes + marginBytes()));
+                Math.max(allowanceBytes() / GUARANTEED_PART, Math.min(promisedBytes, partitionBytes + marginBytes()));
         double freeBytes = Math.max(ownedPart * (limitBytes - usedBytes - growth.bytes()),
                 guaranteedBytes - partitionBytes - growth.bytes());
         long heldBytes = bytesByUser.getOrDefault(user, 0L) + adoptedBytes;
         int multiple = growth.isNewEntry() ? MULTIPLE_FOR_NEW_ENTRIES : MULTIPLE_FOR_GROWTH;
         if (heldBytes + growth.bytes() > multiple * freeBytes) {
-            throw share.rejection(usedBytes, limitBytes, growth.bytes(),
+            throw budget.rejection(usedBytes, limitBytes, growth.bytes(),
                     " " + user + " uses " + heldBytes + ", and the rest is reserved for users with lower usage.");
         }
         return partitionBytes + growth.bytes() + (long) freeBytes;
     }
 
     private long marginBytes() {
+        long settingBytes = totalBytes.getAsLong();
         long scaledBytes = usedBytes / MAX_LIMITS_WITH_MARGINS;
-        return Math.max(scaledBytes < limitBytes() ? share.max() / MARGIN_PART : 0,
-                scaledBytes < totalBytes ? Math.min(MIN_MARGIN_BYTES, totalBytes / MARGIN_PART) : 0);
+        return Math.max(scaledBytes < limitBytes() ? allowanceBytes() / MARGIN_PART : 0,
+                scaledBytes < settingBytes ? Math.min(MIN_MARGIN_BYTES, settingBytes / MARGIN_PART) : 0);
+    }
+
+    /** A warning if this shard's budget is nearly full. */
+    public Optional<String> warning() {
+        return budget.warning(usedBytes, limitBytes());
     }
 
     /** Reports the budget. */
     public void report(MetricReport report) {
-        share.report(report, usedBytes, limitBytes());
+        budget.report(report, usedBytes, limitBytes());
     }
 }

@@ -20,6 +20,6 @@ final class ControllerFactory {
         return new Controller(ControllerSettings.of(clusterId, config.nodeId(), config.config()),
                 new BrokerConfigSchema(config), env.random().fork("controller"), firstRecords,
                 ControllerRegistration.featuresOf(env),
-                new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));
+                new MetadataBudget(limits.metadataLimit()::bytes, limits.replicasOfUnknownBrokers(), env.clock()));
     }
 }

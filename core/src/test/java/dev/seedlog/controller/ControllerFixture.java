@@ -79,7 +79,7 @@ public final class ControllerFixture {
                 SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
-                new MetadataBudget(Long.MAX_VALUE, Long.MAX_VALUE, clock));
+                new MetadataBudget(configs -> Long.MAX_VALUE, Long.MAX_VALUE, clock));
         host = new StateMachineRunner<>(controller, log, StateMachineErrors.CONTROLLER, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 100);
         host.begin(1);

@@ -20,9 +20,7 @@ public final class TestBudgets {
 
     /** A budget whose setting is divided among so many partitions. */
     public static UserBudget of(long totalBytes, int partitions, Clock clock) {
-        return new UserBudget(
-                new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> totalBytes / partitions,
-                        clock),
-                totalBytes);
+        return new UserBudget(new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, clock),
+                () -> totalBytes, () -> partitions);
     }
 }

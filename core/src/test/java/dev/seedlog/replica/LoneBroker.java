@@ -56,7 +56,7 @@ public final class LoneBroker {
         LogDirectories directories = new LogDirectories(List.of(world.directory));
         Replication replication = new Replication(0, "", NO_PROPOSALS, DirectoryReports.NONE,
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> {}));
-        ProducerBudget producers = new ProducerBudget(producerBytes, clock);
+        ProducerBudget producers = new ProducerBudget(() -> producerBytes, clock);
         ReplicaManager replicas = new ReplicaManager(brokerId, directories, configs(minInsyncReplicas, () -> false),
                 clock,
                 new LeaderAppender(clock, Probes.NONE, codecs,

@@ -70,7 +70,7 @@ final class ReplicasFixture {
     private final TopicConfigs configs = LoneBroker.configs(() -> minInsyncReplicas, () -> flushedAcks);
     final LeaderAppender appender = new LeaderAppender(clock, Probes.NONE, new Codecs(CodecInstances.pureJava()),
             new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
-            new ProducerBudget(Integer.MAX_VALUE, clock));
+            new ProducerBudget(() -> Integer.MAX_VALUE, clock));
     final ReplicationThrottle sending = new ReplicationThrottle(clock, 10, 1, () -> {});
     /** The pending AlterPartition proposals of leaders. */
     final List<IsrProposal> proposals = new ArrayList<>();

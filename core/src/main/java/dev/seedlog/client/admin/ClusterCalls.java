@@ -4,12 +4,16 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.extension.BrokerStatus;
 import dev.seedlog.wire.extension.BrokerStatusWantedField;
+import dev.seedlog.wire.extension.BudgetWarningsField;
+import dev.seedlog.wire.extension.BudgetWarningsWantedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.SoftwareField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
+import dev.seedlog.wire.message.ListPartitionReassignmentsRequest;
+import dev.seedlog.wire.message.ListPartitionReassignmentsResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +81,21 @@ public final class ClusterCalls {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
                     return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
                             : AdminCall.Response.of(BrokerStatus.in(response));
+                });
+    }
+
+    /** A sentence for each of the active controller's budgets that is nearly full. A Kafka controller has none. */
+    public static AdminCall<List<String>> controllerBudgetWarnings() {
+        ListPartitionReassignmentsRequest request =
+                ListPartitionReassignmentsRequest.builder().timeoutMs(PlacementCalls.TIMEOUT_MS).topics(List.of())
+                        .unknownTaggedFields(Extension.fields(new BudgetWarningsWantedField())).build();
+        return new SimpleCall<>(Api.LIST_PARTITION_REASSIGNMENTS, SimpleCall.ANY, version -> request,
+                (body, version) -> {
+                    var response = ListPartitionReassignmentsResponse.read(body, version);
+                    BudgetWarningsField field = BudgetWarningsField.in(response);
+                    return response.errorCode() != 0
+                            ? AdminCall.Response.failed(response.errorCode(), response.errorMessage())
+                            : AdminCall.Response.of(field == null ? List.of() : field.warnings());
                 });
     }
 

@@ -6,16 +6,20 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * Limits the size of the cluster metadata, because every node keeps it in its heap. Each category of metadata
@@ -30,26 +34,26 @@ public final class MetadataBudget {
     private static final int RESERVED_PART = 16;
 
     private final Map<MetadataAccount.Kind, StateBudget> budgets = new EnumMap<>(MetadataAccount.Kind.class);
+    private final ToLongFunction<ConfigsImage> maxBytes;
+    private final long maxReplicas;
 
     /**
-     * Divides the limit among the accounts.
-     *
-     * @param maxBytes {@code seedlog.metadata.max.bytes}
+     * @param maxBytes returns {@code seedlog.metadata.max.bytes}, which is divided among the accounts
      * @param maxReplicas {@code seedlog.broker.max.replicas}, for brokers that announce no limit
      */
-    public MetadataBudget(long maxBytes, long maxReplicas, Clock clock) {
-        long share = maxBytes / SHARES;
-        add(MetadataAccount.Kind.TOPICS, "topic-bytes", TOPIC_SHARES * share, clock);
-        add(MetadataAccount.Kind.ADMIN, "admin-bytes", ADMIN_SHARES * share, clock);
-        add(MetadataAccount.Kind.TOKENS, "token-bytes", TOKEN_SHARES * share, clock);
-        add(MetadataAccount.Kind.OWNER_TOKENS, "owner-token-bytes", share, clock);
-        budgets.put(MetadataAccount.Kind.REPLICAS, new StateBudget("broker-replicas",
-                BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS, () -> maxReplicas, clock));
+    public MetadataBudget(ToLongFunction<ConfigsImage> maxBytes, long maxReplicas, Clock clock) {
+        this.maxBytes = maxBytes;
+        this.maxReplicas = maxReplicas;
+        add(MetadataAccount.Kind.TOPICS, "topic-bytes", clock);
+        add(MetadataAccount.Kind.ADMIN, "admin-bytes", clock);
+        add(MetadataAccount.Kind.TOKENS, "token-bytes", clock);
+        add(MetadataAccount.Kind.OWNER_TOKENS, "owner-token-bytes", clock);
+        budgets.put(MetadataAccount.Kind.REPLICAS,
+                new StateBudget("broker-replicas", BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS, clock));
     }
 
-    private void add(MetadataAccount.Kind kind, String resource, long maxBytes, Clock clock) {
-        budgets.put(kind,
-                new StateBudget(resource, BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, () -> maxBytes, clock));
+    private void add(MetadataAccount.Kind kind, String resource, Clock clock) {
+        budgets.put(kind, new StateBudget(resource, BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, clock));
     }
 
     /**
@@ -60,7 +64,7 @@ public final class MetadataBudget {
      * @throws dev.seedlog.machine.RejectedException if an account would grow beyond its limit
      */
     public void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records, boolean isOfUser) {
-        if (createsOnlyInternalTopics(records)) {
+        if (createsOnlyInternalTopics(records) || records.stream().allMatch(MetadataBudget::setsThisBudget)) {
             return;
         }
         Map<MetadataAccount, Long> growth = new TreeMap<>();
@@ -92,10 +96,28 @@ public final class MetadataBudget {
     }
 
     private long limitOf(MetadataAccount account, MetadataImage image) {
-        long ofKind = requireNonNull(budgets.get(account.kind())).max();
+        long ofKind = limitOf(account.kind(), image);
         BrokerImage broker = account.kind() == MetadataAccount.Kind.REPLICAS
                 ? image.cluster().broker(Integer.parseInt(account.name())) : null;
         return broker == null ? ofKind : broker.maxReplicas().orElse(ofKind);
+    }
+
+    private long limitOf(MetadataAccount.Kind kind, MetadataImage image) {
+        long shareBytes = maxBytes.applyAsLong(image.configs()) / SHARES;
+        return switch (kind) {
+            case TOPICS -> TOPIC_SHARES * shareBytes;
+            case ADMIN -> ADMIN_SHARES * shareBytes;
+            case TOKENS -> TOKEN_SHARES * shareBytes;
+            case OWNER_TOKENS -> shareBytes;
+            case REPLICAS -> maxReplicas;
+        };
+    }
+
+    /** An operator must be able to raise a budget that is already full. There is only one such cluster-wide value. */
+    private static boolean setsThisBudget(MetadataRecord record) {
+        return record.value() instanceof ConfigRecord config
+                && new ConfigResource(config.resourceType(), config.resourceName()).equals(ConfigResource.ALL_BROKERS)
+                && config.name().equals(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES.name());
     }
 
     /**
@@ -113,7 +135,13 @@ public final class MetadataBudget {
         budgets.forEach((kind, budget) -> usage.byAccount().keySet().stream().filter(account -> account.kind() == kind)
                 .max(Comparator.comparingDouble(account -> (double) usage.of(account) / limitOf(account, image)))
                 .ifPresentOrElse(account -> budget.report(report, usage.of(account), limitOf(account, image)),
-                        () -> budget.report(report, 0, budget.max())));
+                        () -> budget.report(report, 0, limitOf(kind, image))));
+    }
+
+    /** Returns a sentence for each kind of account that is nearly full. */
+    public List<String> warnings(MetadataImage image, MetadataUsage usage) {
+        return usage.byAccount().keySet().stream().flatMap(account -> requireNonNull(budgets.get(account.kind()))
+                .warning(usage.of(account), limitOf(account, image)).stream()).distinct().toList();
     }
 
     /** Returns a warning for each limit that the image exceeds. Other brokers' replica limits are ignored. */
@@ -122,7 +150,8 @@ public final class MetadataBudget {
         return usage.byAccount().keySet().stream()
                 .filter(account -> account.kind() != MetadataAccount.Kind.REPLICAS
                         || account.equals(MetadataAccount.replicasOf(brokerId)))
-                .flatMap(account -> requireNonNull(budgets.get(account.kind())).excess(usage.of(account)).stream())
+                .flatMap(account -> requireNonNull(budgets.get(account.kind()))
+                        .excess(usage.of(account), limitOf(account, image)).stream())
                 .toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.feature.SupportedFeatures;
+import java.util.List;
 
 /** The controller state and settings that are available to request handlers. */
 public interface ControllerState {
@@ -41,6 +42,9 @@ public interface ControllerState {
 
     /** The brokers' remaining replica capacity in the latest image, for use by one request. */
     ReplicaCapacity replicaCapacity();
+
+    /** A sentence for each metadata budget that is nearly full. */
+    List<String> budgetWarnings();
 
     DelegationTokens delegationTokens();
 }

@@ -26,6 +26,9 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.extension.BalancerRequestField;
 import dev.seedlog.wire.extension.BalancerStatusWantedField;
+import dev.seedlog.wire.extension.BudgetWarningsField;
+import dev.seedlog.wire.extension.BudgetWarningsWantedField;
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -168,6 +171,11 @@ public final class AlterPartitionReassignmentsHandler {
 
     private static Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(CallContext call,
             ListPartitionReassignmentsRequest request) {
+        if (BudgetWarningsWantedField.isIn(request)) {
+            return Decision.read(ListPartitionReassignmentsResponse.builder().errorMessage(null)
+                    .unknownTaggedFields(Extension.fields(new BudgetWarningsField(call.controller().budgetWarnings())))
+                    .build());
+        }
         return BalancerStatusWantedField.isIn(request) ? call.controller().balancer().describe(call.at())
                 : new AlterPartitionReassignmentsHandler(call.controller())
                         .list(request);

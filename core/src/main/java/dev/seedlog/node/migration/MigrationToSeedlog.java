@@ -113,13 +113,13 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
     private void checkBudgets(ShardEnv env, NodeConfig node, MetadataImage image) {
         NodeLimits limits = new NodeLimits(node, heapBytes, NodeLimits.of(env, node).descriptors());
         List<String> excesses =
-                new ArrayList<>(new MetadataBudget(limits.metadataBytes(), limits.replicas(), env.clock())
+                new ArrayList<>(new MetadataBudget(limits.metadataLimit()::bytes, limits.replicas(), env.clock())
                         .excesses(image, node.nodeId()));
         if (node.has(ProcessRole.BROKER)) {
             long producerBytes = ProducerBudget.PRODUCER_BYTES * node.logDirs().stream()
                     .mapToLong(path -> countProducers(env.disk(), path)).sum();
-            new StateBudget("producer-bytes", BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, limits::producerBytes,
-                    env.clock()).excess(producerBytes).ifPresent(excesses::add);
+            new StateBudget("producer-bytes", BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, env.clock())
+                    .excess(producerBytes, limits.producerLimit(false).bytes(image.configs())).ifPresent(excesses::add);
             findings.add(Kind.NOT_CHECKED, "The memory needed for groups and transactional ids, which only a"
                     + " coordinator loads. Monitor their budgets after migrating the first node; see"
                     + " specs/reference/budgets.md");

@@ -16,6 +16,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.reclaim.LogReclaimer;
 import dev.seedlog.node.startup.NodeLimits;
+import dev.seedlog.node.startup.StateLimit;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.DirectoryMoves;
 import dev.seedlog.replica.Replica;
@@ -39,6 +40,7 @@ import dev.seedlog.tier.TieredStorage;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,8 @@ public final class DataPlane {
     private final StartupLogLoader recovery;
     private final BackgroundTasks tasks;
     private final EffectiveBrokerConfigs brokerConfigs;
+    private final StateLimit producerLimit;
+    private final ProducerBudget producers;
     private final BrokerAuthentication authentications;
     private final ReplicationThrottles throttles;
     private final DirectoryMoves moves;
@@ -81,8 +85,9 @@ public final class DataPlane {
         authentications = new BrokerAuthentication(env, config, metadata, authenticationFailures);
         ShardEnv toBrokers = authentications.toBrokers();
         throttles = ReplicationThrottles.of(env, config, owners);
-        ProducerBudget producers =
-                new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
+        producerLimit = NodeLimits.of(env, config).producerLimit(env.shards().self() == 0);
+        producers =
+                new ProducerBudget(() -> producerLimit.bytes(metadata.image().configs()) / owners.count(), env.clock());
         turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK),
                 env.timers(), env.faults(), env.probes());
         LeaderAppender appender = new LeaderAppender(env.clock(), env.probes(), codecs, turns, producers);
@@ -107,6 +112,15 @@ public final class DataPlane {
         kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, peers, controller);
         brokerSideRecovery =
                 new BrokerSideRecovery(env, config.nodeId(), metadata, replicas, replication.directories(), peers);
+    }
+
+    StateLimit producerLimit() {
+        return producerLimit;
+    }
+
+    /** A warning if this shard's producer state budget is nearly full. */
+    Optional<String> producerWarning() {
+        return producers.warning();
     }
 
     /** An estimate of the memory that the replicas and their producer ids take. */

@@ -17,6 +17,7 @@ import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.node.startup.NodeLimits;
+import dev.seedlog.node.startup.StateLimit;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.TurnBudget;
@@ -36,9 +37,13 @@ import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Gives a shard's services, such as the group and transaction coordinators, access to the components that they share:
@@ -61,6 +66,8 @@ final class ServiceHost implements BrokerShard {
     private final AuditLog audit;
     private final Authorizer authorizer;
     private final PartitionLookup partitions;
+    private final List<StateLimit> stateLimits = new ArrayList<>();
+    private final List<UserBudget> stateBudgets = new ArrayList<>();
 
     ServiceHost(ShardEnv env, NodeConfig node, DataPlane data, MetadataView metadata, ShardMailbox mailbox) {
         this.env = env;
@@ -72,6 +79,7 @@ final class ServiceHost implements BrokerShard {
         memory = MemoryBudgets.ofBrokerShard(env, node);
         unusedHeap = new UnusedHeap(memory, env.shards(), env.timers());
         unusedHeap.count(data::stateBytes);
+        stateLimits.add(data.producerLimit());
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
         audit = new AuditLog(env);
@@ -107,13 +115,27 @@ final class ServiceHost implements BrokerShard {
 
     @Override
     public UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapBudget byDefault) {
-        long totalBytes = NodeLimits.of(env, node).bytes(maxBytes, byDefault);
-        UserBudget budget = new UserBudget(new StateBudget(name, maxBytes, () -> {
+        StateLimit limit = new StateLimit(NodeLimits.of(env, node), maxBytes, byDefault, env.shards().self() == 0);
+        LongSupplier totalBytes = () -> limit.bytes(metadata.image().configs());
+        UserBudget budget = new UserBudget(new StateBudget(name, maxBytes, env.clock()), totalBytes, () -> {
             TopicImage found = metadata.image().topics().topic(topic);
-            return found == null ? totalBytes : totalBytes / Math.max(1, found.partitionCount());
-        }, env.clock()), totalBytes);
+            return found == null ? 0 : found.partitionCount();
+        });
+        stateLimits.add(limit);
+        stateBudgets.add(budget);
         unusedHeap.count(budget::usedBytes);
         return budget;
+    }
+
+    /** Applies changed limits, so that a capped value is logged when it is set. */
+    void onMetadata() {
+        stateLimits.forEach(limit -> limit.bytes(metadata.image().configs()));
+    }
+
+    @Override
+    public List<String> budgetWarnings() {
+        return Stream.concat(stateBudgets.stream().map(UserBudget::warning), Stream.of(data.producerWarning()))
+                .flatMap(Optional::stream).toList();
     }
 
     @Override

@@ -128,6 +128,7 @@ public final class ShardServing {
 
     /** Applies committed metadata, after the replicas have applied it. */
     public void onMetadata(MetadataDelta delta) {
+        shard.onMetadata();
         services.forEach(service -> service.onMetadata(delta));
     }
 

@@ -45,17 +45,18 @@ public record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
                 Math.min(env.disk().maxOpenFiles(), node.config().getInt(BrokerConfigKeys.SEEDLOG_MAX_OPEN_FILES)));
     }
 
-    public long metadataBytes() {
-        return bytes(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, HeapBudget.METADATA);
+    public StateLimit metadataLimit() {
+        return new StateLimit(this, BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, HeapBudget.METADATA, true);
     }
 
     /** Returns the configured value, or the given fraction of the heap if the setting is absent. */
-    public long bytes(ConfigKey key, HeapBudget byDefault) {
+    long bytes(ConfigKey key, HeapBudget byDefault) {
         return get(key, byDefault.of(memoryBytes));
     }
 
-    public long producerBytes() {
-        return bytes(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, HeapBudget.PRODUCERS);
+    /** @param logsCap see {@link StateLimit} */
+    public StateLimit producerLimit(boolean logsCap) {
+        return new StateLimit(this, BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, HeapBudget.PRODUCERS, logsCap);
     }
 
     /** The memory available to each shard for tracking client quota usage. */

@@ -10,6 +10,8 @@ import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class ProducerBudget {
     public static final int PRODUCER_BYTES = 288;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
+    private static final String RESOURCE = "producer-bytes";
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
     /**
      * How many times producers are recounted while the budget fills, in addition to the periodic count. A burst of new
@@ -43,7 +46,7 @@ public final class ProducerBudget {
      */
     private static final int FIRST_PRODUCERS = 8;
 
-    private final long maxProducers;
+    private final LongSupplier maxBytes;
     private final Clock clock;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
     private Supplier<List<ProducerStateManager>> logs = List::of;
@@ -54,9 +57,13 @@ public final class ProducerBudget {
     private long rejections;
 
     /** Creates the budget with this shard's portion of {@code seedlog.producer.state.max.bytes}. */
-    public ProducerBudget(long maxBytes, Clock clock) {
-        this.maxProducers = Math.max(1, maxBytes / PRODUCER_BYTES);
+    public ProducerBudget(LongSupplier maxBytes, Clock clock) {
+        this.maxBytes = maxBytes;
         this.clock = clock;
+    }
+
+    private long maxProducers() {
+        return Math.max(1, maxBytes.getAsLong() / PRODUCER_BYTES);
     }
 
     /** Sets the source of the producer states of all logs of the shard. */
@@ -67,7 +74,7 @@ public final class ProducerBudget {
     /** Checks whether a log may track a new producer. Returns the rejection, or null if the producer is admitted. */
     @Nullable AppendOutcome rejectionOfNewProducer(PartitionLog log) {
         countIfStale();
-        if (admits(log.producers().sizeWithQueued(), producers, counts, maxProducers)) {
+        if (admits(log.producers().sizeWithQueued(), producers, counts, maxProducers())) {
             producers++;
             return null;
         }
@@ -86,7 +93,7 @@ public final class ProducerBudget {
     }
 
     private void countIfStale() {
-        if (clock.nanoTime() >= nextCountNanos || producers - counts.total() > maxProducers / COUNTS_PER_BUDGET) {
+        if (clock.nanoTime() >= nextCountNanos || producers - counts.total() > maxProducers() / COUNTS_PER_BUDGET) {
             counts = new ProducerCounts(logs.get().stream().mapToLong(ProducerStateManager::sizeWithQueued));
             producers = counts.total();
             nextCountNanos = clock.nanoTime() + COUNT_INTERVAL_NANOS;
@@ -98,8 +105,14 @@ public final class ProducerBudget {
         return PRODUCER_BYTES * logs.stream().mapToLong(ProducerStateManager::size).sum();
     }
 
+    /** A warning if the budget is nearly full. */
+    public Optional<String> warning() {
+        return BudgetMetrics.warning(RESOURCE, BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES.name(),
+                sizeBytes(logs.get()), PRODUCER_BYTES * maxProducers());
+    }
+
     void report(MetricReport report) {
-        BudgetMetrics.report(report, "producer-bytes", sizeBytes(logs.get()), PRODUCER_BYTES * maxProducers,
+        BudgetMetrics.report(report, RESOURCE, sizeBytes(logs.get()), PRODUCER_BYTES * maxProducers(),
                 rejections);
     }
 }

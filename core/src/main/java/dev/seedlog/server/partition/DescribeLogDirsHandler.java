@@ -68,7 +68,7 @@ public final class DescribeLogDirsHandler {
             }
         }
         return new BrokerStatus(shard.quarantinedBytes(), shard.authenticationFailures(), shard.storeStatus(),
-                lowOnSpace, directories(), shard.quarantinedLogs(), states);
+                lowOnSpace, shard.budgetWarnings(), directories(), shard.quarantinedLogs(), states);
     }
 
     private List<BrokerStatusField.DirectoryEntry> directories() {

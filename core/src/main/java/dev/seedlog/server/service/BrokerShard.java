@@ -45,6 +45,9 @@ public interface BrokerShard {
     /** This shard's portion of the broker's quarantined data, in bytes. */
     long quarantinedBytes();
 
+    /** A sentence for each of this shard's stored-state budgets that is nearly full. */
+    List<String> budgetWarnings();
+
     /** The quarantined logs of reassigned replicas. Only the first shard reports them. */
     List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs();
 

@@ -13,15 +13,15 @@ public enum HeapBudget {
     /** Topics, ACLs, users and tokens. */
     METADATA(4, Kind.OWN),
     /** The replicas of a broker, each with one segment. */
-    REPLICAS(12, Kind.REUSABLE),
+    REPLICAS(10, Kind.REUSABLE),
     /** The additional segments of all logs, beyond each replica's first segment. */
     SEGMENTS(4, Kind.OWN),
     /** Groups with their members and offsets. */
     GROUPS(8, Kind.REUSABLE),
     /** The states of share partitions at their coordinators. */
     SHARE_STATES(2, Kind.REUSABLE),
-    /** Transactional ids. */
-    TRANSACTIONS(4, Kind.REUSABLE),
+    /** Transactional ids. A stream processor may use a new id for each task and checkpoint. */
+    TRANSACTIONS(8, Kind.REUSABLE),
     /** The producer ids in all partitions. */
     PRODUCERS(8, Kind.REUSABLE),
     /** The usage of client quotas. */
@@ -33,7 +33,7 @@ public enum HeapBudget {
     /** The parts that are being uploaded or verified. */
     UPLOADS(2, Kind.OWN),
     /** The connections and requests of the controller listeners. */
-    CONTROLLER_CLIENTS(6, Kind.OWN),
+    CONTROLLER_CLIENTS(4, Kind.OWN),
     /** The reserve for the connections and requests of other nodes, which clients cannot take. */
     NODES(5, Kind.OWN),
     /** Client connections, requests and fetch sessions. This minimum applies when the other budgets are full. */
@@ -80,6 +80,14 @@ public enum HeapBudget {
     /** The size of this budget for a given heap size, in bytes. */
     public long of(long heapBytes) {
         return heapBytes / PARTS * parts;
+    }
+
+    /**
+     * The size to which a stored-state budget can be raised at runtime: half of the heap. The metadata gets a quarter,
+     * because the active controller keeps a second copy.
+     */
+    public long maxLoadableBytes(long heapBytes) {
+        return heapBytes / (this == METADATA ? 4 : 2);
     }
 
     /** The memory of clients on a node with little stored state: half of the heap. */

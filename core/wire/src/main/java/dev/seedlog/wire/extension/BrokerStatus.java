@@ -13,17 +13,20 @@ import java.util.stream.Stream;
  * @param quarantinedBytes the size of the quarantined data; -1 if unknown
  * @param authenticationFailures why the broker failed to authenticate to other nodes, by address
  * @param directoriesLowOnSpace the paths of the log directories that have less free space than their reserve
+ * @param budgetWarnings a sentence for each stored-state budget that is nearly full
  * @param directories the online log directories, with one entry per shard and directory
  * @param quarantinedLogs the largest quarantined logs of reassigned replicas, and why they are kept
  * @param replicas the states of the replicas that are neither intact leaders nor in-sync followers
  */
 public record BrokerStatus(long quarantinedBytes, Map<String, String> authenticationFailures, StoreStatus store,
-        List<String> directoriesLowOnSpace, List<BrokerStatusField.DirectoryEntry> directories,
+        List<String> directoriesLowOnSpace, List<String> budgetWarnings,
+        List<BrokerStatusField.DirectoryEntry> directories,
         List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs, List<BrokerStatusField.ReplicaEntry> replicas) {
 
     /** The status of a broker that reports none, such as an Apache Kafka broker. */
     public static final BrokerStatus UNKNOWN =
-            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of(), List.of(), List.of());
+            new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of(), List.of(), List.of(),
+                    List.of());
 
     /** The status in a response; {@link #UNKNOWN} if the field is absent. */
     public static BrokerStatus in(DescribeLogDirsResponse response) {
@@ -35,13 +38,14 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         field.authenticationFailures().forEach(each -> failures.put(each.address(), each.reason()));
         return new BrokerStatus(field.quarantinedBytes(), failures, new StoreStatus(field.storeUrl(),
                 field.storeProblem(), field.adoptionCode(), field.failingPartitions(), field.partitionProblems()),
-                field.directoriesLowOnSpace(), field.directories(), field.quarantinedLogs(), field.replicas());
+                field.directoriesLowOnSpace(), field.budgetWarnings(), field.directories(), field.quarantinedLogs(),
+                field.replicas());
     }
 
     /** The field with this status. */
     public BrokerStatusField toField() {
         return new BrokerStatusField(quarantinedBytes, store.url(), store.problem(), store.adoptionCode(),
-                store.failingPartitions(), store.partitionProblems(), directoriesLowOnSpace,
+                store.failingPartitions(), store.partitionProblems(), directoriesLowOnSpace, budgetWarnings,
                 authenticationFailures.entrySet().stream()
                         .map(each -> new BrokerStatusField.AuthenticationFailureEntry(each.getKey(), each.getValue()))
                         .toList(),
@@ -54,6 +58,7 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         failures.putAll(other.authenticationFailures);
         return new BrokerStatus(quarantinedBytes + other.quarantinedBytes, failures, store.plus(other.store),
                 Stream.concat(directoriesLowOnSpace.stream(), other.directoriesLowOnSpace.stream()).distinct().toList(),
+                Stream.concat(budgetWarnings.stream(), other.budgetWarnings.stream()).distinct().toList(),
                 Stream.concat(directories.stream(), other.directories.stream()).toList(),
                 Stream.concat(quarantinedLogs.stream(), other.quarantinedLogs.stream()).toList(),
                 Stream.concat(replicas.stream(), other.replicas.stream()).toList());

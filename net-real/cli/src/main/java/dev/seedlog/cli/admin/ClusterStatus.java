@@ -126,6 +126,22 @@ public final class ClusterStatus {
         if (hasController) {
             addBalancer();
         }
+        addBudgetWarnings(live, hasController);
+    }
+
+    /** A budget that is nearly full does not make the cluster unhealthy. */
+    private void addBudgetWarnings(Map<Integer, BrokerStatus> brokers, boolean hasController) {
+        List<String> warnings = new ArrayList<>();
+        brokers.forEach(
+                (id, status) -> status.budgetWarnings().forEach(text -> warnings.add("Broker " + id + ": " + text)));
+        if (hasController) {
+            Pending<List<String>> ofController =
+                    session.start("read the controller's budgets", ClusterCalls.controllerBudgetWarnings(), maxWait);
+            if (ofController.error() == ErrorCode.NONE) {
+                ofController.get().forEach(text -> warnings.add("Active controller: " + text));
+            }
+        }
+        report.sentences("WARNINGS", warnings);
     }
 
     /** Shows what an operator may have forgotten. None of it makes the cluster unhealthy. */

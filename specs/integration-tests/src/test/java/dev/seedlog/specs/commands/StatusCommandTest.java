@@ -71,6 +71,15 @@ class StatusCommandTest {
     }
 
     @Test
+    void aBudgetThatIsNearlyFullIsOnlyAWarning() {
+        try (RealCluster cluster = ClusterDriver.real().config("seedlog.broker.max.replicas", "10").start()) {
+            cluster.createTopic(TopicSpec.named("wide").partitions(8));
+            assertHas(CommandRun.of(cluster, "status").succeeds(), "HEALTH healthy", "WARNINGS",
+                    ".*Active controller: The budget broker-replicas is more than 70% full.*");
+        }
+    }
+
+    @Test
     void eachBrokenReplicaHasAReasonAndANextAction(@TempDir Path removed) throws IOException {
         try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(3).shards(2)
                 .config("seedlog.scrub.pause.ms", "100").start()) {

@@ -7,7 +7,9 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.specs.broker.TransactionalId;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -49,6 +51,17 @@ class HeavyUsersTest extends SingleNodeTest {
         DataPath.produce(client, "t", 0, DataPath.bytes(Batches.at(DataPath.NOW).producer(1, 0, 0).records(1, 1)));
         double entries = producerBytes("Max") * shards() / producerBytes("Used");
         assertTrue(entries > 20_000 * 8, entries + " entries");
+    }
+
+    /** Flink's sink with eight subtasks and a checkpoint every 30 seconds; this heap is half of Kafka's default. */
+    @Test
+    void halfAWeekOfTransactionalIdsPerCheckpointCausesNoWarning() {
+        assertEquals(ErrorCode.NONE,
+                new TransactionalId(() -> client, cluster, "parcel-scans-sink-7-20159").awaitInit(60_000));
+        String metric = "kafka.server:type=Budget,name=%s,resource=transaction-bytes";
+        double ids = node.metrics().get(metric.formatted("Max")) * shards()
+                / node.metrics().get(metric.formatted("Used"));
+        assertTrue(0.7 * ids > 161_280 / 2, ids + " ids");
     }
 
     private double producerBytes(String metric) {

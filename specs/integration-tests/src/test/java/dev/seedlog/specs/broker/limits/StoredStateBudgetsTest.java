@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.Shards;
 import dev.seedlog.log.Batches;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.SimulatedCluster;
@@ -29,6 +32,8 @@ import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
+import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
+import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
@@ -283,6 +288,53 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         cluster.runFor(Duration.ofSeconds(2));
         assertEquals(NONE, first.end(true));
         assertEquals(NONE, first.awaitInit(TIMEOUT_MS));
+    }
+
+    @Test
+    void aFullBudgetIsReportedAndCanBeRaisedWithoutARestart() {
+        createTopic("t", 1);
+        IntFunction<ErrorCode> init = number -> new TransactionalId(() -> client, cluster, "id" + number).awaitInit(1);
+        assertEquals(List.of(), budgetWarnings());
+        int ids = fill(POLICY_VIOLATION, init);
+        int producers = fill(ErrorCode.THROTTLING_QUOTA_EXCEEDED, number -> produce("t", number, 0));
+        assertEquals(List.of("transaction-bytes", "producer-bytes"), budgetWarnings());
+
+        setForAllBrokers("seedlog.transaction.state.max.bytes", 100_000);
+        setForAllBrokers("seedlog.producer.state.max.bytes", 100_000);
+        assertEquals(NONE, init.apply(ids));
+        assertEquals(NONE, produce("t", producers, 0));
+        assertEquals(List.of(), budgetWarnings());
+    }
+
+    @Test
+    void theMetadataBudgetCanBeRaisedWhileItIsExceeded() {
+        createTopic("t", 1);
+        setForAllBrokers("seedlog.metadata.max.bytes", 64);
+        assertEquals(POLICY_VIOLATION, create("more", 1));
+        assertTrue(cluster.call(ClusterCalls.controllerBudgetWarnings()).value().toString().contains("topic-bytes"));
+        setForAllBrokers("seedlog.metadata.max.bytes", 1_000_000);
+        assertEquals(NONE, create("more", 1));
+    }
+
+    @Test
+    void aDynamicBudgetIsCappedAtWhatTheHeapCanLoad() {
+        setForAllBrokers("seedlog.group.state.max.bytes", Long.MAX_VALUE);
+        assertEquals(Shards.DEFAULT_MEMORY_BYTES / 2.0, metric("Max", "group-bytes"));
+    }
+
+    /** The names of the budgets that the broker reports as nearly full. */
+    private List<String> budgetWarnings() {
+        return cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(node.address()))).value().budgetWarnings()
+                .stream().map(text -> text.split(" ")[2]).toList();
+    }
+
+    private void setForAllBrokers(String key, long value) {
+        var config = IncrementalAlterConfigsRequest.AlterableConfig.builder().name(key).value(String.valueOf(value));
+        var resource = IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceName("")
+                .resourceType(ConfigResource.BROKER).configs(List.of(config.build())).build();
+        assertEquals(0, client.call(Api.INCREMENTAL_ALTER_CONFIGS, 1,
+                IncrementalAlterConfigsRequest.builder().resources(List.of(resource)).build(),
+                IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
     }
 
     @Test
