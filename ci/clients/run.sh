@@ -45,7 +45,7 @@ OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consum
 OF_SHARE_GROUPS=(share-group-on-3-nodes share-group-librdkafka-on-3-nodes kafka-share-tools-on-3-nodes)
 # These run only by name, because they download or write a lot, or reproduce a client bug.
 ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes spark-on-3-nodes tiering-on-3-nodes size-on-3-nodes
-    position-race-on-3-nodes)
+    position-race-on-3-nodes parity-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -370,6 +370,22 @@ run_size() {
         "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" dev.seedlog.ci.clients.SizeClient \
         "$bootstrap" "$node" "${SIZE_MB:-3072}"
     expect_no_logged_error
+}
+
+# ci/clients/parity.sh runs this scenario on both systems. Kafka needs a larger heap.
+before_parity() {
+    [[ ${SEEDLOG_CI_TARGET:-seedlog} == kafka ]] || export KAFKA_HEAP_OPTS=-Xmx256m
+    CLUSTER_SETTINGS=(seedlog.shards=4)
+    NODE_READY_SECONDS=180 NODE_STOP_SECONDS=120
+}
+
+run_parity() {
+    local class_path
+    compile kafka-clients-4 ParityScenario
+    "$java" -XX:+UseSerialGC -Xmx768m -Dorg.slf4j.simpleLogger.{defaultLogLevel=warn,showDateTime=true} \
+        "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" dev.seedlog.ci.clients.ParityScenario \
+        "$bootstrap" "$node" "${PARITY_REPORT:?run ci/clients/parity.sh}"
+    if grep -m 5 'Memory is low' "$node"/node-*/node.log; then fail "nodes have evicted clients"; fi
 }
 
 run_kafka-verifiable() { run_tools verifiable.sh; }
