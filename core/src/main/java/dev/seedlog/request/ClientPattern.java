@@ -7,6 +7,8 @@ import com.google.re2j.PatternSyntaxException;
  * A client-supplied regular expression in RE2 syntax, with a bounded cost. The expression's size is checked before
  * compilation, and matching takes at most {@link #size()} steps per input character. All regular expressions from
  * clients go through this class.
+ *
+ * <p>An expression of 50 characters can compile to 0.5 MB, so a request keeps only the expression while it waits.
  */
 public final class ClientPattern {
 
@@ -50,6 +52,16 @@ public final class ClientPattern {
             return new ClientPattern(Pattern.compile(expression), (int) Math.max(cost.size(), expression.length()));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(e.getDescription(), e);
+        }
+    }
+
+    /** Whether {@link #compile} accepts an expression. */
+    public static boolean isValid(String expression) {
+        try {
+            compile(expression);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
         }
     }
 

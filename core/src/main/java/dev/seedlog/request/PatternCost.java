@@ -14,6 +14,9 @@ record PatternCost(long size, long operators) {
 
     /** Bounds the recursion of the compiler. */
     private static final int MAX_DEPTH = 100;
+
+    /** Bounds the recursion of the parser, which factors out the common prefix of alternatives element by element. */
+    private static final int MAX_ALTERNATIVE_ELEMENTS = 1_000;
     /** The size of a class such as {@code \pL}, which has hundreds of ranges. Its repetitions share them. */
     private static final int UNICODE_CLASS_SIZE = 50;
     private static final PatternCost NOTHING = new PatternCost(0, 0);
@@ -29,7 +32,12 @@ record PatternCost(long size, long operators) {
      */
     static PatternCost of(String expression) {
         Scanner scanner = new Scanner(expression);
-        return scanner.readGroup(0).plus(CHARACTER, (long) UNICODE_CLASS_SIZE * scanner.unicodeClasses);
+        PatternCost cost = scanner.readGroup(0);
+        if (scanner.hasAlternatives && scanner.pathElements > MAX_ALTERNATIVE_ELEMENTS) {
+            throw new IllegalArgumentException(
+                    "the expression has an alternative with more than " + MAX_ALTERNATIVE_ELEMENTS + " elements");
+        }
+        return cost.plus(CHARACTER, (long) UNICODE_CLASS_SIZE * scanner.unicodeClasses);
     }
 
     private PatternCost plus(PatternCost other, long times) {
@@ -45,6 +53,9 @@ record PatternCost(long size, long operators) {
         private final String text;
         private int at;
         private int unicodeClasses;
+        private boolean hasAlternatives;
+        /** The elements from the start to the current position, taking the longest alternative of each closed group. */
+        private int pathElements;
 
         Scanner(String text) {
             this.text = text;
@@ -56,15 +67,22 @@ record PatternCost(long size, long operators) {
             }
             PatternCost earlier = NOTHING;
             PatternCost last = NOTHING;
+            int elementsBefore = pathElements;
+            int longestPath = pathElements;
             while (at < text.length() && !(depth > 0 && skip(")"))) {
                 int start = at;
                 PatternCost extended = readSuffix(last);
                 if (extended == null) {
                     at = start;
                     earlier = earlier.plus(last, 1);
+                    boolean beginsAlternative = text.charAt(at) == '|';
+                    hasAlternatives |= beginsAlternative;
+                    longestPath = Math.max(longestPath, pathElements);
+                    pathElements = beginsAlternative ? elementsBefore : pathElements + 1;
                 }
                 last = extended == null ? readElement(depth) : extended;
             }
+            pathElements = Math.max(longestPath, pathElements);
             return earlier.plus(last, 1);
         }
 

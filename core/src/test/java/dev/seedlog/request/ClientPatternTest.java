@@ -43,7 +43,20 @@ class ClientPatternTest {
     }
 
     @Test
+    void alternativesWithALongCommonPrefixAreRejected() {
+        String dots = ".".repeat(3_900);
+        String nested = "x";
+        for (int depth = 0; depth < 10; depth++) {
+            nested = "(?:" + ".".repeat(300) + nested + "|" + ".".repeat(300) + "y)";
+        }
+        for (String expression : List.of(dots + "|" + dots, "(?:" + dots + "|a)|" + dots, nested)) {
+            assertFalse(ClientPattern.isValid(expression));
+        }
+    }
+
+    @Test
     void theLargestExpressionsFitTheStack() {
+        assertTrue(ClientPattern.compile(".".repeat(999) + "a|" + ".".repeat(999) + "b").matches("b".repeat(1_000)));
         assertTrue(ClientPattern.compile("a{0,1000}b{0,900}").matches("a".repeat(1_000)));
         assertTrue(ClientPattern.compile("a?".repeat(2_000)).matches("a"));
         assertTrue(ClientPattern.compile("()".repeat(1_000)).matches(""));

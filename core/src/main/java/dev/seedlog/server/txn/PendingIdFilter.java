@@ -13,26 +13,30 @@ import java.util.List;
 /**
  * Filters a ListTransactions response by the request's transactional id pattern. Any client can send an expensive
  * pattern, so matching is spread over event loop iterations, with a limit on the work per iteration
- * ({@link TurnBudget}).
+ * ({@link TurnBudget}). Each iteration compiles the pattern again, so that waiting requests keep no compiled patterns.
  */
 final class PendingIdFilter implements TurnBudget.Task {
 
     /** The work for one character of an id and one of the pattern, at worst. */
     private static final long WORK_PER_STEP = 10;
+
+    /** The work to compile one character of the pattern. */
+    private static final long COMPILATION_WORK_PER_STEP = 100;
     /** One match cannot be divided. Only a long pattern with an id of thousands of characters exceeds this. */
     private static final long MAX_WORK_PER_ID = 40_000_000;
 
     private final RequestContext context;
-    private final ClientPattern pattern;
+    private final String expression;
     private final ListTransactionsResponse unfiltered;
     private final TurnBudget budget;
     private final Iterator<ListTransactionsResponse.TransactionState> remaining;
     private final List<ListTransactionsResponse.TransactionState> matching = new ArrayList<>();
 
-    PendingIdFilter(RequestContext context, ClientPattern pattern, ListTransactionsResponse unfiltered,
+    /** @param expression a {@linkplain ClientPattern#isValid valid} expression */
+    PendingIdFilter(RequestContext context, String expression, ListTransactionsResponse unfiltered,
             TurnBudget budget) {
         this.context = context;
-        this.pattern = pattern;
+        this.expression = expression;
         this.unfiltered = unfiltered;
         this.budget = budget;
         this.remaining = unfiltered.transactionStates().iterator();
@@ -55,6 +59,17 @@ final class PendingIdFilter implements TurnBudget.Task {
     }
 
     private void matchNext() {
+        if (remaining.hasNext() && !budget.isSpent()) {
+            ClientPattern pattern = ClientPattern.compile(expression);
+            match(pattern);
+            budget.spend(COMPILATION_WORK_PER_STEP * pattern.size());
+        }
+        if (!remaining.hasNext() && !context.responded()) {
+            context.respond(unfiltered.toBuilder().transactionStates(matching).build());
+        }
+    }
+
+    private void match(ClientPattern pattern) {
         while (remaining.hasNext() && !budget.isSpent()) {
             ListTransactionsResponse.TransactionState next = remaining.next();
             long work = WORK_PER_STEP * pattern.size() * next.transactionalId().length();
@@ -67,9 +82,6 @@ final class PendingIdFilter implements TurnBudget.Task {
             if (pattern.matches(next.transactionalId())) {
                 matching.add(next);
             }
-        }
-        if (!remaining.hasNext()) {
-            context.respond(unfiltered.toBuilder().transactionStates(matching).build());
         }
     }
 }

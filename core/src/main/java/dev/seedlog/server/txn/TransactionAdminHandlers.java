@@ -69,10 +69,8 @@ public final class TransactionAdminHandlers {
 
     void list(RequestContext context, ListTransactionsRequest request) {
         String expression = request.transactionalIdPattern();
-        ClientPattern pattern;
-        try {
-            pattern = expression == null || expression.isEmpty() ? null : ClientPattern.compile(expression);
-        } catch (IllegalArgumentException e) {
+        String pattern = expression == null || expression.isEmpty() ? null : expression;
+        if (pattern != null && !ClientPattern.isValid(pattern)) {
             context.respond(ListTransactionsResponse.ofError(ErrorCode.INVALID_REGULAR_EXPRESSION));
             return;
         }

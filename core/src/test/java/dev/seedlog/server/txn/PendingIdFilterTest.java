@@ -8,7 +8,6 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.replica.leader.TurnBudget;
-import dev.seedlog.request.ClientPattern;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.connection.ConnectionFixture;
 import dev.seedlog.wire.ErrorCode;
@@ -49,7 +48,7 @@ class PendingIdFilterTest {
         ListTransactionsResponse all = ListTransactionsResponse.builder().transactionStates(
                 ids.map(id -> ListTransactionsResponse.TransactionState.builder().transactionalId(id).build()).toList())
                 .build();
-        new PendingIdFilter(context, ClientPattern.compile(".{0,200}99"), all, budget).begin();
+        new PendingIdFilter(context, ".{0,200}99", all, budget).begin();
         return context;
     }
 }
