@@ -12,6 +12,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.Requester;
 import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.machine.StateMachineStatus;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +39,8 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
 
-    /** The maximum number of responses waiting for a commit. Additional requests get COORDINATOR_NOT_AVAILABLE. */
-    private static final int MAX_PENDING_RESPONSES = 10_000;
+    /** The maximum number of the node's own commands that wait for a commit. Clients have separate limits. */
+    private static final int MAX_OWN_PENDING_RESPONSES = 10_000;
     private static final long RETRY_NANOS = 200_000_000;
     /** The interval of attempts to load a corrupt log, which the operator may replace by a copy. */
     private static final long RELOAD_NANOS = 10_000_000_000L;
@@ -75,7 +77,7 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         this.pruner = new LogPruner(leader);
         this.commitTimeoutNanos = commitTimeoutNanos;
         host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, env.clock(), env.timers(),
-                env.faults(), failures, MAX_PENDING_RESPONSES);
+                env.faults(), failures, MAX_OWN_PENDING_RESPONSES);
         loading = env.timers().create("coordinator-load", this::advance);
         deletionRetry = env.timers().create("coordinator-deletion", this::deleteTopics);
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
@@ -141,6 +143,11 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
             @Override
             public void whenAbandoned(Runnable action) {
                 reply.whenAbandoned(action);
+            }
+
+            @Override
+            public @Nullable Requester requester() {
+                return reply.requester();
             }
         });
     }
@@ -313,6 +320,11 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         @Override
         public void whenAbandoned(Runnable action) {
             reply.whenAbandoned(action);
+        }
+
+        @Override
+        public @Nullable Requester requester() {
+            return reply.requester();
         }
     }
 

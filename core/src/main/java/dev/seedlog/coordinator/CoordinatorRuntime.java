@@ -7,7 +7,9 @@ import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.Requester;
 import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
@@ -18,6 +20,7 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.LeadershipListener;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.TransactionMarker;
+import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.SortedSet;
@@ -100,15 +103,27 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
 
     /**
      * Submits a command to the coordinator of a key. The error is NOT_COORDINATOR if another broker leads its
-     * partition.
+     * partition. A request can name many keys with large results, so the error is MESSAGE_TOO_LARGE once the request's
+     * earlier results fill its response.
      */
     public <A> void submit(String key, Function<M, Command<T, A>> command, Reply<A> reply) {
+        CoordinatorPartition<T, M> partition = findOrReject(key, reply);
+        if (partition != null) {
+            partition.submit(command, reply);
+        }
+    }
+
+    private @Nullable CoordinatorPartition<T, M> findOrReject(String key, Reply<?> reply) {
+        Requester requester = reply.requester();
+        if (requester != null && requester.holdsTooMuch()) {
+            reply.reject(new Rejection(ErrorCode.MESSAGE_TOO_LARGE, RequestContext.RESPONSE_FULL));
+            return null;
+        }
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
             reply.reject(StateMachineErrors.COORDINATOR.notLeader());
-        } else {
-            partition.submit(command, reply);
         }
+        return partition;
     }
 
     /**
@@ -118,10 +133,8 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
      * @param noOp a record without an effect
      */
     public <A> void submitLatestRead(String key, Function<M, Command<T, A>> command, T noOp, Reply<A> reply) {
-        CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
-        if (partition == null) {
-            reply.reject(StateMachineErrors.COORDINATOR.notLeader());
-        } else {
+        CoordinatorPartition<T, M> partition = findOrReject(key, reply);
+        if (partition != null) {
             partition.submitLatestRead(command, noOp, reply);
         }
     }
@@ -129,10 +142,8 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
     /** Like {@link #submit}, for records that take effect when the producer's transaction is committed. */
     public <A> void submitInTransaction(String key, ProducerIdAndEpoch producer,
             Function<M, Command<T, A>> command, Reply<A> reply) {
-        CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
-        if (partition == null) {
-            reply.reject(StateMachineErrors.COORDINATOR.notLeader());
-        } else {
+        CoordinatorPartition<T, M> partition = findOrReject(key, reply);
+        if (partition != null) {
             partition.submitInTransaction(producer, command, reply);
         }
     }

@@ -10,6 +10,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.Requester;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.Lane;
 import dev.seedlog.request.RequestContext;
@@ -495,6 +496,11 @@ public final class ControllerChannel implements ControllerGateway {
                 retryNanos = FIRST_RETRY_NANOS;
                 end().respond(response);
             }
+        }
+
+        @Override
+        public @Nullable Requester requester() {
+            return reply == null ? null : reply.requester();
         }
 
         private boolean isDone() {

@@ -1,7 +1,5 @@
 package dev.seedlog.machine;
 
-import static java.util.Objects.requireNonNull;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,21 +12,23 @@ final class PendingResponse<A> {
     private final long deadlineNanos;
     private final long sequence;
     private final @Nullable Rejection rejection;
-    /** Both are null after a timeout or a disconnection, because the queue keeps this object until the commit. */
-    private @Nullable A response;
-    private @Nullable Reply<A> reply;
-    private boolean done;
+    private final String user;
+    private final long sizeBytes;
+    private final @Nullable A response;
+    private final Reply<A> reply;
 
     /** Contains either a response, or an error that was decided on uncommitted state. */
     PendingResponse(long commitOffset, long deadlineNanos, long sequence, @Nullable A response,
             @Nullable Rejection rejection,
-            Reply<A> reply) {
+            Reply<A> reply, String user, long sizeBytes) {
         this.commitOffset = commitOffset;
         this.deadlineNanos = deadlineNanos;
         this.sequence = sequence;
         this.response = response;
         this.rejection = rejection;
         this.reply = reply;
+        this.user = user;
+        this.sizeBytes = sizeBytes;
     }
 
     /** The high watermark that the response waits for. */
@@ -44,40 +44,30 @@ final class PendingResponse<A> {
         return sequence;
     }
 
-    boolean isDone() {
-        return done;
+    String user() {
+        return user;
     }
 
-    @SuppressWarnings("NullAway") // The response is null only where A allows it.
+    /** The memory that counts towards the user's limit in the queue. */
+    long sizeBytes() {
+        return sizeBytes;
+    }
+
     void complete() {
-        done = true;
+        complete(response, rejection, reply);
+    }
+
+    /** Sends the error, or the response if there is no error. */
+    @SuppressWarnings("NullAway") // The response is null only where A allows it.
+    static <A> void complete(@Nullable A response, @Nullable Rejection rejection, Reply<A> reply) {
         if (rejection == null) {
-            requireReply().respond(response);
+            reply.respond(response);
         } else {
-            requireReply().reject(rejection);
+            reply.reject(rejection);
         }
     }
 
     void reject(Rejection why) {
-        Reply<A> rejected = reply;
-        drop();
-        requireNonNull(rejected).reject(why);
-    }
-
-    /** Adds an action to run if the client disconnects. */
-    void whenAbandoned(Runnable action) {
-        requireReply().whenAbandoned(action);
-    }
-
-    /** Ends the wait without a response. */
-    void drop() {
-        done = true;
-        response = null;
-        reply = null;
-    }
-
-    /** The reply, until this response is dropped. */
-    private Reply<A> requireReply() {
-        return requireNonNull(reply);
+        reply.reject(why);
     }
 }

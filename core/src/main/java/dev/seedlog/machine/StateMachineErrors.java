@@ -7,7 +7,7 @@ import dev.seedlog.wire.ErrorCode;
  *
  * @param notLeader this node is not the leader
  * @param loading the state machine is still loading its log
- * @param full too many responses are waiting for a commit
+ * @param full too many of the user's responses are waiting for a commit
  * @param timedOut the commit took longer than the client's timeout; it may still succeed
  * @param tooLarge the records do not fit into one batch
  */

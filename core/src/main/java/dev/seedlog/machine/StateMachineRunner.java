@@ -57,7 +57,7 @@ public final class StateMachineRunner<T> {
     /**
      * Creates a host in the idle state.
      *
-     * @param queueCapacity the maximum number of responses that can wait for a commit
+     * @param queueCapacity the maximum number of responses to the node's own commands that can wait for a commit
      */
     public StateMachineRunner(ReplicatedStateMachine<T> machine, StateMachineLog<T> log, StateMachineErrors rejections,
             Clock clock,
@@ -144,7 +144,7 @@ public final class StateMachineRunner<T> {
             reply.reject(state == StateMachineStatus.IDLE ? rejections.notLeader() : rejections.loading());
             return;
         }
-        if (queue.isFull() || faults.at("machine.queue.full")) {
+        if (queue.isFullFor(reply.requester()) || faults.at("machine.queue.full")) {
             reply.reject(rejections.full());
             return;
         }
@@ -193,7 +193,7 @@ public final class StateMachineRunner<T> {
      * @return the error, if any
      */
     private @Nullable Rejection carryOut(Batched<T, ?> decided) {
-        Rejection rejection = queue.isFull() ? rejections.full() : append(decided);
+        Rejection rejection = append(decided);
         if (rejection == null) {
             respond(decided.decision(), ReplicatedStateMachine.NEVER, null);
         }
@@ -209,17 +209,32 @@ public final class StateMachineRunner<T> {
     }
 
     /** Sends the response of the command, unless it is deferred, and those of deferred requests. */
-    @SuppressWarnings("NullAway") // The response is null only where A allows it.
     private <A> void respond(Decision<T, A> decision, long deadlineNanos, @Nullable Reply<A> own) {
         decision.commitActions().forEach(action -> queue.whenCommitted(log.endOffset(), action));
-        Reply<A> reply = deferred.take(decision.deferredResponses(), own);
-        if (reply == null) {
-            return;
+        // A callback may end the leadership, which would reject the replies that have not been taken yet.
+        List<Decision.DeferredResponse> responses = decision.deferredResponses();
+        List<Reply<Object>> replies = new ArrayList<>(responses.size());
+        responses.forEach(response -> replies.add(deferred.take(response.request())));
+        for (int i = 0; i < responses.size(); i++) {
+            deliver(decision.kind(), deadlineNanos, responses.get(i).response(), responses.get(i).rejection(),
+                    replies.get(i));
         }
-        if (decision.kind() == Decision.Kind.IMMEDIATE) {
-            reply.respond(decision.response());
+        if (own != null) {
+            deliver(decision.kind(), deadlineNanos, decision.response(), null, own);
+        }
+    }
+
+    private <A> void deliver(Decision.Kind kind, long deadlineNanos, @Nullable A response,
+            @Nullable Rejection rejection, Reply<A> reply) {
+        if (state != StateMachineStatus.ACTIVE) {
+            reply.reject(rejections.notLeader());
+        } else if (kind == Decision.Kind.IMMEDIATE) {
+            CommitQueue.charge(response, reply);
+            PendingResponse.complete(response, rejection, reply);
+        } else if (rejection == null) {
+            queue.hold(log.endOffset(), deadlineNanos, response, reply);
         } else {
-            queue.hold(log.endOffset(), deadlineNanos, decision.response(), reply);
+            queue.holdRejection(log.endOffset(), deadlineNanos, rejection, reply);
         }
     }
 

@@ -38,7 +38,7 @@ import java.util.function.Function;
  */
 public final class ControllerHost implements ControllerGateway {
 
-    private static final int MAX_RESPONSES_WAITING = 10_000;
+    private static final int MAX_OWN_PENDING_RESPONSES = 10_000;
     private static final int READS_PER_TURN = 4;
     /** Client requests can be expensive, so only a few may be decided together after the linger time. */
     private static final int MAX_GATHERED_CLIENT_REQUESTS = 2;
@@ -85,7 +85,7 @@ public final class ControllerHost implements ControllerGateway {
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.log = new MetadataMachineLog(env, driver, builder);
         this.host = new StateMachineRunner<>(controller, log, StateMachineErrors.CONTROLLER, env.clock(), env.timers(),
-                env.faults(), failures, MAX_RESPONSES_WAITING);
+                env.faults(), failures, MAX_OWN_PENDING_RESPONSES);
         this.lingerNanos = lingerNanos;
         this.linger = env.timers().create("controller linger", () -> driver.guarded(this::decideGathered));
         this.next = env.timers().create("controller load", () -> driver.guarded(this::load));

@@ -3,10 +3,12 @@ package dev.seedlog.quorum;
 import dev.seedlog.env.Clock;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.Requester;
 import dev.seedlog.metric.MetricHistogram;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the wait time, processing time and timeouts of controller commands. The metric names refer to the Kafka
@@ -58,6 +60,16 @@ final class ControllerMetrics {
                     heartbeatsTimedOut += isHeartbeat ? 1 : 0;
                 }
                 reply.reject(rejection);
+            }
+
+            @Override
+            public void whenAbandoned(Runnable action) {
+                reply.whenAbandoned(action);
+            }
+
+            @Override
+            public @Nullable Requester requester() {
+                return reply.requester();
             }
         };
     }

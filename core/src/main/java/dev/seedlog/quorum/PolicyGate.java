@@ -12,6 +12,7 @@ import dev.seedlog.env.plugin.PolicyPlugin;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.Requester;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import java.util.Map;
@@ -160,6 +161,11 @@ final class PolicyGate implements ControllerGateway {
             pluginCall = null;
             release(user);
             reply.reject(rejection);
+        }
+
+        @Override
+        public @Nullable Requester requester() {
+            return reply.requester();
         }
 
         private void validateNext() {

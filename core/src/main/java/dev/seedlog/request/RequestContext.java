@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
 import dev.seedlog.request.memory.LongPoll;
@@ -42,6 +41,9 @@ public final class RequestContext {
 
     /** Keeps a client whose long polls are shortened from polling in a tight loop. */
     private static final int SHORTENED_POLL_THROTTLE_MS = 100;
+    /** The error message for the parts of a request that no longer fit into its response. */
+    public static final String RESPONSE_FULL =
+            "The response would take too much memory. Ask for less in one request.";
 
     private final RequestOrigin connection;
     private final Api api;
@@ -335,29 +337,9 @@ public final class RequestContext {
         return result -> continuation.resume(each -> each.accept(result));
     }
 
-    /** Like {@link #guardTask}, for the reply to a command. */
+    /** Like {@link #guardTask}, for the reply to a command. The command's result is charged to this request. */
     public <A> Reply<A> guard(Reply<A> reply) {
-        return guarded(new Continuation<>(this, reply));
-    }
-
-    /** Static, so that the reply has no reference to a context. */
-    private static <A> Reply<A> guarded(Continuation<Reply<A>> continuation) {
-        return new Reply<>() {
-            @Override
-            public void respond(A response) {
-                continuation.resume(reply -> reply.respond(response));
-            }
-
-            @Override
-            public void reject(Rejection rejection) {
-                continuation.resume(reply -> reply.reject(rejection));
-            }
-
-            @Override
-            public void whenAbandoned(Runnable action) {
-                continuation.whenAbandoned(action);
-            }
-        };
+        return new GuardedReply<>(this, reply);
     }
 
     /**
@@ -457,48 +439,5 @@ public final class RequestContext {
             response = message.withThrottleTimeMs(throttleTimeMs);
         }
         connection.onResponse(this);
-    }
-
-    /**
-     * A callback that resumes a request in a later event loop iteration. It clears its reference to the request when
-     * the client disconnects.
-     *
-     * @param <T> the callback that does the work
-     */
-    private static final class Continuation<T> {
-
-        /** Both are null after the request was dropped. */
-        private @Nullable RequestContext context;
-        private @Nullable T callback;
-
-        Continuation(RequestContext context, T callback) {
-            if (!context.abandoned()) {
-                this.context = context;
-                this.callback = callback;
-                context.whenAbandoned(this::drop);
-            }
-        }
-
-        private void drop() {
-            context = null;
-            callback = null;
-        }
-
-        /** Calls the callback, unless the request was dropped. An exception fails the request. */
-        void resume(Consumer<T> call) {
-            T present = callback;
-            if (present != null) {
-                requireNonNull(context).resume(() -> call.accept(present));
-            }
-        }
-
-        /** Adds an action to run if the request is dropped; runs it immediately if that has already happened. */
-        void whenAbandoned(Runnable action) {
-            if (context == null) {
-                action.run();
-            } else {
-                context.whenAbandoned(action);
-            }
-        }
     }
 }

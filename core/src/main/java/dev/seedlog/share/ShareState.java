@@ -1,5 +1,6 @@
 package dev.seedlog.share;
 
+import dev.seedlog.machine.CompositeResult;
 import java.util.List;
 
 /**
@@ -13,7 +14,7 @@ import java.util.List;
  * @param batches the delivered records at or above the start offset; a change lists only the ranges that changed
  */
 public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
-        List<StateBatch> batches) {
+        List<StateBatch> batches) implements CompositeResult {
 
     /** A number without a value. */
     public static final int UNSET = -1;
@@ -62,5 +63,10 @@ public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int 
 
     ShareState withBatches(List<StateBatch> others) {
         return new ShareState(stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, others);
+    }
+
+    @Override
+    public List<?> parts() {
+        return batches;
     }
 }

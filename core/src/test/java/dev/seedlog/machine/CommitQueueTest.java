@@ -80,13 +80,57 @@ class CommitQueueTest {
     void theQueueIsBoundedAndTimeoutsFreeItsCapacity() {
         hold("a", 5, 100);
         hold("b", 5, 200);
-        assertFalse(queue.isFull());
+        assertFalse(queue.isFullFor(null));
         hold("c", 5, 300);
-        assertTrue(queue.isFull());
-        assertThrows(InvariantViolation.class, () -> hold("d", 5, 400));
+        assertTrue(queue.isFullFor(null));
         queue.expire(100, TIMED_OUT);
 
-        assertFalse(queue.isFull());
+        assertFalse(queue.isFullFor(null));
+    }
+
+    @Test
+    void aUserWithLargeResultsReachesOnlyItsOwnLimit() {
+        Client greedy = new Client("greedy");
+        queue.hold(5, 100, "x".repeat(Client.MAX_BYTES), greedy);
+
+        assertEquals(Client.MAX_BYTES, greedy.chargedBytes);
+        assertTrue(queue.isFullFor(new Client("greedy")));
+        assertFalse(queue.isFullFor(new Client("modest")));
+        assertFalse(queue.isFullFor(null));
+
+        greedy.onAbandoned.run();
+
+        assertFalse(queue.isFullFor(greedy));
+        assertEquals(0, queue.size());
+    }
+
+    @Test
+    void anEarlierStepCountsAsItsRequestsUserAndSurvivesADisconnection() {
+        Client client = new Client("client");
+        queue.hold(5, 100, "x".repeat(Client.MAX_BYTES), client.<String>forStep(told::add));
+        client.onAbandoned.run();
+        assertTrue(queue.isFullFor(client));
+
+        queue.committed(5);
+
+        assertEquals(1, told.size());
+        assertFalse(queue.isFullFor(client));
+    }
+
+    /** Each command that a callback submits reports the high watermark again. */
+    @Test
+    void callbacksThatSubmitCommandsDoNotNest() {
+        int responses = 50_000;
+        for (int i = 0; i < responses; i++) {
+            queue.hold(5, 100, "a", Reply.of(response -> {
+                queue.committed(5);
+                told.add(response);
+            }, rejection -> {}));
+        }
+
+        queue.committed(5);
+
+        assertEquals(responses, told.size());
     }
 
     @Test
@@ -98,6 +142,58 @@ class CommitQueueTest {
 
     private void hold(String name, long offset, long deadline) {
         queue.hold(offset, deadline, name, reply(name));
+    }
+
+    /** A request whose results take one byte per character. */
+    private static final class Client implements Reply<String>, Requester {
+        static final int MAX_BYTES = 10_000;
+
+        private final String user;
+        private long chargedBytes;
+        private Runnable onAbandoned = () -> {};
+
+        Client(String user) {
+            this.user = user;
+        }
+
+        @Override
+        public void respond(String response) {
+        }
+
+        @Override
+        public void reject(Rejection rejection) {
+        }
+
+        @Override
+        public void whenAbandoned(Runnable action) {
+            onAbandoned = action;
+        }
+
+        @Override
+        public Requester requester() {
+            return this;
+        }
+
+        @Override
+        public String user() {
+            return user;
+        }
+
+        @Override
+        public long maxWaitingBytes() {
+            return MAX_BYTES;
+        }
+
+        @Override
+        public boolean holdsTooMuch() {
+            return false;
+        }
+
+        @Override
+        public long charge(Object result) {
+            chargedBytes = result.toString().length();
+            return chargedBytes;
+        }
     }
 
     private Reply<String> reply(String name) {

@@ -11,6 +11,7 @@ import dev.seedlog.group.Groups;
 import dev.seedlog.group.modern.Assignment;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.Command;
+import dev.seedlog.machine.CompositeResult;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
@@ -52,7 +53,13 @@ public final class ShareGroups implements Groups {
     private final ShareReplay replay;
 
     /** A heartbeat response, and the share state initialization that the heartbeat triggered, if any. */
-    public record HeartbeatResult(ShareGroupHeartbeatResponse response, @Nullable StateChange change) {
+    public record HeartbeatResult(ShareGroupHeartbeatResponse response, @Nullable StateChange change)
+            implements CompositeResult {
+
+        @Override
+        public List<?> parts() {
+            return change == null ? List.of(response) : List.of(response, change);
+        }
     }
 
     public ShareGroups(GroupContext context) {

@@ -1,6 +1,8 @@
 package dev.seedlog.group.share;
 
+import dev.seedlog.machine.CompositeResult;
 import dev.seedlog.metadata.TopicPartitionId;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -12,7 +14,7 @@ import java.util.SortedMap;
  *     leader choose the start offset
  */
 public record StateChange(String groupId, long id, Kind kind, int stateEpoch,
-        SortedMap<TopicPartitionId, Long> startOffsets) {
+        SortedMap<TopicPartitionId, Long> startOffsets) implements CompositeResult {
 
     /** The operation to perform on the share partition state. */
     public enum Kind {
@@ -20,5 +22,10 @@ public record StateChange(String groupId, long id, Kind kind, int stateEpoch,
         DELETE,
         /** Recreates the state that the share coordinators have lost, and leaves all other state unchanged. */
         REPAIR
+    }
+
+    @Override
+    public List<?> parts() {
+        return List.of(startOffsets);
     }
 }

@@ -3,6 +3,7 @@ package dev.seedlog.group.streams;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.seedlog.machine.CompositeResult;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
@@ -15,7 +16,7 @@ import java.util.List;
  * @param missingTopics the internal topics that the broker should create on the client's behalf before it responds
  */
 public record StreamsHeartbeatResult(StreamsGroupHeartbeatResponse response,
-        List<CreateTopicsRequest.CreatableTopic> missingTopics) {
+        List<CreateTopicsRequest.CreatableTopic> missingTopics) implements CompositeResult {
 
     private static final int MAX_NAMED_ERRORS = 3;
 
@@ -32,5 +33,10 @@ public record StreamsHeartbeatResult(StreamsGroupHeartbeatResponse response,
                 .map(status -> status.statusCode() != missing.ordinal() ? status
                         : missing.with(status.statusDetail() + "; Creation failed: " + String.join(", ", errors) + "."))
                 .toList()).build();
+    }
+
+    @Override
+    public List<?> parts() {
+        return List.of(response, missingTopics);
     }
 }

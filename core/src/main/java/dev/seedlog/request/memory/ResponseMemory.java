@@ -1,8 +1,12 @@
 package dev.seedlog.request.memory;
 
+import dev.seedlog.machine.CompositeResult;
 import dev.seedlog.wire.WireEncodingException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireWriter;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates the heap usage of a response that has not been encoded yet. */
@@ -31,5 +35,25 @@ public final class ResponseMemory {
             // The request fails when its response is sent. Until then, the part that was measured counts.
         }
         return OBJECT_BYTES * measure.objects() + measure.bufferedBytes();
+    }
+
+    /** The memory of a controller or coordinator command's result. See {@link CompositeResult}. */
+    public static long ofResult(@Nullable Object result, short version) {
+        if (result instanceof WireMessage message) {
+            return of(message, version, Long.MAX_VALUE);
+        } else if (result instanceof CompositeResult composite) {
+            return ofResult(composite.parts(), version);
+        } else if (result instanceof Optional<?> optional) {
+            return ofResult(optional.orElse(null), version);
+        } else if (result instanceof Map<?, ?> map) {
+            return ofResult(map.values(), version);
+        }
+        long bytes = 0;
+        if (result instanceof Collection<?> elements) {
+            for (Object element : elements) {
+                bytes += OBJECT_BYTES + ofResult(element, version);
+            }
+        }
+        return bytes;
     }
 }

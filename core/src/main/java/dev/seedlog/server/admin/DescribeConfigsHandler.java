@@ -13,7 +13,6 @@ import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.ConfigDescriber;
-import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
@@ -89,7 +88,7 @@ final class DescribeConfigsHandler {
                 DescribeConfigsRequest.DescribeConfigsResource resource = request.resources().get(results.size());
                 budget.spend(WORK_PER_CONFIG);
                 results.add(context.holdsTooMuch()
-                        ? rejected(resource, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL)
+                        ? rejected(resource, ErrorCode.MESSAGE_TOO_LARGE, RequestContext.RESPONSE_FULL)
                         : context.holdPart(describe(image, resource, request)));
             }
             context.respond(DescribeConfigsResponse.builder().results(results).build());

@@ -126,7 +126,7 @@ final class DescribeShareGroupOffsetsHandler {
         private void describe(List<DescribeShareGroupOffsetsRequestTopic> wanted) {
             context.hold(PARTITION_BYTES * wanted.stream().mapToLong(each -> each.partitions().size()).sum());
             if (context.holdsTooMuch()) {
-                reply.reject(new Rejection(ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL));
+                reply.reject(new Rejection(ErrorCode.MESSAGE_TOO_LARGE, RequestContext.RESPONSE_FULL));
                 return;
             } else if (groupId.isEmpty() && !wanted.isEmpty()) {
                 reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));

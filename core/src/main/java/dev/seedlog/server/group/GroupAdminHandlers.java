@@ -65,9 +65,7 @@ public final class GroupAdminHandlers {
                     rejection -> DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId)
                             .errorCode(rejection.error().code()).build());
             boolean knowsNotFound = context.version() >= FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND;
-            coordinators.submit(groupId,
-                    groups -> ResultCollector.charged(context,
-                            groups.of(ClassicGroups.class).describe(groupId, knowsNotFound)),
+            coordinators.submit(groupId, groups -> groups.of(ClassicGroups.class).describe(groupId, knowsNotFound),
                     reply);
         }
         responses.allAsked();
@@ -94,9 +92,7 @@ public final class GroupAdminHandlers {
             if (groupId.isEmpty()) {
                 reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
             } else {
-                coordinators.submit(groupId,
-                        groups -> ResultCollector.charged(context, describe.apply(groups, groupId)),
-                        reply);
+                coordinators.submit(groupId, groups -> describe.apply(groups, groupId), reply);
             }
         }
         results.allAsked();
@@ -163,7 +159,7 @@ public final class GroupAdminHandlers {
             shareStates.deleteAll(groupId,
                     hasDeletedState -> coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)),
                             hasDeletedState ? ignoringNewMembers(reply) : reply),
-                    reply::reject);
+                    reply);
         }
         responses.allAsked();
     }
@@ -174,11 +170,11 @@ public final class GroupAdminHandlers {
      */
     private static Reply<List<DeleteGroupsResponse.DeletableGroupResult>> ignoringNewMembers(
             Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply) {
-        return Reply.of(results -> reply.respond(results.stream()
+        return reply.forStep(results -> reply.respond(results.stream()
                 .map(result -> result.errorCode() == ErrorCode.NON_EMPTY_GROUP.code()
                         ? DeleteGroupsResponse.DeletableGroupResult.builder().groupId(result.groupId()).build()
                         : result)
-                .toList()), reply::reject);
+                .toList()));
     }
 
     /** The response if an entire DescribeGroups request fails. */

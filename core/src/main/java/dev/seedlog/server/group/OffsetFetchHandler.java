@@ -44,7 +44,7 @@ public final class OffsetFetchHandler {
     void handle(RequestContext context, OffsetFetchRequest request) {
         if (context.version() < FIRST_VERSION_OF_MANY) {
             OffsetFetchRequest.OffsetFetchRequestGroup group = onlyGroup(request);
-            fetch(context, identified(group), request.requireStable(), context.guard(new Reply<>() {
+            fetch(identified(group), request.requireStable(), context.guard(new Reply<>() {
                 @Override
                 public void respond(OffsetFetchResponse.OffsetFetchResponseGroup response) {
                     context.respond(ofOnlyGroup(response));
@@ -68,21 +68,19 @@ public final class OffsetFetchHandler {
             if (byId) {
                 fetchById(context, group, request.requireStable(), reply);
             } else {
-                fetch(context, identified(group), request.requireStable(), reply);
+                fetch(identified(group), request.requireStable(), reply);
             }
         }
         responses.allAsked();
     }
 
-    private void fetch(RequestContext context, OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
+    private void fetch(OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
             Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
         if (requireStable) {
-            coordinators.submitLatestRead(group.groupId(),
-                    groups -> ResultCollector.charged(context, groups.fetch(group, true)),
+            coordinators.submitLatestRead(group.groupId(), groups -> groups.fetch(group, true),
                     GroupRecord.noOp(group.groupId()), reply);
         } else {
-            coordinators.submit(group.groupId(),
-                    groups -> ResultCollector.charged(context, groups.fetch(group, false)), reply);
+            coordinators.submit(group.groupId(), groups -> groups.fetch(group, false), reply);
         }
     }
 
@@ -118,7 +116,7 @@ public final class OffsetFetchHandler {
             }
             named = group.toBuilder().topics(known).build();
         }
-        fetch(context, named, requireStable, context.guard(new Reply<>() {
+        fetch(named, requireStable, context.guard(new Reply<>() {
             @Override
             public void respond(OffsetFetchResponse.OffsetFetchResponseGroup response) {
                 List<OffsetFetchResponse.OffsetFetchResponseTopics> all = new ArrayList<>(unknown);

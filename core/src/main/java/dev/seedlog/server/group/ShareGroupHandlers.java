@@ -81,12 +81,12 @@ final class ShareGroupHandlers {
         String user = context.client().user();
         coordinators.submit(request.groupId(),
                 groups -> groups.of(ShareGroups.class).heartbeat(request, client).by(user),
-                Reply.of(result -> {
+                reply.forStep(result -> {
                     if (result.change() != null) {
                         changes.runUnattended(result.change(), user);
                     }
                     reply.respond(result.response());
-                }, reply::reject));
+                }));
     }
 
     private void describe(RequestContext context, ShareGroupDescribeRequest request) {

@@ -165,7 +165,7 @@ final class ShareOffsetsHandlers {
         } else {
             String user = context.client().user();
             coordinators.submit(groupId, groups -> begin.apply(groups.of(ShareGroups.class)).by(user),
-                    Reply.of(change -> changes.run(change, user, reply), reply::reject));
+                    reply.forStep(change -> changes.run(change, user, reply)));
         }
     }
 }

@@ -121,12 +121,12 @@ final class ShareStateChanges {
     }
 
     /** Deletes all share state of an empty share group. {@code then} is told whether there was any such state. */
-    void deleteAll(String groupId, Consumer<Boolean> then, Consumer<Rejection> onRejection) {
+    void deleteAll(String groupId, Consumer<Boolean> then, Reply<?> reply) {
         coordinators.submit(groupId, groups -> groups.of(ShareGroups.class).deleteAllOffsets(groupId),
-                Reply.of(needed -> needed.ifPresentOrElse(
-                        change -> run(change, null, Reply.of(results -> firstError(results.values())
-                                .ifPresentOrElse(onRejection, () -> then.accept(true)), onRejection)),
-                        () -> then.accept(false)), onRejection));
+                reply.forStep(needed -> needed.ifPresentOrElse(
+                        change -> run(change, null, reply.forStep(results -> firstError(results.values())
+                                .ifPresentOrElse(reply::reject, () -> then.accept(true)))),
+                        () -> then.accept(false))));
     }
 
     static Optional<Rejection> firstError(Collection<StateItem> results) {

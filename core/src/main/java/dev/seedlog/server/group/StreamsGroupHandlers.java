@@ -19,7 +19,6 @@ import dev.seedlog.server.audit.PendingAudit;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.NestedRequests;
-import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -102,10 +101,8 @@ final class StreamsGroupHandlers {
             reply.reject(new Rejection(ErrorCode.STREAMS_INVALID_TOPOLOGY, problem));
         } else {
             ClientIdentity client = GroupMembershipHandlers.identityOf(context);
-            coordinators.submit(request.groupId(), groups -> ResultCollector.charged(context,
-                    groups.of(StreamsGroups.class).heartbeat(request, context.version(), client),
-                    StreamsHeartbeatResult::response)
-                    .by(context.client().user()), reply);
+            coordinators.submit(request.groupId(), groups -> groups.of(StreamsGroups.class)
+                    .heartbeat(request, context.version(), client).by(context.client().user()), reply);
         }
     }
 

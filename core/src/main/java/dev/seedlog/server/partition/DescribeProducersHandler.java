@@ -10,7 +10,6 @@ import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
-import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeProducersRequest;
@@ -36,7 +35,7 @@ public final class DescribeProducersHandler {
             for (int i = 0; i < topic.partitionIndexes().size(); i++) {
                 int partition = topic.partitionIndexes().getInt(i);
                 partitions.add(context.holdsTooMuch()
-                        ? respond(partition, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL, List.of())
+                        ? respond(partition, ErrorCode.MESSAGE_TOO_LARGE, RequestContext.RESPONSE_FULL, List.of())
                         : context.holdPart(describe(grant, topic.name(), partition)));
             }
             topics.add(DescribeProducersResponse.TopicResponse.builder().name(topic.name()).partitions(partitions)

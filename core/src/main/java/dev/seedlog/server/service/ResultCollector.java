@@ -1,15 +1,8 @@
 package dev.seedlog.server.service;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.seedlog.machine.Command;
-import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
-import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,9 +15,6 @@ import java.util.function.Function;
  * @param <A> the type of a result
  */
 public final class ResultCollector<A> {
-
-    /** The error message for the parts of a request that no longer fit into its response. */
-    public static final String RESPONSE_FULL = "The response would take too much memory. Ask for less in one request.";
 
     private final RequestContext context;
     private final Consumer<List<A>> whenComplete;
@@ -58,27 +48,6 @@ public final class ResultCollector<A> {
                 respond(onRejection.apply(rejection));
             }
         });
-    }
-
-    /**
-     * Wraps a read whose result can be much larger than its part of the request. The result is charged to the client
-     * before it waits for a commit. When the response is full, the read is rejected with MESSAGE_TOO_LARGE.
-     */
-    public static <T, P extends WireMessage> Command<T, P> charged(RequestContext context, Command<T, P> read) {
-        return charged(context, read, result -> result);
-    }
-
-    /** Like {@link #charged(RequestContext, Command)}, for a result of which {@code message} is the large part. */
-    public static <T, R> Command<T, R> charged(RequestContext context, Command<T, R> read,
-            Function<R, WireMessage> message) {
-        return at -> {
-            if (context.holdsTooMuch()) {
-                throw new RejectedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
-            }
-            Decision<T, R> decision = read.decide(at);
-            context.holdPart(message.apply(requireNonNull(decision.response())));
-            return decision;
-        };
     }
 
     /** Called after the last {@link #next}. */

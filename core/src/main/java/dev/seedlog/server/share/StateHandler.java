@@ -66,7 +66,7 @@ final class StateHandler<Q extends WireMessage, A extends WireMessage> {
             SharePartitionKey key = new SharePartitionKey(groupId, id);
             Reply<StateItem> reply = results.next(rejection -> StateItem.rejected(id, rejection));
             coordinators.submit(key.coordinatorKey(), machine -> api.command(machine, key, item).by(item.user()),
-                    Reply.of(state -> reply.respond(StateItem.of(id, state)), reply::reject));
+                    reply.forStep(state -> reply.respond(StateItem.of(id, state))));
         }
         results.allAsked();
     }

@@ -54,8 +54,7 @@ public final class TransactionAdminHandlers {
             if (transactionalId.isEmpty()) {
                 reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
             } else {
-                coordinators.submit(transactionalId,
-                        machine -> ResultCollector.charged(context, machine.describe(transactionalId)), reply);
+                coordinators.submit(transactionalId, machine -> machine.describe(transactionalId), reply);
             }
         }
         responses.allAsked();
