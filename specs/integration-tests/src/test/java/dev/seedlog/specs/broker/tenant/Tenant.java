@@ -110,7 +110,7 @@ final class Tenant {
         return values(name, user);
     }
 
-    private ValidValues values(String name, String topic) {
+    ValidValues values(String name, String topic) {
         ValidValues values = new ValidValues(name, user, topic, cluster.topicId(topic),
                 Payload.of(BufferSlice.of(smallBatch(0))));
         values.put(600_000, "sessionTimeoutMs", "transactionTimeoutMs");
