@@ -12,7 +12,7 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.machine.Requester;
 import dev.seedlog.metric.TrafficMeter;
-import dev.seedlog.request.Lane;
+import dev.seedlog.request.RequestLane;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.wire.Api;
@@ -387,7 +387,7 @@ public final class ControllerChannel implements ControllerGateway {
                 decide(controller);
             } else {
                 inFlight.put(number, this);
-                scheduler.enqueue(Lane.ofForwarded(user), this);
+                scheduler.enqueue(RequestLane.ofForwarded(user), this);
             }
         }
 
@@ -512,7 +512,7 @@ public final class ControllerChannel implements ControllerGateway {
             Reply<A> waitingReply = reply;
             if (user != null) {
                 users.computeIfPresent(user, (same, count) -> count == 1 ? null : count - 1);
-                scheduler.cancel(Lane.ofForwarded(user), this);
+                scheduler.cancel(RequestLane.ofForwarded(user), this);
             }
             inFlight.remove(number);
             request = null;

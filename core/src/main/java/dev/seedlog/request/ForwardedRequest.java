@@ -37,6 +37,7 @@ public final class ForwardedRequest extends RequestOrigin {
     private @Nullable MemoryAccount account;
     private @Nullable Retainable borrowedBuffers;
     private @Nullable RequestContext context;
+    private boolean isOfNode;
     private boolean closed;
 
     /** Creates the origin of a forwarded request. */
@@ -78,11 +79,20 @@ public final class ForwardedRequest extends RequestOrigin {
         }
         if (account == null && budget != null) {
             account = budget.open(new Owner());
+            if (isOfNode) {
+                account.markAsNode();
+            }
             if (closed) {
                 account.close();
             }
         }
         return new MemoryCharge(account, null);
+    }
+
+    /** Gives the request the priority that it had on the shard of its connection. Called before it is served. */
+    @Override
+    public void markAsNode() {
+        isOfNode = true;
     }
 
     @Override
@@ -155,6 +165,9 @@ public final class ForwardedRequest extends RequestOrigin {
     @Override
     public void begin(RequestContext newContext) {
         context = newContext;
+        if (isOfNode) {
+            newContext.markAsNode();
+        }
     }
 
     @Override

@@ -139,7 +139,7 @@ public abstract class RequestOrigin {
 
     /** Notes that the client is a node of the cluster. */
     public void markAsNode() {
-        // Only a connection has a reserve to use.
+        // An origin without a memory account has no reserve to use.
     }
 
     /** Takes back the request that was just read, and reads it again after a time. No later one is read before. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Decides when the client requests of one event loop start, so that <b>a request that has been read starts after a
  * bounded amount of other work, whoever shares its principal.</b>
  *
- * <p>A request waits in a {@link Lane}, which is a FIFO queue for one user and request class. A connection has at most
+ * <p>A request waits in a {@link RequestLane}, which is a FIFO queue for one user and request class. A connection has at most
  * one waiting request. The first request of a lane is tested for memory and started in the same step. If that request
  * is <em>blocked</em>, it keeps its place and delays only its own lane. A user with C connections therefore waits for
  * at most C-1 earlier requests in the lane.
@@ -52,7 +52,7 @@ public final class RequestScheduler {
     private final long minRequestNanos;
     private final Timer wakeUp;
     /** The tasks of each lane that has any. The first lane that is not blocked is served next. */
-    private final Map<Lane, Set<Task>> lanes = new LinkedHashMap<>();
+    private final Map<RequestLane, Set<Task>> lanes = new LinkedHashMap<>();
     /** Whether a task has had to wait for time, so that new tasks must take turns too. */
     private boolean isBacklogged;
     /** Whether the last call of {@link #runQueued} left a blocked lane behind. */
@@ -95,7 +95,7 @@ public final class RequestScheduler {
     }
 
     /** Runs a task that is not blocked, unless it has to wait its turn. Returns whether the task ran. */
-    public boolean tryRun(Lane lane, Task task) {
+    public boolean tryRun(RequestLane lane, Task task) {
         if (isControlLoop || isBacklogged || !hasTime() || hasTasks(lane)) {
             return false;
         }
@@ -107,23 +107,23 @@ public final class RequestScheduler {
      * Whether a Produce request in this lane may start without being timed. Delaying a Produce request can cost a copy,
      * and {@code TurnBudget} limits its record processing, so it only waits for time in a very long iteration.
      */
-    public boolean mayBypass(Lane lane) {
+    public boolean mayBypass(RequestLane lane) {
         return !hasTasks(lane) && clock.workNanos() - clock.nanoTime() <= LONG_ITERATION_NANOS;
     }
 
-    private boolean hasTasks(Lane lane) {
+    private boolean hasTasks(RequestLane lane) {
         return !lanes.isEmpty() && lanes.containsKey(lane);
     }
 
     /** Runs a task later, after the lane's earlier tasks. Has no effect if the task is already waiting. */
-    public void enqueue(Lane lane, Task task) {
+    public void enqueue(RequestLane lane, Task task) {
         lanes.computeIfAbsent(lane, any -> new LinkedHashSet<>()).add(task);
         isBacklogged |= !hasTime();
         wakeUp();
     }
 
     /** Removes a task if it is waiting. */
-    public void cancel(Lane lane, Task task) {
+    public void cancel(RequestLane lane, Task task) {
         remove(lane, task);
         retryBlocked();
     }
@@ -146,7 +146,7 @@ public final class RequestScheduler {
         }
     }
 
-    private void remove(Lane lane, Task task) {
+    private void remove(RequestLane lane, Task task) {
         Set<Task> tasks = lanes.get(lane);
         if (tasks != null && tasks.remove(task) && tasks.isEmpty()) {
             lanes.remove(lane);
@@ -183,18 +183,18 @@ public final class RequestScheduler {
     }
 
     /** The task that the lane can start now, if any. */
-    private @Nullable Task nextTask(Lane lane) {
+    private @Nullable Task nextTask(RequestLane lane) {
         Set<Task> tasks = lanes.get(lane);
         Task first = tasks == null || isPaused(lane) ? null : tasks.iterator().next();
         return first == null || first.isBlocked() ? null : first;
     }
 
-    private boolean isPaused(Lane lane) {
+    private boolean isPaused(RequestLane lane) {
         return clock.nanoTime() < pausedUntilNanos && pausedUsers.contains(lane.user());
     }
 
     /** Gives a lane its turn. A lane that cannot start a task keeps its place. */
-    private void serve(Lane lane) {
+    private void serve(RequestLane lane) {
         Task task = hasTime() ? nextTask(lane) : null;
         if (task == null) {
             return;
@@ -219,7 +219,7 @@ public final class RequestScheduler {
      */
     private void pauseIfLong(String user, long startNanos, long endNanos) {
         if (isControlLoop && endNanos - startNanos > LONG_ITERATION_NANOS) {
-            pausedUsers.retainAll(lanes.keySet().stream().map(Lane::user).collect(toCollection(TreeSet::new)));
+            pausedUsers.retainAll(lanes.keySet().stream().map(RequestLane::user).collect(toCollection(TreeSet::new)));
             pausedUsers.add(user);
             pausedUntilNanos = endNanos + Math.min(MAX_PAUSE_NANOS, (endNanos - startNanos) / PAUSE_PART);
         }

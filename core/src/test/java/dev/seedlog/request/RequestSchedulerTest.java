@@ -66,8 +66,8 @@ class RequestSchedulerTest implements Clock {
     @Test
     void aBlockedTaskKeepsItsPlaceAndDelaysOnlyItsLane() {
         RequestScheduler shard = RequestScheduler.ofShard(this, timers, Probes.NONE);
-        Lane batches = new Lane("alice", "CLIENTS", RequestClass.LARGE_PRODUCE);
-        Lane commits = new Lane("alice", "CLIENTS", RequestClass.LARGE_OTHER);
+        RequestLane batches = new RequestLane("alice", "CLIENTS", RequestClass.LARGE_PRODUCE);
+        RequestLane commits = new RequestLane("alice", "CLIENTS", RequestClass.LARGE_OTHER);
         BlockedTask first = new BlockedTask();
         shard.enqueue(batches, first);
         assertEquals(List.of(), iterate(0));
@@ -109,8 +109,8 @@ class RequestSchedulerTest implements Clock {
         }
     }
 
-    private static Lane lane(String user) {
-        return Lane.ofForwarded(user);
+    private static RequestLane lane(String user) {
+        return RequestLane.ofForwarded(user);
     }
 
     private void enqueue(String user, int count, long costMs) {

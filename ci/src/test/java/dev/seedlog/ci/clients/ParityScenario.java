@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Runs an ordinary but overloaded deployment, in which all clients and brokers have the same principal and address.
- * Arguments: the addresses of three nodes, the folder of their cluster, and a file for Kafka's {@link ParityReport}. The
- * scenario writes that file if it is missing, and otherwise compares its own report with the file.
+ * Arguments: the addresses of three nodes, the folder of their cluster, and a file for Kafka's {@link ParityReport}.
+ * The scenario writes that file if it is missing, and otherwise compares its own report with the file.
  */
 final class ParityScenario {
 

@@ -8,7 +8,7 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.forwarding.Envelope;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
-import dev.seedlog.request.Lane;
+import dev.seedlog.request.RequestLane;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -78,7 +78,7 @@ public final class EnvelopeHandler {
             context.resume(() -> serve(context, client, header, copy));
             return copy.lengthBytes();
         };
-        Lane lane = Lane.ofForwarded(client.user());
+        RequestLane lane = RequestLane.ofForwarded(client.user());
         scheduler.enqueue(lane, task);
         context.whenAbandoned(() -> scheduler.cancel(lane, task));
     }

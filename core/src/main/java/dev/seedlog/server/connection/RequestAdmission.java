@@ -3,7 +3,7 @@ package dev.seedlog.server.connection;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.request.Lane;
+import dev.seedlog.request.RequestLane;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.RequestClass;
@@ -24,7 +24,7 @@ final class RequestAdmission implements RequestScheduler.Task {
     /** Null in the state IDLE. */
     private @Nullable BufferSlice waiting;
     /** The lane of the latest request. */
-    private Lane lane = Lane.ofForwarded("");
+    private RequestLane lane = RequestLane.ofForwarded("");
 
     /** Both waiting states are entered from IDLE. A throttled request is queued before it starts. */
     private enum State {
@@ -53,7 +53,7 @@ final class RequestAdmission implements RequestScheduler.Task {
     private void selectLane(RequestClass requestClass) {
         String user = connection.user();
         if (requestClass != lane.requestClass() || !user.equals(lane.user())) {
-            lane = new Lane(user, connection.listenerName(), requestClass);
+            lane = new RequestLane(user, connection.listenerName(), requestClass);
         }
     }
 

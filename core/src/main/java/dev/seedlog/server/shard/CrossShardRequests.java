@@ -145,7 +145,7 @@ public final class CrossShardRequests {
         };
         context.hold(ResponseMemory.of(request, header.requestApiVersion(), Long.MAX_VALUE));
         if (self() == shard) {
-            ForwardedRequest source = ForwardedRequest.of(context, context.client(), sender);
+            ForwardedRequest source = localOrigin(context, sender);
             context.whenAbandoned(source::abandon);
             own.serve(source, header, request);
         } else {
@@ -164,9 +164,17 @@ public final class CrossShardRequests {
 
     /** Handles a part of a request on this shard. */
     ForwardedRequest serveHere(RequestContext context, WireMessage request, ForwardedRequest.Sender sender) {
-        ForwardedRequest source = ForwardedRequest.of(context, context.client(), sender);
+        ForwardedRequest source = localOrigin(context, sender);
         own.serve(source, context.header(), request);
         return source;
+    }
+
+    private static ForwardedRequest localOrigin(RequestContext context, ForwardedRequest.Sender sender) {
+        ForwardedRequest origin = ForwardedRequest.of(context, context.client(), sender);
+        if (context.isOfNode()) {
+            origin.markAsNode();
+        }
+        return origin;
     }
 
     private long register(RequestContext context, ForwardedRequest.Sender sender) {

@@ -13,7 +13,7 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
-import dev.seedlog.request.Lane;
+import dev.seedlog.request.RequestLane;
 import dev.seedlog.request.RequestScheduler;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.request.memory.MemoryCharge;
@@ -202,13 +202,13 @@ public final class IncomingRequests {
     /** One user's waiting requests from one shard. */
     private final class UserQueue implements RequestScheduler.Task {
         private final Source source;
-        private final Lane lane;
+        private final RequestLane lane;
         private final ArrayDeque<Call> calls = new ArrayDeque<>(1);
         private long userTransitBytes;
 
         UserQueue(Source source, String user) {
             this.source = source;
-            this.lane = Lane.ofForwarded(user);
+            this.lane = RequestLane.ofForwarded(user);
         }
 
         void add(Call call) {
@@ -314,6 +314,9 @@ public final class IncomingRequests {
             this.memory = request.memory();
             this.origin = ForwardedRequest.of(budget, this, request.client(), this);
             this.waiting = request;
+            if (request.isOfNode()) {
+                origin.markAsNode();
+            }
         }
 
         /** Handles the request and returns its size. As in Kafka, a client may disconnect right after sending. */

@@ -151,6 +151,20 @@ class CrossShardRequestsTest {
     }
 
     @Test
+    void aNodesRequestKeepsItsPriorityOnTheOtherShard() {
+        List<RequestContext> waiting = new ArrayList<>();
+        handler = context -> {
+            context.hold(BUDGET_BYTES / 10);
+            waiting.add(context);
+        };
+        isOfNode = true;
+        send("broker");
+        run(sender, owner);
+        assertTrue(waiting.get(0).isOfNode());
+        assertEquals(0, owner.budget.usedBytes(), "the request uses the reserve");
+    }
+
+    @Test
     void aRequestThatWaitedForLongIsAuthorizedAgainOrDroppedWithItsClient() {
         send("alice");
         send("alice").abandon();

@@ -10,17 +10,17 @@ import java.util.Comparator;
  * @param listenerName keeps a node that is still authenticating from waiting behind the clients of another listener;
  *     empty for a forwarded request
  */
-public record Lane(String user, String listenerName, RequestClass requestClass) implements Comparable<Lane> {
-    private static final Comparator<Lane> ORDER =
-            Comparator.comparing(Lane::user).thenComparing(Lane::listenerName).thenComparing(Lane::requestClass);
+public record RequestLane(String user, String listenerName, RequestClass requestClass) implements Comparable<RequestLane> {
+    private static final Comparator<RequestLane> ORDER =
+            Comparator.comparing(RequestLane::user).thenComparing(RequestLane::listenerName).thenComparing(RequestLane::requestClass);
 
     /** The lane for a user's requests that another event loop or node has already admitted. */
-    public static Lane ofForwarded(String user) {
-        return new Lane(user, "", RequestClass.SMALL_OTHER);
+    public static RequestLane ofForwarded(String user) {
+        return new RequestLane(user, "", RequestClass.SMALL_OTHER);
     }
 
     @Override
-    public int compareTo(Lane other) {
+    public int compareTo(RequestLane other) {
         return ORDER.compare(this, other);
     }
 }
