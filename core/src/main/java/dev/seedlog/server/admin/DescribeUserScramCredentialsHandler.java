@@ -28,15 +28,17 @@ final class DescribeUserScramCredentialsHandler {
     }
 
     void handle(RequestContext context, DescribeUserScramCredentialsRequest request) {
-        Map<String, List<CredentialInfo>> credentials = new TreeMap<>();
-        for (Map.Entry<ScramUser, UserScramCredentialRecord> entry : metadata.image().security().scram().entrySet()) {
-            credentials.computeIfAbsent(entry.getKey().name(), name -> new ArrayList<>())
-                    .add(CredentialInfo.builder().mechanism(entry.getKey().mechanism())
-                            .iterations(entry.getValue().iterations()).build());
-        }
         Map<String, Integer> timesAsked = new TreeMap<>();
         if (request.users() != null) {
             request.users().forEach(user -> timesAsked.merge(user.name(), 1, Integer::sum));
+        }
+        Map<String, List<CredentialInfo>> credentials = new TreeMap<>();
+        for (Map.Entry<ScramUser, UserScramCredentialRecord> entry : metadata.image().security().scram().entrySet()) {
+            if (timesAsked.isEmpty() || timesAsked.containsKey(entry.getKey().name())) {
+                credentials.computeIfAbsent(entry.getKey().name(), name -> new ArrayList<>())
+                        .add(CredentialInfo.builder().mechanism(entry.getKey().mechanism())
+                                .iterations(entry.getValue().iterations()).build());
+            }
         }
         if (timesAsked.isEmpty()) {
             credentials.keySet().forEach(name -> timesAsked.put(name, 1));

@@ -19,8 +19,10 @@ import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +50,9 @@ public final class DescribeLogDirsHandler {
 
     void handle(RequestContext context, DescribeLogDirsRequest request) {
         List<DescribeLogDirsResponse.DescribeLogDirsResult> results = new ArrayList<>();
+        List<Replica> requested = requestedReplicas(request);
         for (LogStore directory : replicas.directories().all()) {
-            results.add(describe(directory, request));
+            results.add(describe(directory, requested));
         }
         context.respond(response(request, results, this::status));
     }
@@ -86,8 +89,7 @@ public final class DescribeLogDirsHandler {
                 Extension.fields(BrokerStatusWantedField.isIn(request) ? status.get().toField() : null)).build();
     }
 
-    private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,
-            DescribeLogDirsRequest request) {
+    private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory, List<Replica> requested) {
         var result = DescribeLogDirsResponse.DescribeLogDirsResult.builder().logDir(directory.absolutePath())
                 .totalBytes(UNKNOWN).usableBytes(UNKNOWN);
         if (!directory.health().isOnline()) {
@@ -95,8 +97,8 @@ public final class DescribeLogDirsHandler {
         }
         result.isCordoned(replicas.directories().isCordoned(directory));
         Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
-        for (Replica replica : replicas.all()) {
-            if (replica.log() != null && isAskedFor(request, replica)) {
+        for (Replica replica : requested) {
+            if (replica.log() != null) {
                 PartitionLog copy = replicas.moves().copyOf(replica);
                 for (PartitionLog log : copy == null ? List.of(replica.log()) : List.of(replica.log(), copy)) {
                     if (replicas.directories().of(log) == directory) {
@@ -124,16 +126,21 @@ public final class DescribeLogDirsHandler {
                 .offsetLag(Math.max(0, replica.requireLog().logEndOffset() - log.logEndOffset())).build();
     }
 
-    private static boolean isAskedFor(DescribeLogDirsRequest request, Replica replica) {
+    /** Looks up each partition of the request, so that the work does not grow with the number of replicas. */
+    private List<Replica> requestedReplicas(DescribeLogDirsRequest request) {
         if (request.topics() == null) {
-            return true;
+            return replicas.all();
         }
+        Set<Replica> requested = new LinkedHashSet<>();
         for (DescribeLogDirsRequest.DescribableLogDirTopic topic : request.topics()) {
-            if (topic.topic().equals(replica.topic()) && topic.partitions().contains(replica.partition())) {
-                return true;
+            for (int partition : topic.partitions()) {
+                Replica replica = replicas.find(topic.topic(), partition);
+                if (replica != null) {
+                    requested.add(replica);
+                }
             }
         }
-        return false;
+        return List.copyOf(requested);
     }
 
     /** The response if the entire request fails. Before version 3, a client without permission gets an empty list. */
