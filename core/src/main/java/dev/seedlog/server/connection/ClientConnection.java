@@ -409,6 +409,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 : inFlight.size() >= MAX_PIPELINED_REQUESTS || pipelinedBytes > MAX_PIPELINED_BYTES;
     }
 
+    /** DeleteGroups takes effect over several event loop iterations, so a later request could overtake it. */
+    private boolean isDeletingGroups() {
+        RequestContext latest = inFlight.peekLast();
+        return latest != null && latest.api() == Api.DELETE_GROUPS && !latest.responded();
+    }
+
     private void drain() {
         if (draining) {
             return;
@@ -495,7 +501,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     void pauseOrResume() {
         boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT || isPipelineFull()
                 || host.holding() || muted != null || admission.isWaiting() || identity.holdsReads()
-                || !account.hasSpace(0) && (!inFlight.isEmpty() || hasUnsentResponses());
+                || isDeletingGroups() || !account.hasSpace(0) && (!inFlight.isEmpty() || hasUnsentResponses());
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
             host.watchDeadlines();

@@ -10,6 +10,7 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.security.AclOperation;
 import dev.seedlog.metadata.security.ResourceType;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
@@ -25,7 +26,6 @@ import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ListGroupsResponse;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -49,9 +49,11 @@ public final class GroupAdminHandlers {
     private final CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators;
     private final ShareStateChanges shareStates;
     private final Authorizer authorizer;
+    private final TurnBudget budget;
 
     GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges shareStates,
-            Authorizer authorizer) {
+            Authorizer authorizer, TurnBudget budget) {
+        this.budget = budget;
         this.authorizer = authorizer;
         this.shareStates = shareStates;
         this.coordinators = coordinators;
@@ -147,34 +149,7 @@ public final class GroupAdminHandlers {
     }
 
     void delete(RequestContext context, DeleteGroupsRequest request) {
-        var responses = new ResultCollector<List<DeleteGroupsResponse.DeletableGroupResult>>(context, parts -> {
-            List<DeleteGroupsResponse.DeletableGroupResult> results = new ArrayList<>();
-            parts.forEach(results::addAll);
-            context.respond(DeleteGroupsResponse.builder().results(results).build());
-        });
-        for (String groupId : new LinkedHashSet<>(request.groupsNames())) {
-            Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply = responses.next(
-                    rejection -> List.of(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId)
-                            .errorCode(rejection.error().code()).build()));
-            shareStates.deleteAll(groupId,
-                    hasDeletedState -> coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)),
-                            hasDeletedState ? ignoringNewMembers(reply) : reply),
-                    reply);
-        }
-        responses.allAsked();
-    }
-
-    /**
-     * A member can join a share group while its offsets are being deleted. NON_EMPTY_GROUP would wrongly imply that the
-     * offsets still exist, so the deletion succeeds, as if the member had joined a new group afterwards.
-     */
-    private static Reply<List<DeleteGroupsResponse.DeletableGroupResult>> ignoringNewMembers(
-            Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply) {
-        return reply.forStep(results -> reply.respond(results.stream()
-                .map(result -> result.errorCode() == ErrorCode.NON_EMPTY_GROUP.code()
-                        ? DeleteGroupsResponse.DeletableGroupResult.builder().groupId(result.groupId()).build()
-                        : result)
-                .toList()));
+        new PendingGroupDeletion(context, request, coordinators, shareStates, budget).begin();
     }
 
     /** The response if an entire DescribeGroups request fails. */
