@@ -21,6 +21,8 @@ import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingLeadershipCheck;
 import dev.seedlog.replica.leader.TransactionMarker;
+import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +43,6 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
 
     /** The maximum number of the node's own commands that wait for a commit. Clients have separate limits. */
     private static final int MAX_OWN_PENDING_RESPONSES = 10_000;
-    private static final long RETRY_NANOS = 200_000_000;
     /** The interval of attempts to load a corrupt log, which the operator may replace by a copy. */
     private static final long RELOAD_NANOS = 10_000_000_000L;
     /** The time limit for a confirmation of the leadership. Other requests of the connection wait as long. */
@@ -56,18 +57,18 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
     private final CoordinatorLoader<T> loader;
     private final LogPruner pruner;
     private final Timer loading;
-    private final Timer deletionRetry;
     private final Supplier<MetadataImage> metadata;
-    /** The deleted topics whose state may still exist, one set for each metadata change. */
+    /** The deleted topics that the state machine learns of once it is active, one set for each metadata change. */
     private final List<SortedSet<String>> deletions = new ArrayList<>();
     private LogLoad<T> load;
     private long loadStartNanos;
     private long loadNanos;
+    private long replayedRecords;
     private boolean ended;
-    private boolean isDeleting;
 
     CoordinatorPartition(ShardEnv env, PartitionLeader leader, Supplier<MetadataImage> metadata, M machine,
-            CoordinatorLog<T> log, CoordinatorLoader<T> loader, RequestFailures failures, long commitTimeoutNanos) {
+            CoordinatorLog<T> log, CoordinatorLoader<T> loader, TurnBudget turns, RequestFailures failures,
+            long commitTimeoutNanos) {
         this.leader = leader;
         this.metadata = metadata;
         this.machine = machine;
@@ -78,8 +79,7 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         this.commitTimeoutNanos = commitTimeoutNanos;
         host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, env.clock(), env.timers(),
                 env.faults(), failures, MAX_OWN_PENDING_RESPONSES);
-        loading = env.timers().create("coordinator-load", this::advance);
-        deletionRetry = env.timers().create("coordinator-deletion", this::deleteTopics);
+        loading = env.timers().create("coordinator-load", () -> turns.defer(new LoadStep(turns), Progress.NEXT_STEP));
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
         // enough.
         deletions.add(Collections.emptySortedSet());
@@ -230,7 +230,6 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         ended = true;
         loading.stop();
         load.abandon();
-        deletionRetry.stop();
         deletions.clear();
         host.end();
     }
@@ -263,31 +262,12 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         }
     }
 
-    /** Retries a failed deletion, so that a new topic of the same name does not inherit the old state. */
     private void deleteTopics() {
-        if (isDeleting || deletions.isEmpty() || host.state() != StateMachineStatus.ACTIVE) {
-            return;
+        if (!deletions.isEmpty() && host.state() == StateMachineStatus.ACTIVE) {
+            deletions.forEach(topics -> machine.topicsDeleted(topics, metadata::get, env.clock().nanoTime()));
+            deletions.clear();
+            host.deadlineChanged();
         }
-        isDeleting = true;
-        SortedSet<String> topics = deletions.get(0);
-        submit(deciding -> at -> deciding.topicsDeleted(topics, metadata.get(), at), new Reply<Void>() {
-            @Override
-            public void respond(Void nothing) {
-                isDeleting = false;
-                deletions.remove(topics);
-                deleteTopics();
-            }
-
-            @Override
-            public void reject(Rejection rejection) {
-                isDeleting = false;
-                LOG.debug("Partition {}: failed to delete the state of deleted topics: {}", leader.log().partition(),
-                        rejection.error());
-                if (!deletions.isEmpty()) {
-                    deletionRetry.startIn(RETRY_NANOS);
-                }
-            }
-        });
     }
 
     /**
@@ -328,11 +308,36 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         }
     }
 
+    /** Loads the next part of the log. After a failover, many partitions load at once, so they share the budget. */
+    private final class LoadStep implements TurnBudget.Task {
+        private final TurnBudget turns;
+
+        private LoadStep(TurnBudget turns) {
+            this.turns = turns;
+        }
+
+        @Override
+        public Progress attempt() {
+            if (!ended) {
+                long before = replayedRecords;
+                advance();
+                turns.spend(Decision.WORK_PER_RECORD * (replayedRecords - before));
+            }
+            return Progress.COMPLETE;
+        }
+
+        @Override
+        public Progress slice() {
+            return attempt();
+        }
+    }
+
     /** Applies records to the state machine while the log is being loaded. */
     private final class Replay implements LogLoad.Target<T> {
         @Override
         public void replay(T record, long offset) {
             host.replay(record, offset);
+            replayedRecords++;
         }
 
         @Override

@@ -20,6 +20,7 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.LeadershipListener;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.TransactionMarker;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
     private final ShardEnv env;
     private final Codecs codecs;
     private final CoordinatorLogSettings logs;
+    private final TurnBudget turns;
     private final RequestFailures failures;
     private final CoordinatorLoader<T> loader;
     private final CommitWaits commitWaits;
@@ -66,7 +68,8 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
      */
     public CoordinatorRuntime(String topic, Supplier<MetadataImage> metadata, Supplier<M> machines,
             RecordCodec<T> codec, ShardEnv env, Codecs codecs, CoordinatorLogSettings logs,
-            RequestFailures failures) {
+            TurnBudget turns, RequestFailures failures) {
+        this.turns = turns;
         this.topic = topic;
         this.metadata = metadata;
         this.machines = machines;
@@ -229,7 +232,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
                             commitWaits);
             led.put(replica.partition(),
                     new CoordinatorPartition<>(env, replica.requireLeader(), metadata, machines.get(),
-                            log, loader, failures, logs.commitTimeoutNanos()));
+                            log, loader, turns, failures, logs.commitTimeoutNanos()));
             countLed();
         }
     }

@@ -49,6 +49,11 @@ public final class GroupStore {
         return byId.values();
     }
 
+    /** The ids of {@link #all} groups. */
+    public Collection<String> ids() {
+        return byId.keySet();
+    }
+
     /** Adds or replaces a group. It must not change afterwards, because its size is counted now. */
     public void put(Group group) {
         sizes.add(group.id(), group.sizeBytes() - sizeBytes(byId.put(group.id(), group)));

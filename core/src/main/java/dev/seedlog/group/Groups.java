@@ -24,8 +24,8 @@ public interface Groups {
     /** Starts the timers of one of its groups, because this node has become the coordinator. */
     void activate(String groupId, DecisionBuilder<GroupRecord> decision);
 
-    /** Deletes what its groups keep for topics that are not in the image, other than offsets. */
-    default void topicsDeleted(MetadataImage image, DecisionBuilder<GroupRecord> decision) {
+    /** Deletes what a group keeps for topics that are not in the image, other than offsets. */
+    default void topicsDeleted(String groupId, MetadataImage image, DecisionBuilder<GroupRecord> decision) {
         // Assignments follow at the next heartbeat.
     }
 

@@ -118,6 +118,11 @@ public final class StateMachineRunner<T> {
         releaseCommitted();
     }
 
+    /** The active state machine has started a timer outside a decision. */
+    public void deadlineChanged() {
+        arm();
+    }
+
     /** The leadership or the log directory is lost: rejects all waiting requests and drops the state. */
     public void end() {
         if (state == StateMachineStatus.IDLE) {

@@ -9,11 +9,14 @@ import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.machine.StateMachineTimers;
-import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.machine.StateScan;
+import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicsImage;
 import dev.seedlog.wire.ErrorCode;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,10 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
     /** In the order of the snapshots in the log. */
     private final Map<SharePartitionKey, Entry> entries = new LinkedHashMap<>();
     private final StateMachineTimers<ShareRecord> timers = new StateMachineTimers<>();
+    private final StateScan<ShareRecord, SharePartitionKey> coldSnapshots;
+    private final StateScan<ShareRecord, SharePartitionKey> cleanup;
+    /** Whether a topic was deleted during the cleanup, which may have passed the topic's states already. */
+    private boolean needsAnotherCleanup;
 
     /** A share partition's state, with the offset of its latest snapshot and the number of updates since then. */
     private record Entry(ShareState state, int snapshotEpoch, long snapshotOffset, long createTimestampMs,
@@ -63,11 +70,15 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
      * @param sizes counts the states of each group in their budget; it is empty
      */
     public ShareStateMachine(int updatesPerSnapshot, long coldSnapshotIntervalMs, Supplier<TopicsImage> topics,
-            EntrySizes sizes) {
+            EntrySizes sizes, ScanBudget scans) {
         this.updatesPerSnapshot = updatesPerSnapshot;
         this.coldSnapshotIntervalMs = coldSnapshotIntervalMs;
         this.topics = topics;
         this.sizes = sizes;
+        coldSnapshots = new StateScan<>(timers, scans, Nanos.ofMillis(coldSnapshotIntervalMs),
+                this::coldSnapshotCandidates, this::snapshotIfCold, this::scheduleColdSnapshots);
+        cleanup = new StateScan<>(timers, scans, StateScan.RETRY_NANOS, at -> entries.keySet(),
+                this::deleteIfTopicIsDeleted, this::finishCleanup);
     }
 
     /**
@@ -207,10 +218,27 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
     }
 
     @Override
-    public Decision<ShareRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image, DecisionPoint at) {
-        return Decision.splittable(entries.keySet().stream()
-                .filter(key -> image.topics().topic(key.id().topicId()) == null)
-                .<ShareRecord>map(ShareRecord.Tombstone::new).toList(), null);
+    public void topicsDeleted(SortedSet<String> deleted, MetadataView metadata, long nowNanos) {
+        // Commands reject deleted topics, so their states only take memory until the scan reaches them.
+        if (cleanup.isStarted()) {
+            needsAnotherCleanup = true;
+        } else {
+            cleanup.startAt(nowNanos);
+        }
+    }
+
+    private int deleteIfTopicIsDeleted(SharePartitionKey key, DecisionBuilder<ShareRecord> decision) {
+        if (topics.get().topic(key.id().topicId()) == null && entries.containsKey(key)) {
+            decision.append(new ShareRecord.Tombstone(key));
+        }
+        return 0;
+    }
+
+    private void finishCleanup(DecisionBuilder<ShareRecord> decision) {
+        if (needsAnotherCleanup) {
+            decision.change(() -> needsAnotherCleanup = false);
+            cleanup.startAfter(0, decision);
+        }
     }
 
     @Override
@@ -261,6 +289,7 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
     @Override
     public void reset() {
         timers.clear();
+        needsAnotherCleanup = false;
         entries.clear();
         sizes.clear();
     }
@@ -273,26 +302,26 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
     }
 
     private void scheduleColdSnapshots(DecisionBuilder<ShareRecord> decision) {
-        long intervalNanos = Nanos.ofMillis(coldSnapshotIntervalMs);
-        decision.change(() -> timers.startWithBackoff(ShareStateMachine.class, decision.at().nowNanos() + intervalNanos,
-                intervalNanos, this::snapshotColdStates));
+        coldSnapshots.startAfter(Nanos.ofMillis(coldSnapshotIntervalMs), decision);
     }
 
     /**
      * The old snapshot of an idle share partition would prevent the log from being pruned. Such snapshots are rewritten
      * if that frees more records than it adds.
      */
-    private void snapshotColdStates(DecisionBuilder<ShareRecord> decision) {
-        DecisionPoint at = decision.at();
-        if (at.nextOffset() - firstNeededOffset(at) > 2L * entries.size()) {
-            entries.forEach((key, entry) -> {
-                if (Math.abs(at.epochMillis() - entry.writeTimestampMs) >= coldSnapshotIntervalMs) {
-                    decision.append(new ShareRecord.Snapshot(key, entry.snapshotEpoch + 1, entry.state,
-                            entry.createTimestampMs, at.epochMillis(), sizes.userOf(key.groupId())));
-                }
-            });
+    private Collection<SharePartitionKey> coldSnapshotCandidates(DecisionPoint at) {
+        return at.nextOffset() - firstNeededOffset(at) > 2L * entries.size() ? entries.keySet() : List.of();
+    }
+
+    private int snapshotIfCold(SharePartitionKey key, DecisionBuilder<ShareRecord> decision) {
+        Entry entry = entries.get(key);
+        long nowMs = decision.at().epochMillis();
+        if (entry == null || Math.abs(nowMs - entry.writeTimestampMs) < coldSnapshotIntervalMs) {
+            return 0;
         }
-        scheduleColdSnapshots(decision);
+        decision.append(new ShareRecord.Snapshot(key, entry.snapshotEpoch + 1, entry.state, entry.createTimestampMs,
+                nowMs, sizes.userOf(key.groupId())));
+        return entry.state.batches().size();
     }
 
     @Override

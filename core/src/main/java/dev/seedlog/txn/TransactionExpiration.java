@@ -6,7 +6,9 @@ import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.machine.StateMachineTimers;
+import dev.seedlog.machine.StateScan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,54 +22,50 @@ final class TransactionExpiration {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionExpiration.class);
 
-    private enum Check {
-        TIMEOUTS, IDS
-    }
-
     private final TransactionConfig config;
     private final Transactions transactions;
     private final TransactionEnd end;
-    private final StateMachineTimers<TransactionRecord> timers;
+    private final StateScan<TransactionRecord, String> timeoutCheck;
+    private final StateScan<TransactionRecord, String> idCheck;
     private final Probes probes;
 
     TransactionExpiration(TransactionConfig config, Transactions transactions, TransactionEnd end,
-            StateMachineTimers<TransactionRecord> timers, Probes probes) {
+            StateMachineTimers<TransactionRecord> timers, ScanBudget budget, Probes probes) {
         this.config = config;
         this.transactions = transactions;
         this.end = end;
-        this.timers = timers;
+        this.timeoutCheck = new StateScan<>(timers, budget, StateScan.RETRY_NANOS, at -> transactions.ongoingIds(),
+                this::abortIfTimedOut, this::startTimeoutCheck);
+        this.idCheck = new StateScan<>(timers, budget, StateScan.RETRY_NANOS, at -> transactions.ids(),
+                this::removeIfExpired, this::startIdCheck);
         this.probes = probes;
     }
 
     /** Starts the timeouts of a new coordinator and both checks, which then repeat at their intervals. */
     void startChecks(DecisionBuilder<TransactionRecord> decision) {
         long nowNanos = decision.at().nowNanos();
-        decision.change(() -> transactions.all()
-                .forEach(transaction -> transactions.startTimeout(transaction.transactionalId(), nowNanos)));
+        decision.change(() -> transactions.ongoingIds().forEach(id -> transactions.startTimeout(id, nowNanos)));
         startTimeoutCheck(decision);
         startIdCheck(decision);
     }
 
     private void startTimeoutCheck(DecisionBuilder<TransactionRecord> decision) {
         // The check repeats after transaction.abort.timed.out.transaction.cleanup.interval.ms.
-        long next = decision.at().nowNanos() + Nanos.ofMillis(config.timeoutCheckIntervalMs());
-        decision.change(() -> timers.start(Check.TIMEOUTS, next, expired -> {
-            abortTimedOut(expired);
-            startTimeoutCheck(expired);
-        }));
+        timeoutCheck.startAfter(Nanos.ofMillis(config.timeoutCheckIntervalMs()), decision);
     }
 
-    private void abortTimedOut(DecisionBuilder<TransactionRecord> decision) {
-        for (Transaction transaction : transactions.all()) {
-            if (transactions.isTimedOut(transaction, decision.at().nowNanos())) {
-                try {
-                    end.fence(transaction, decision);
-                    decision.change(() -> report(transaction));
-                } catch (RejectedException e) {
-                    LOG.debug("Failed to abort a timed-out transaction; the next check will retry: {}", e.getMessage());
-                }
-            }
+    private int abortIfTimedOut(String transactionalId, DecisionBuilder<TransactionRecord> decision) {
+        Transaction transaction = transactions.find(transactionalId);
+        if (transaction == null || !transactions.isTimedOut(transaction, decision.at().nowNanos())) {
+            return 0;
         }
+        try {
+            end.fence(transaction, decision);
+            decision.change(() -> report(transaction));
+        } catch (RejectedException e) {
+            LOG.debug("Failed to abort a timed-out transaction; the next check will retry: {}", e.getMessage());
+        }
+        return transaction.partitions().size();
     }
 
     private void report(Transaction transaction) {
@@ -78,20 +76,17 @@ final class TransactionExpiration {
 
     private void startIdCheck(DecisionBuilder<TransactionRecord> decision) {
         // The check repeats after transaction.remove.expired.transaction.cleanup.interval.ms.
-        long next = decision.at().nowNanos() + Nanos.ofMillis(config.idExpirationCheckIntervalMs());
-        decision.change(() -> timers.start(Check.IDS, next, expired -> {
-            removeExpired(expired);
-            startIdCheck(expired);
-        }));
+        idCheck.startAfter(Nanos.ofMillis(config.idExpirationCheckIntervalMs()), decision);
     }
 
-    private void removeExpired(DecisionBuilder<TransactionRecord> decision) {
+    private int removeIfExpired(String transactionalId, DecisionBuilder<TransactionRecord> decision) {
         // An idle id is deleted after transactional.id.expiration.ms.
         long latestMs = decision.at().expiryMillis() - config.idExpirationMs();
-        for (Transaction transaction : transactions.all()) {
-            if (transaction.state().isIdle() && transaction.value().transactionLastUpdateTimestampMs() <= latestMs) {
-                decision.append(new TransactionRecord(transaction.transactionalId(), null));
-            }
+        Transaction transaction = transactions.find(transactionalId);
+        if (transaction != null && transaction.state().isIdle()
+                && transaction.value().transactionLastUpdateTimestampMs() <= latestMs) {
+            decision.append(new TransactionRecord(transactionalId, null));
         }
+        return 0;
     }
 }

@@ -11,8 +11,8 @@ import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.machine.StateMachineTimers;
-import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
 import dev.seedlog.wire.message.InitProducerIdResponse;
@@ -43,7 +43,7 @@ public final class TransactionStateMachine implements CoordinatorStateMachine<Tr
      * budget, and must be empty.
      */
     public TransactionStateMachine(TransactionConfig config, ProducerIds ids, MarkerSender markers, Probes probes,
-            EntrySizes sizes) {
+            EntrySizes sizes, ScanBudget scans) {
         this.sizes = sizes;
         transactions = new Transactions(sizes);
         this.markers = markers;
@@ -51,7 +51,7 @@ public final class TransactionStateMachine implements CoordinatorStateMachine<Tr
         end = new TransactionEnd(transactions, ids, markers);
         init = new ProducerInit(config, transactions, ids, end, probes);
         partitions = new TransactionPartitions(transactions, timers);
-        expiration = new TransactionExpiration(config, transactions, end, timers, probes);
+        expiration = new TransactionExpiration(config, transactions, end, timers, scans, probes);
         listing = new TransactionListing(transactions);
     }
 
@@ -129,13 +129,6 @@ public final class TransactionStateMachine implements CoordinatorStateMachine<Tr
     /** ListTransactions. */
     public Command<TransactionRecord, List<ListTransactionsResponse.TransactionState>> list(TransactionFilter filter) {
         return at -> Decision.read(listing.list(filter, at.epochMillis()));
-    }
-
-    /** Decides nothing, because the marker sender detects deleted partitions. */
-    @Override
-    public Decision<TransactionRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image,
-            DecisionPoint at) {
-        return Decision.immediate(null);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,17 @@ final class Transactions {
     /** All transactions, sorted by id. */
     Collection<Transaction> all() {
         return byId.values();
+    }
+
+    /** The ids of {@link #all} transactions. */
+    Collection<String> ids() {
+        return byId.keySet();
+    }
+
+    /** The ids of the transactions that can time out. */
+    List<String> ongoingIds() {
+        return all().stream().filter(transaction -> transaction.state() == TransactionState.ONGOING)
+                .map(Transaction::transactionalId).toList();
     }
 
     /** Whether a producer has already exchanged its epoch, so that the request is a retry. */

@@ -129,8 +129,8 @@ class CoordinatorRuntimeTest {
     /** offsets.load.buffer.size */
     @Test
     void aSmallerBufferTakesMoreTurnsToLoad() {
-        assertTrue(turnsToLoad(1_000) > 15);
-        assertEquals(1, turnsToLoad(1_000_000));
+        assertTrue(turnsToLoad(1_000) > 30);
+        assertEquals(2, turnsToLoad(1_000_000), "one step, which waits a turn for the budget");
     }
 
     private static int turnsToLoad(int bufferBytes) {
@@ -242,8 +242,9 @@ class CoordinatorRuntimeTest {
         partition.commit("orders", 42);
         partition.endTurn();
         partition.reject(true).delete(LedPartition.ORDERS).turns();
-        assertEquals(42, partition.reject(false).committed("orders"));
+        assertEquals(-1, partition.reject(false).committed("orders"), "the offset is hidden meanwhile");
         retry();
+        partition.create("orders", LedPartition.ORDERS);
         assertEquals(-1, partition.committed("orders"));
     }
 

@@ -2,6 +2,7 @@ package dev.seedlog.coordinator;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
@@ -20,6 +21,7 @@ import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.TestBudgets;
+import dev.seedlog.machine.TestScanBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -32,6 +34,7 @@ import dev.seedlog.replica.LoneBroker;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionMarker;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.WireMessage;
@@ -86,10 +89,11 @@ final class LedPartition {
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image,
                 () -> new GroupStateMachine(config, new TestMetadata().env(new SeededRandom(3), Probes.NONE),
                         new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer")),
-                        new EntrySizes(TestBudgets.unlimited(clock))),
+                        new EntrySizes(TestBudgets.unlimited(clock)), new TestScanBudget()),
                 new GroupRecordCodec(),
                 new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
-                codecs, logs, UnexpectedFailures.forbidden());
+                codecs, logs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+                UnexpectedFailures.forbidden());
         replicas.listen(coordinators);
     }
 
@@ -160,7 +164,7 @@ final class LedPartition {
 
     /** Runs enough turns to load the partition. */
     LedPartition turns() {
-        for (int i = 0; i < 5; i++) {
+        for (int i = 0; i < 10; i++) {
             turn();
         }
         return this;

@@ -1,6 +1,7 @@
 package dev.seedlog.group;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
@@ -23,11 +24,14 @@ import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.machine.StateMachineStatus;
+import dev.seedlog.machine.StateScan;
 import dev.seedlog.machine.TestBudgets;
+import dev.seedlog.machine.TestScanBudget;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.wire.WireWriter;
@@ -77,6 +81,7 @@ final class GroupScenario {
             }
         }
     };
+    final TestScanBudget scans = new TestScanBudget();
     final FakeClock clock = new FakeClock();
     final MemoryLog<GroupRecord> log = new MemoryLog<>();
     final TestMetadata metadata = new TestMetadata();
@@ -123,6 +128,10 @@ final class GroupScenario {
         RecordingReply<A> reply = new RecordingReply<>();
         host.submit(command.apply(machine), clock.nanoTime() + COMMIT_TIMEOUT_MS * 1_000_000L, reply);
         return reply;
+    }
+
+    GroupStateMachine machine() {
+        return machine;
     }
 
     Participant participant(String name) {
@@ -177,7 +186,7 @@ final class GroupScenario {
 
     private void begin(Predicate<GroupRecord> isKept) {
         machine = new GroupStateMachine(config, metadata.env(random.fork("epoch " + epoch), probes), metrics,
-                new EntrySizes(budget));
+                new EntrySizes(budget), scans);
         host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);
@@ -259,15 +268,19 @@ final class GroupScenario {
         machine.transactionEnded(producerId, isCommitted);
     }
 
-    /** Deletes a topic; another one remains. */
-    RecordingReply<Void> deleteTopic(String topic, String remaining) {
+    /** Deletes a topic, and waits for the cleanup. Another topic remains. */
+    void deleteTopic(String topic, String remaining) {
         MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY, new RecordApplier(SupportedFeatures.CURRENT));
         delta.apply(MetadataRecord.of(TopicRecord.builder().name(remaining).topicId(new Uuid(9, 9)).build()), 1);
         MetadataImage image = delta.after();
-        RecordingReply<Void> reply =
-                submit(groups -> at -> groups.topicsDeleted(new TreeSet<>(List.of(topic)), image, at));
-        settle();
-        return reply;
+        topicsDeleted(topic, () -> image);
+        pass(2 * STEP_MS + Nanos.toMillis(StateScan.RETRY_NANOS));
+    }
+
+    /** Starts the cleanup after a topic deletion. */
+    void topicsDeleted(String topic, MetadataView latest) {
+        machine.topicsDeleted(new TreeSet<>(List.of(topic)), latest, clock.nanoTime());
+        host.deadlineChanged();
     }
 
     static BufferSlice bytes(String text) {

@@ -113,9 +113,9 @@ class RejectedAppendTest {
             happened("the transaction is committed");
 
             ask(() -> scenario.commitInTransaction(8, "refunds", 6));
-            ask(() -> scenario.deleteTopic("orders", "refunds"));
+            scenario.deleteTopic("orders", "refunds");
             happened("a topic with an offset is deleted");
-            ask(() -> scenario.deleteTopic("refunds", "returns"));
+            scenario.deleteTopic("refunds", "returns");
             happened("a topic with an offset in an open transaction is deleted");
             scenario.endTransaction(8, true);
             happened("that transaction is committed");

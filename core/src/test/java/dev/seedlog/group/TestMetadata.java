@@ -32,6 +32,10 @@ public final class TestMetadata {
         return new GroupEnv(random, probes, tracker, new DynamicGroupConfig(() -> image, configs -> config));
     }
 
+    MetadataImage image() {
+        return image;
+    }
+
     TopicTracker tracker() {
         return tracker;
     }

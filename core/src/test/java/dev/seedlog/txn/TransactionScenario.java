@@ -15,6 +15,7 @@ import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.machine.TestBudgets;
+import dev.seedlog.machine.TestScanBudget;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.message.InitProducerIdResponse;
@@ -162,7 +163,7 @@ final class TransactionScenario {
                             public void cancelAll() {
                                 markers.clear();
                             }
-                        }, Probes.NONE, new EntrySizes(TestBudgets.unlimited(clock)));
+                        }, Probes.NONE, new EntrySizes(TestBudgets.unlimited(clock)), new TestScanBudget());
         host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

@@ -11,6 +11,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.Groups;
 import dev.seedlog.group.NameFilter;
+import dev.seedlog.group.offsets.DeletedTopicCleanup;
 import dev.seedlog.group.offsets.GroupExpiration;
 import dev.seedlog.group.offsets.OffsetCommit;
 import dev.seedlog.group.offsets.OffsetFetch;
@@ -23,8 +24,9 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.ProducerIdAndEpoch;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.machine.StateMachineTimers;
-import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import dev.seedlog.wire.message.DeleteGroupsResponse;
@@ -59,24 +61,27 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
     private final PendingOffsets pending;
     private final OffsetFetch offsetFetch;
     private final GroupExpiration expiration;
+    private final DeletedTopicCleanup cleanup;
     private final GroupBudget budget;
 
     /**
      * @param metrics counts the decisions, together with those of other partitions
      * @param sizes counts the groups and offsets in their budget; it is empty
      */
-    public GroupStateMachine(GroupConfig config, GroupEnv env, GroupCoordinatorMetrics metrics, EntrySizes sizes) {
+    public GroupStateMachine(GroupConfig config, GroupEnv env, GroupCoordinatorMetrics metrics, EntrySizes sizes,
+            ScanBudget scans) {
         this.sizes = sizes;
         offsets = new OffsetStore(sizes);
         pending = new PendingOffsets(sizes);
-        offsetFetch = new OffsetFetch(offsets, pending);
         groups = new GroupStore(sizes);
+        cleanup = new DeletedTopicCleanup(groups, offsets, pending, this::typeOf, timers, scans);
+        offsetFetch = new OffsetFetch(offsets, pending, cleanup);
         GroupContext context = new GroupContext(config, env, groups, timers, metrics);
         for (GroupType type : GroupType.values()) {
             types.put(type, type.create(context));
         }
         offsetCommit = new OffsetCommit(config, metrics);
-        expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
+        expiration = new GroupExpiration(config, groups, offsets, pending, timers, scans, metrics);
         budget = new GroupBudget(groups, of(GroupType.OF_OFFSETS), offsets, sizes);
     }
 
@@ -169,12 +174,8 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
     }
 
     @Override
-    public Decision<GroupRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image,
-            DecisionPoint at) {
-        DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        expiration.topicsDeleted(deleted, image, decision);
-        types.values().forEach(type -> type.topicsDeleted(image, decision));
-        return decision.splittable(null);
+    public void topicsDeleted(SortedSet<String> deleted, MetadataView metadata, long nowNanos) {
+        cleanup.topicsDeleted(deleted, metadata, nowNanos);
     }
 
     @Override
@@ -185,6 +186,7 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
     @Override
     public void reset() {
         timers.clear();
+        cleanup.clear();
         groups.clear();
         offsets.clear();
         pending.clear();

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
@@ -14,9 +13,9 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.machine.StateMachineTimers;
-import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.machine.StateScan;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.message.DeleteGroupsResponse;
@@ -27,32 +26,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deletes groups and committed offsets, either on request or when their retention period expires. Also deletes the
- * committed offsets of deleted topics.
- */
+/** Deletes groups and committed offsets, either on request or when their retention period expires. */
 public final class GroupExpiration {
 
     private final GroupConfig config;
     private final GroupStore groups;
     private final OffsetStore offsets;
     private final PendingOffsets pending;
-    private final StateMachineTimers<GroupRecord> timers;
+    private final StateScan<GroupRecord, String> check;
     private final GroupCoordinatorMetrics metrics;
 
     public GroupExpiration(GroupConfig config, GroupStore groups, OffsetStore offsets, PendingOffsets pending,
-            StateMachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
+            StateMachineTimers<GroupRecord> timers, ScanBudget budget, GroupCoordinatorMetrics metrics) {
         this.pending = pending;
         this.config = config;
         this.groups = groups;
         this.offsets = offsets;
-        this.timers = timers;
+        this.check = new StateScan<>(timers, budget, StateScan.RETRY_NANOS, at -> groups.ids(), this::check,
+                this::startChecks);
         this.metrics = metrics;
     }
 
@@ -120,43 +116,18 @@ public final class GroupExpiration {
         return offsets.find(groupId, topic, partition) != null || pending.contains(groupId, topic, partition);
     }
 
-    /**
-     * Deletes the offsets of deleted topics, also those in open transactions.
-     *
-     * @param deleted the names of deleted topics; new topics may have the same names
-     */
-    public void topicsDeleted(SortedSet<String> deleted, MetadataImage image, DecisionBuilder<GroupRecord> decision) {
-        for (Group group : groups.all()) {
-            forget(group.id(), (topic, offset) -> isDeleted(topic, offset.topicId(), deleted, image), decision);
-        }
-        for (PendingOffsets.Pending open : pending.all()) {
-            OffsetCommitKey key = open.key();
-            if (isDeleted(key.topic(), open.value().topicId(), deleted, image)) {
-                CommittedOffset committed = offsets.find(key.group(), key.topic(), key.partition());
-                boolean isOfNewTopic =
-                        committed != null && !isDeleted(key.topic(), committed.topicId(), deleted, image);
-                // The later record wins when the transaction is committed, so a valid offset is written again.
-                decision.append(OffsetStore.record(key.group(), key.topic(), key.partition(),
-                        isOfNewTopic ? committed : null));
-            }
-        }
-    }
-
-    private static boolean isDeleted(String topic, Uuid topicId, SortedSet<String> deleted, MetadataImage image) {
-        TopicImage present = image.topics().topic(topic);
-        return present == null || (topicId.isZero() ? deleted.contains(topic) : !topicId.equals(present.id()));
-    }
-
     /** Starts the periodic expiration. */
     public void startChecks(DecisionBuilder<GroupRecord> decision) {
         // The check repeats after offsets.retention.check.interval.ms.
-        long next = decision.at().nowNanos() + Nanos.ofMillis(config.offsetsRetentionCheckIntervalMs());
-        decision.change(() -> timers.start(GroupExpiration.class, next, expired -> {
-            for (Group group : groups.all()) {
-                expire(group, expired);
-            }
-            startChecks(expired);
-        }));
+        check.startAfter(Nanos.ofMillis(config.offsetsRetentionCheckIntervalMs()), decision);
+    }
+
+    private int check(String groupId, DecisionBuilder<GroupRecord> decision) {
+        Group group = groups.find(groupId);
+        if (group != null) {
+            expire(group, decision);
+        }
+        return offsets.count(groupId);
     }
 
     /**
@@ -177,7 +148,7 @@ public final class GroupExpiration {
         int forgotten = forget(group.id(), (topic, offset) -> !subscription.test(topic)
                 && isExpired(offset, left, decision.at().expiryMillis()), decision);
         decision.change(() -> metrics.offsetsExpired(forgotten));
-        if (forgotten == count(group.id()) && empty && !group.hasPendingMembers()) {
+        if (forgotten == offsets.count(group.id()) && empty && !group.hasPendingMembers()) {
             group.tombstones().forEach(decision::append);
         }
     }
@@ -209,13 +180,5 @@ public final class GroupExpiration {
             }
         }
         return forgotten;
-    }
-
-    private int count(String groupId) {
-        int count = 0;
-        for (SortedMap<Integer, CommittedOffset> topic : offsets.ofGroup(groupId).values()) {
-            count += topic.size();
-        }
-        return count;
     }
 }

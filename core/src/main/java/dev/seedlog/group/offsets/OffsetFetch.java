@@ -19,9 +19,11 @@ public final class OffsetFetch {
 
     private final OffsetStore offsets;
     private final PendingOffsets pending;
+    private final DeletedTopicCleanup cleanup;
 
-    /** Reads these offsets. */
-    public OffsetFetch(OffsetStore offsets, PendingOffsets pending) {
+    /** Reads these offsets, except for the offsets that wait for the cleanup. */
+    public OffsetFetch(OffsetStore offsets, PendingOffsets pending, DeletedTopicCleanup cleanup) {
+        this.cleanup = cleanup;
         this.offsets = offsets;
         this.pending = pending;
     }
@@ -42,11 +44,16 @@ public final class OffsetFetch {
         List<OffsetFetchResponse.OffsetFetchResponseTopics> topics = new ArrayList<>();
         for (Map.Entry<String, SortedMap<Integer, CommittedOffset>> topic : offsets.ofGroup(groupId).entrySet()) {
             List<OffsetFetchResponse.OffsetFetchResponsePartitions> partitions = new ArrayList<>();
-            topic.getValue().forEach((partition, offset) -> partitions.add(
-                    requireStable && pending.contains(groupId, topic.getKey(), partition)
-                            ? unstable(partition) : respond(partition, offset)));
-            topics.add(OffsetFetchResponse.OffsetFetchResponseTopics.builder().name(topic.getKey())
-                    .partitions(partitions).build());
+            topic.getValue().forEach((partition, offset) -> {
+                if (!cleanup.isOfDeletedTopic(topic.getKey(), offset.topicId())) {
+                    partitions.add(requireStable && pending.contains(groupId, topic.getKey(), partition)
+                            ? unstable(partition) : respond(partition, offset));
+                }
+            });
+            if (!partitions.isEmpty()) {
+                topics.add(OffsetFetchResponse.OffsetFetchResponseTopics.builder().name(topic.getKey())
+                        .partitions(partitions).build());
+            }
         }
         return topics;
     }
@@ -72,7 +79,9 @@ public final class OffsetFetch {
     private @Nullable CommittedOffset find(String groupId, OffsetFetchRequest.OffsetFetchRequestTopics topic,
             int partition) {
         CommittedOffset offset = offsets.find(groupId, topic.name(), partition);
-        return offset == null || offset.isOfAnother(topic.topicId()) ? null : offset;
+        boolean isValid = offset != null && !offset.isOfAnother(topic.topicId())
+                && !cleanup.isOfDeletedTopic(topic.name(), offset.topicId());
+        return isValid ? offset : null;
     }
 
     private static OffsetFetchResponse.OffsetFetchResponsePartitions unstable(int partition) {

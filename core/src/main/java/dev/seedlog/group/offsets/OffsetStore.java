@@ -42,6 +42,15 @@ public final class OffsetStore {
         return byGroup.getOrDefault(groupId, NOTHING);
     }
 
+    /** The number of committed offsets of a group. */
+    int count(String groupId) {
+        int count = 0;
+        for (SortedMap<Integer, CommittedOffset> topic : ofGroup(groupId).values()) {
+            count += topic.size();
+        }
+        return count;
+    }
+
     /** An estimate of the heap that a committed offset takes; 0 if there is none. */
     public long sizeBytes(OffsetCommitKey key) {
         CommittedOffset committed = find(key.group(), key.topic(), key.partition());

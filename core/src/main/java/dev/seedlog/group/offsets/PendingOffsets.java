@@ -103,8 +103,9 @@ public final class PendingOffsets {
         return OffsetCommitKey.builder().group(groupId).topic(topic).partition(partition).build();
     }
 
-    List<Pending> all() {
-        return byKey.values().stream().flatMap(ofKey -> ofKey.values().stream()).toList();
+    /** The pending offsets of a partition that {@link #ofGroup} has returned. */
+    Collection<Pending> of(OffsetCommitKey key) {
+        return requireNonNull(byKey.get(key)).values();
     }
 
     /** Removes all. */

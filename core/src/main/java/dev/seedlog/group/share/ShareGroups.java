@@ -188,14 +188,11 @@ public final class ShareGroups implements Groups {
 
     /** The share coordinator deletes the states of a deleted topic by itself. */
     @Override
-    public void topicsDeleted(MetadataImage image, DecisionBuilder<GroupRecord> decision) {
-        for (Group any : context.groups().all()) {
-            if (any instanceof ShareGroup group) {
-                StatePartitions kept = group.states().without(id -> image.topics().topic(id) == null);
-                if (kept != group.states()) {
-                    decision.append(group.records().states(kept));
-                }
-            }
+    public void topicsDeleted(String groupId, MetadataImage image, DecisionBuilder<GroupRecord> decision) {
+        ShareGroup group = context.groups().require(groupId, ShareGroup.class, TYPE_NAME);
+        StatePartitions kept = group.states().without(id -> image.topics().topic(id) == null);
+        if (kept != group.states()) {
+            decision.append(group.records().states(kept));
         }
     }
 

@@ -107,7 +107,7 @@ final class ServiceHost implements BrokerShard {
     public <T, M extends CoordinatorStateMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
         CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
-                env, data.codecs(), logs, new RequestFailures(env.clock(), env.probes()));
+                env, data.codecs(), logs, turnBudget(), new RequestFailures(env.clock(), env.probes()));
         coordinators.shareIn(budget);
         data.replicas().listen(coordinators);
         return coordinators;

@@ -4,6 +4,7 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.RequestContext;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * its slice. If the attempt needs more than one slice, it is abandoned. The step then restarts and runs incrementally,
  * at most one slice per iteration. Only one step runs incrementally at a time, because it holds its compression codecs
  * between iterations. Waiting tasks are scheduled round-robin, one step at a time.
+ *
+ * <p>The coordinators' background scans share one additional slice per iteration ({@link #forScans}), so that requests
+ * and scans cannot starve each other.
  */
 public final class TurnBudget {
     /** Work takes no time in the simulator. This delay lets other events happen while tasks wait. */
@@ -30,6 +34,7 @@ public final class TurnBudget {
     private final Probes probes;
     private final ArrayDeque<Task> attempts = new ArrayDeque<>();
     private final ArrayDeque<Task> sliced = new ArrayDeque<>();
+    private final Scans scans = new Scans();
     private long spentWork;
     private long deferrals;
     private boolean wasSliceLast;
@@ -77,6 +82,33 @@ public final class TurnBudget {
     /** Charges work to the current iteration. */
     public void spend(long work) {
         spentWork += work;
+    }
+
+    /** The budget for scans of stored state. */
+    public ScanBudget forScans() {
+        return scans;
+    }
+
+    /** Counts the work of scans in the current iteration. */
+    private final class Scans implements ScanBudget {
+        private long scanWork;
+
+        @Override
+        public boolean isSpent() {
+            return scanWork >= sliceWork;
+        }
+
+        @Override
+        public void spend(long work) {
+            scanWork += work;
+        }
+
+        @Override
+        public long pauseNanos() {
+            probes.hit("turn.scan-paused");
+            deferrals++;
+            return nextTurnDelayNanos();
+        }
     }
 
     /** Continues a task in later iterations, unless it is complete. */
@@ -150,12 +182,17 @@ public final class TurnBudget {
 
     private void runInNextTurn() {
         if (!next.armed()) {
-            next.startIn(faults.at("turn.slow") ? SLOW_TURN_NANOS : 0);
+            next.startIn(nextTurnDelayNanos());
         }
+    }
+
+    private long nextTurnDelayNanos() {
+        return faults.at("turn.slow") ? SLOW_TURN_NANOS : 0;
     }
 
     /** Resets the budget for the next iteration. */
     public void endTurn() {
+        scans.scanWork = 0;
         spentWork = 0;
     }
 

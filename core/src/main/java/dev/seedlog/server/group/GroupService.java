@@ -65,7 +65,8 @@ public final class GroupService implements BrokerService {
         groupEnv = new GroupEnv(env.random().fork("groups"), env.probes(), new TopicTracker(shard.metadata().image()),
                 new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of));
         coordinators = shard.startCoordinators(TOPIC, budget,
-                () -> new GroupStateMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget)),
+                () -> new GroupStateMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget),
+                        shard.turnBudget().forScans()),
                 new GroupRecordCodec(), logSettings(config));
         groupMetrics = new GroupMetrics(coordinators,
                 new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),

@@ -71,7 +71,7 @@ public final class ShareCoordinators implements BrokerService {
         return new ShareStateMachine(
                 config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
                 config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS),
-                () -> shard.metadata().image().topics(), new EntrySizes(budget));
+                () -> shard.metadata().image().topics(), new EntrySizes(budget), shard.turnBudget().forScans());
     }
 
     /** Runs after each {@code share.coordinator.state.topic.prune.interval.ms}. */

@@ -69,7 +69,8 @@ public final class TransactionService implements BrokerService {
         markers = new MarkerDelivery(shard.env(), shard.brokers(), shard.metadata(), this::complete);
         TransactionConfig transactionConfig = transactionConfig(config);
         coordinators = shard.startCoordinators(TOPIC, budget, () -> new TransactionStateMachine(transactionConfig,
-                producerIds, markers.newSender(), shard.env().probes(), new EntrySizes(budget)),
+                producerIds, markers.newSender(), shard.env().probes(), new EntrySizes(budget),
+                shard.turnBudget().forScans()),
                 new TransactionRecordCodec(), logSettings(config));
     }
 
