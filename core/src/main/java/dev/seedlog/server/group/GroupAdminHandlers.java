@@ -1,6 +1,7 @@
 package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.env.Faults;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.NameFilter;
 import dev.seedlog.group.classic.ClassicGroups;
@@ -50,9 +51,11 @@ public final class GroupAdminHandlers {
     private final ShareStateChanges shareStates;
     private final Authorizer authorizer;
     private final TurnBudget budget;
+    private final Faults faults;
 
     GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupStateMachine> coordinators, ShareStateChanges shareStates,
-            Authorizer authorizer, TurnBudget budget) {
+            Authorizer authorizer, TurnBudget budget, Faults faults) {
+        this.faults = faults;
         this.budget = budget;
         this.authorizer = authorizer;
         this.shareStates = shareStates;
@@ -149,7 +152,7 @@ public final class GroupAdminHandlers {
     }
 
     void delete(RequestContext context, DeleteGroupsRequest request) {
-        new PendingGroupDeletion(context, request, coordinators, shareStates, budget).begin();
+        new PendingGroupDeletion(context, request, coordinators, shareStates, budget).begin(faults);
     }
 
     /** The response if an entire DescribeGroups request fails. */

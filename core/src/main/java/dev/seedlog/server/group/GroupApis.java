@@ -39,7 +39,8 @@ final class GroupApis {
             ShareStateChanges shareStates) {
         registerMembership(apis, new GroupMembershipHandlers(groups, shard.partitions().grants()));
         registerOffsets(apis, shard, groups);
-        GroupAdminHandlers admin = new GroupAdminHandlers(groups, shareStates, shard.authorizer(), shard.turnBudget());
+        GroupAdminHandlers admin = new GroupAdminHandlers(groups, shareStates, shard.authorizer(), shard.turnBudget(),
+                shard.env().faults());
         apis.serve(Api.DESCRIBE_GROUPS, DescribeGroupsRequest::read)
                 .ownedByShards(GroupSplitter.ofIds(DescribeGroupsRequest::groups,
                         (request, ids) -> request.toBuilder().groups(ids).build(), DescribeGroupsResponse::groups,

@@ -1,6 +1,7 @@
 package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.env.Faults;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupStateMachine;
 import dev.seedlog.machine.Command;
@@ -48,8 +49,8 @@ final class PendingGroupDeletion implements TurnBudget.Task {
     }
 
     /** Deletes the first groups, and defers the others. */
-    void begin() {
-        budget.deferRequest(context, this, attempt());
+    void begin(Faults faults) {
+        budget.deferRequest(context, this, faults.at("group.deletion.deferred") ? Progress.NEXT_STEP : attempt());
     }
 
     @Override
