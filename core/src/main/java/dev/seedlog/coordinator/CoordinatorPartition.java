@@ -1,7 +1,6 @@
 package dev.seedlog.coordinator;
 
 import dev.seedlog.base.InvariantViolation;
-import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.CoordinatorEvent;
@@ -66,19 +65,19 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
     private long replayedRecords;
     private boolean ended;
 
-    CoordinatorPartition(ShardEnv env, PartitionLeader leader, Supplier<MetadataImage> metadata, M machine,
-            CoordinatorLog<T> log, CoordinatorLoader<T> loader, TurnBudget turns, RequestFailures failures,
-            long commitTimeoutNanos) {
+    CoordinatorPartition(CoordinatorShard shard, PartitionLeader leader, Supplier<MetadataImage> metadata, M machine,
+            CoordinatorLog<T> log, CoordinatorLoader<T> loader, long commitTimeoutNanos) {
         this.leader = leader;
         this.metadata = metadata;
         this.machine = machine;
-        this.env = env;
+        this.env = shard.env();
         this.log = log;
         this.loader = loader;
         this.pruner = new LogPruner(leader);
         this.commitTimeoutNanos = commitTimeoutNanos;
         host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, env.clock(), env.timers(),
-                env.faults(), failures, MAX_OWN_PENDING_RESPONSES);
+                env.faults(), shard.failures(), MAX_OWN_PENDING_RESPONSES);
+        TurnBudget turns = shard.turns();
         loading = env.timers().create("coordinator-load", () -> turns.defer(new LoadStep(turns), Progress.NEXT_STEP));
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
         // enough.

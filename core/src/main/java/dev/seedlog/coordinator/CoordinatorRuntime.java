@@ -1,8 +1,6 @@
 package dev.seedlog.coordinator;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.RequestFailures;
-import dev.seedlog.env.ShardEnv;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.ProducerIdAndEpoch;
@@ -16,11 +14,9 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.LeadershipListener;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.TransactionMarker;
-import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -50,11 +46,8 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
     private final Supplier<MetadataImage> metadata;
     private final Supplier<M> machines;
     private final RecordCodec<T> codec;
-    private final ShardEnv env;
-    private final Codecs codecs;
+    private final CoordinatorShard shard;
     private final CoordinatorLogSettings logs;
-    private final TurnBudget turns;
-    private final RequestFailures failures;
     private final CoordinatorLoader<T> loader;
     private final CommitWaits commitWaits;
     private final TreeMap<Integer, CoordinatorPartition<T, M>> led = new TreeMap<>();
@@ -67,19 +60,15 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
      * @param codec encodes the state machine's records
      */
     public CoordinatorRuntime(String topic, Supplier<MetadataImage> metadata, Supplier<M> machines,
-            RecordCodec<T> codec, ShardEnv env, Codecs codecs, CoordinatorLogSettings logs,
-            TurnBudget turns, RequestFailures failures) {
-        this.turns = turns;
+            RecordCodec<T> codec, CoordinatorShard shard, CoordinatorLogSettings logs) {
         this.topic = topic;
         this.metadata = metadata;
         this.machines = machines;
         this.codec = codec;
-        this.env = env;
-        this.codecs = codecs;
+        this.shard = shard;
         this.logs = logs;
-        this.failures = failures;
-        this.loader = new CoordinatorLoader<>(codec, codecs, logs.loadBytes());
-        this.commitWaits = new CommitWaits(env.clock()::nanoTime);
+        this.loader = new CoordinatorLoader<>(codec, shard.codecs(), logs.loadBytes());
+        this.commitWaits = new CommitWaits(shard.env().clock()::nanoTime);
     }
 
     /** The partition of a key; {@link #NO_PARTITION} while the topic does not exist. */
@@ -207,7 +196,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
         led.values().forEach(partition -> partition.addTo(counts));
         counts.report(report, type);
         commitWaits.report(report, type);
-        failures.report(report);
+        shard.failures().report(report);
     }
 
     /** Applies metadata changes: the coordinators delete the state of deleted topics. */
@@ -228,11 +217,11 @@ public final class CoordinatorRuntime<T, M extends CoordinatorStateMachine<T>> i
     public void onLeading(Replica replica) {
         if (replica.topic().equals(topic)) {
             CoordinatorLog<T> log =
-                    new CoordinatorLog<>(replica.requireLeader(), codec, env.clock(), codecs, logs.compression(),
-                            commitWaits);
+                    new CoordinatorLog<>(replica.requireLeader(), codec, shard.env().clock(), shard.codecs(),
+                            logs.compression(), commitWaits);
             led.put(replica.partition(),
-                    new CoordinatorPartition<>(env, replica.requireLeader(), metadata, machines.get(),
-                            log, loader, turns, failures, logs.commitTimeoutNanos()));
+                    new CoordinatorPartition<>(shard, replica.requireLeader(), metadata, machines.get(),
+                            log, loader, logs.commitTimeoutNanos()));
             countLed();
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes, List<Runnable> commitActions,
         List<DeferredResponse> deferredResponses, boolean isDeferred, @Nullable A response) {
 
-    /** The estimated work to write or load a record and apply it, in the units of {@code seedlog.event.loop.max.work}. */
+    /** The estimated work to write or load a record, in the units of {@code seedlog.event.loop.max.work}. */
     public static final long WORK_PER_RECORD = 5_000;
 
     /** Specifies how a decision's records are batched and when its response is sent. */

@@ -91,9 +91,10 @@ final class LedPartition {
                         new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer")),
                         new EntrySizes(TestBudgets.unlimited(clock)), new TestScanBudget()),
                 new GroupRecordCodec(),
-                new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
-                codecs, logs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
-                UnexpectedFailures.forbidden());
+                new CoordinatorShard(new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
+                        codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+                        UnexpectedFailures.forbidden()),
+                logs);
         replicas.listen(coordinators);
     }
 

@@ -6,6 +6,7 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.CoordinatorShard;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -107,7 +108,8 @@ final class ServiceHost implements BrokerShard {
     public <T, M extends CoordinatorStateMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
         CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
-                env, data.codecs(), logs, turnBudget(), new RequestFailures(env.clock(), env.probes()));
+                new CoordinatorShard(env, data.codecs(), turnBudget(), new RequestFailures(env.clock(), env.probes())),
+                logs);
         coordinators.shareIn(budget);
         data.replicas().listen(coordinators);
         return coordinators;
