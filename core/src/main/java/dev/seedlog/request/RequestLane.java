@@ -10,9 +10,11 @@ import java.util.Comparator;
  * @param listenerName keeps a node that is still authenticating from waiting behind the clients of another listener;
  *     empty for a forwarded request
  */
-public record RequestLane(String user, String listenerName, RequestClass requestClass) implements Comparable<RequestLane> {
+public record RequestLane(String user, String listenerName, RequestClass requestClass)
+        implements Comparable<RequestLane> {
     private static final Comparator<RequestLane> ORDER =
-            Comparator.comparing(RequestLane::user).thenComparing(RequestLane::listenerName).thenComparing(RequestLane::requestClass);
+            Comparator.comparing(RequestLane::user).thenComparing(RequestLane::listenerName)
+                    .thenComparing(RequestLane::requestClass);
 
     /** The lane for a user's requests that another event loop or node has already admitted. */
     public static RequestLane ofForwarded(String user) {
