@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
@@ -15,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues produced batches that cannot be processed within the work limit ({@link TurnBudget}) of the event loop
- * iteration in which they arrive. Later batches for the same partition queue behind them, to preserve order.
+ * iteration in which they arrive. Later batches for the same partition queue too. Each connection's batches keep their
+ * order, and the connections take turns, as in Kafka. A producer with many requests in flight therefore delays another
+ * producer by only one batch.
  *
  * <p>A queued batch retains its request's memory, and is appended even if the client disconnects. A producer with
  * acks=0 may disconnect immediately after sending.
@@ -65,17 +69,19 @@ public final class DeferredAppends {
             queues.put(leader, queue);
             budget.defer(queue, wasAttempted ? Progress.NEXT_SLICE : Progress.NEXT_STEP);
         }
-        queue.batches.add(new Waiting(batch, batch.request.guardCallback(then)));
+        queue.byConnection.computeIfAbsent(batch.request.connection().remote().toString(), any -> new ArrayDeque<>(1))
+                .add(new Waiting(batch, batch.request.guardCallback(then)));
     }
 
     /** A batch and the receiver of its outcome. */
     private record Waiting(Batch batch, Consumer<AppendOutcome> then) {
     }
 
-    /** The batches of one partition, in the order of their arrival. */
+    /** The batches of one partition. */
     private final class Queue implements TurnBudget.Task {
         private final PartitionLeader leader;
-        private final ArrayDeque<Waiting> batches = new ArrayDeque<>(1);
+        /** The batches of each connection that has any, by client address. The first connection is served next. */
+        private final Map<String, ArrayDeque<Waiting>> byConnection = new LinkedHashMap<>();
         private @Nullable Batch inSlices;
 
         private Queue(PartitionLeader leader) {
@@ -102,6 +108,8 @@ public final class DeferredAppends {
         }
 
         private Progress run(Function<Batch, AppendOutcome> append) {
+            String connection = byConnection.keySet().iterator().next();
+            ArrayDeque<Waiting> batches = requireNonNull(byConnection.get(connection));
             Batch first = batches.element().batch;
             AppendOutcome[] outcome = {FAILED};
             first.request.resume(() -> outcome[0] = grants.renew(first.grant) == null ? DENIED : append.apply(first));
@@ -109,15 +117,20 @@ public final class DeferredAppends {
                 return Progress.NEXT_SLICE;
             }
             first.records.memory().release();
-            batches.remove().then.accept(outcome[0]);
+            Waiting finished = batches.remove();
+            byConnection.remove(connection);
+            if (!batches.isEmpty()) {
+                byConnection.put(connection, batches);
+            }
+            finished.then.accept(outcome[0]);
             if (inSlices != null) {
                 inSlices = null;
                 appender.release(appender.slicedPreparation());
             }
-            if (batches.isEmpty()) {
+            if (byConnection.isEmpty()) {
                 queues.remove(leader);
             }
-            return batches.isEmpty() ? Progress.COMPLETE : Progress.NEXT_STEP;
+            return byConnection.isEmpty() ? Progress.COMPLETE : Progress.NEXT_STEP;
         }
     }
 }

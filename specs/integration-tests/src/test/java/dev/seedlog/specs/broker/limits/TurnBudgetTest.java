@@ -82,6 +82,19 @@ class TurnBudgetTest extends SingleNodeTest {
     }
 
     @Test
+    void theConnectionsOfAPartitionTakeTurns() {
+        createTopic("t", 1);
+        WireClient busy = node.connect();
+        for (int i = 0; i < 5; i++) {
+            send(busy, DataPath.ALL, gzip(DataPath.NOW, LARGE_BYTES));
+        }
+        cluster.stepUntil("a batch waits", () -> metric("Waiting") > 0);
+
+        long offset = DataPath.produce(client, "t", 0, DataPath.batch(1)).baseOffset();
+        assertTrue(offset < 5, "the batch waited for all of the other connection's batches");
+    }
+
+    @Test
     void anotherPartitionIsServedDuringLongWork() {
         createTopic("t", 1);
         createTopic("other", 1);
