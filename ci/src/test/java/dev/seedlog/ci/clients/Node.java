@@ -62,6 +62,12 @@ record Node(String bootstrap, String folder) {
         Check.equal(0, beginRestart(how).waitFor(), "status of a restart by " + how);
     }
 
+    /** Stops this node of the cluster gracefully, and starts it again. */
+    void restart(int id) throws IOException, InterruptedException {
+        var restart = new ProcessBuilder("ci/lib/restart-node", folder, "term", String.valueOf(id));
+        Check.equal(0, restart.inheritIO().start().waitFor(), "status of a restart of node " + id);
+    }
+
     /** Starts to kill this node of the cluster, and to start it again. */
     Process beginKill(int id) throws IOException {
         return new ProcessBuilder("ci/lib/restart-node", folder, "kill", String.valueOf(id)).inheritIO().start();

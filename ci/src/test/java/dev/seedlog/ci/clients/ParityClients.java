@@ -108,12 +108,13 @@ final class ParityClients {
         });
     }
 
-    /** Commits all of its partitions after each poll, as the auto-commit of a wide consumer does. */
+    /** Commits all of its partitions after each poll. The pause keeps the offsets log equally long on both systems. */
     void startConsumer(String group, String protocol) {
         var consumer = consumer(group, protocol);
         Progress progress = new Progress(protocol + " group members");
         repeat(() -> {
-            consumer.poll(POLL);
+            Thread.sleep(POLL.toMillis());
+            consumer.poll(Duration.ZERO);
             if (!consumer.assignment().isEmpty()) {
                 consumer.commitSync(consumer.assignment().stream()
                         .collect(Collectors.toMap(each -> each, each -> new OffsetAndMetadata(0))));
@@ -147,7 +148,7 @@ final class ParityClients {
         List<Step> steps = List.of(() -> admin.describeTopics(List.of(ORDERS)).allTopicNames().get(),
                 () -> admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, ORDERS))).all().get(),
                 () -> admin.listConsumerGroupOffsets("classic").all().get(), () -> admin.listGroups().all().get(),
-                () -> admin.listTransactions().all().get(), () -> {
+                () -> admin.describeTransactions(List.of("shipping")).all().get(), () -> {
                     String topic = "scratch-" + UUID.randomUUID();
                     admin.createTopics(List.of(new NewTopic(topic, 1, (short) 2))).all().get();
                     admin.deleteTopics(List.of(topic)).all().get();
@@ -194,8 +195,8 @@ final class ParityClients {
     }
 
     private void addError(Progress progress, Throwable failure) {
-        if (isMeasuring) {
-            report.addError(progress.role + ": " + failure.getClass().getSimpleName());
+        if (isMeasuring && report.addError(progress.role + ": " + failure.getClass().getSimpleName())) {
+            failure.printStackTrace();
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +21,15 @@ final class ParityReport {
     private final Set<String> errors = new TreeSet<>();
 
     synchronized void addStall(String role, Duration stall) {
+        if (stall.toMillis() > Math.max(HARMLESS_STALL_MS, stallMsByRole.getOrDefault(role, 0L))) {
+            System.out.println(Instant.now() + " " + role + ": a stall of " + stall.toMillis() + " ms has ended");
+        }
         stallMsByRole.merge(role, stall.toMillis(), Math::max);
     }
 
-    synchronized void addError(String kind) {
-        errors.add(kind);
+    /** Returns whether this kind of error is new. */
+    synchronized boolean addError(String kind) {
+        return errors.add(kind);
     }
 
     synchronized void write(Path file) throws IOException {
@@ -40,7 +45,7 @@ final class ParityReport {
             if (fields.length == 1) {
                 report.addError(line);
             } else {
-                report.addStall(fields[0], Duration.ofMillis(Long.parseLong(fields[1])));
+                report.stallMsByRole.put(fields[0], Long.parseLong(fields[1]));
             }
         }
         return report;

@@ -67,7 +67,8 @@ final class ParityScenario {
         clients.beginMeasuring();
         Thread.sleep(PHASE.toMillis());
         int restartLine = Files.readAllLines(log).size();
-        cluster.restart("term");
+        // Restarting the groups' coordinator makes the two runs comparable.
+        cluster.restart(admin.describeConsumerGroups(List.of("classic")).all().get().get("classic").coordinator().id());
         long restartedNanos = System.nanoTime();
         Check.eventually(true, PATIENCE, () -> isInSync(admin), "the restarted broker is in sync");
         report.addStall("restarted follower", Duration.ofNanos(System.nanoTime() - restartedNanos));
@@ -77,8 +78,14 @@ final class ParityScenario {
         // The clients retry most errors, and only log them.
         List<String> lines = Files.readAllLines(log);
         errorsIn(lines.subList(startLine, restartLine)).forEach(error -> report.addError("retried " + error));
-        errorsIn(lines.subList(restartLine, lines.size())).filter(error -> !FAILOVER_ERRORS.contains(error))
+        errorsIn(lines.subList(restartLine, lines.size()).stream().filter(line -> !isUnverifiedBatch(line)).toList())
+                .filter(error -> !FAILOVER_ERRORS.contains(error))
                 .forEach(error -> report.addError("retried " + error));
+    }
+
+    /** Both systems return NOT_ENOUGH_REPLICAS for a transactional batch while its coordinator is failing over. */
+    private static boolean isUnverifiedBatch(String line) {
+        return line.contains("transactionalId=") && line.contains(Errors.NOT_ENOUGH_REPLICAS.name());
     }
 
     private static boolean isInSync(Admin admin) throws Exception {
