@@ -1,6 +1,7 @@
 package dev.seedlog.request.memory;
 
 import dev.seedlog.machine.CompositeResult;
+import dev.seedlog.wire.UnsupportedVersionException;
 import dev.seedlog.wire.WireEncodingException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireWriter;
@@ -40,7 +41,7 @@ public final class ResponseMemory {
     /** The memory of a controller or coordinator command's result. See {@link CompositeResult}. */
     public static long ofResult(@Nullable Object result, short version) {
         if (result instanceof WireMessage message) {
-            return of(message, version, Long.MAX_VALUE);
+            return ofMessage(message, version);
         } else if (result instanceof CompositeResult composite) {
             return ofResult(composite.parts(), version);
         } else if (result instanceof Optional<?> optional) {
@@ -55,5 +56,14 @@ public final class ResponseMemory {
             }
         }
         return bytes;
+    }
+
+    /** A result can be a message of another API, which need not have the request's version. */
+    private static long ofMessage(WireMessage message, short version) {
+        try {
+            return of(message, version, Long.MAX_VALUE);
+        } catch (UnsupportedVersionException e) {
+            return of(message, e.lowestVersion(), Long.MAX_VALUE);
+        }
     }
 }

@@ -5,9 +5,17 @@ public final class UnsupportedVersionException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final short lowest;
+
     /** The range of the stable versions is part of the error message. */
     public UnsupportedVersionException(String message, short version, short lowest, short highest) {
         super(message + " has versions " + lowest + " to " + highest + ", not " + version);
+        this.lowest = lowest;
+    }
+
+    /** The lowest version that the message has. */
+    public short lowestVersion() {
+        return lowest;
     }
 
     /**
