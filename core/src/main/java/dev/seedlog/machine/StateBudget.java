@@ -57,7 +57,7 @@ public final class StateBudget {
     RejectedException rejection(long used, long limit, long growth, String reason) {
         rejections++;
         String details = ": " + used + " of " + limit + " are used, and the request needs " + growth + " more." + reason
-                + " Delete what is no longer needed, or raise " + key + ".";
+                + " Delete what is no longer needed, or raise " + key + " as far as the heap size allows.";
         warnings.add(clock.nanoTime(), "Rejected a request that exceeds the budget " + resource, details);
         return new RejectedException(ErrorCode.POLICY_VIOLATION,
                 "The request exceeds the budget " + resource + details);

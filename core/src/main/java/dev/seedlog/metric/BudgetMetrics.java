@@ -26,7 +26,7 @@ public final class BudgetMetrics {
     public static Optional<String> warning(String resource, String setting, long used, long max) {
         return 100.0 * used / max <= WARNING_PERCENT ? Optional.empty()
                 : Optional.of("The budget " + resource + " is more than " + WARNING_PERCENT + "% full. Delete what is"
-                        + " no longer needed, or raise " + setting + ".");
+                        + " no longer needed, or raise " + setting + " as far as the heap size allows.");
     }
 
     public static MetricName name(String metric, String resource) {

@@ -151,7 +151,7 @@ public final class MetadataBudget {
                 .filter(account -> account.kind() != MetadataAccount.Kind.REPLICAS
                         || account.equals(MetadataAccount.replicasOf(brokerId)))
                 .flatMap(account -> requireNonNull(budgets.get(account.kind()))
-                        .excess(usage.of(account), limitOf(account, image)).stream())
+                        .excess(usage.of(account), limitOf(account.kind(), image)).stream())
                 .toList();
     }
 }

@@ -13,12 +13,9 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.RecordCodec;
-import dev.seedlog.machine.StateBudget;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.node.startup.NodeLimits;
-import dev.seedlog.node.startup.StateLimit;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.TurnBudget;
@@ -38,13 +35,9 @@ import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Gives a shard's services, such as the group and transaction coordinators, access to the components that they share:
@@ -67,8 +60,7 @@ final class ServiceHost implements BrokerShard {
     private final AuditLog audit;
     private final Authorizer authorizer;
     private final PartitionLookup partitions;
-    private final List<StateLimit> stateLimits = new ArrayList<>();
-    private final List<UserBudget> stateBudgets = new ArrayList<>();
+    private final StoredStateBudgets stateBudgets;
 
     ServiceHost(ShardEnv env, NodeConfig node, DataPlane data, MetadataView metadata, ShardMailbox mailbox) {
         this.env = env;
@@ -80,7 +72,7 @@ final class ServiceHost implements BrokerShard {
         memory = MemoryBudgets.ofBrokerShard(env, node);
         unusedHeap = new UnusedHeap(memory, env.shards(), env.timers());
         unusedHeap.count(data::stateBytes);
-        stateLimits.add(data.producerLimit());
+        stateBudgets = new StoredStateBudgets(env, NodeLimits.of(env, node), metadata, data);
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
         audit = new AuditLog(env);
@@ -117,27 +109,18 @@ final class ServiceHost implements BrokerShard {
 
     @Override
     public UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapBudget byDefault) {
-        StateLimit limit = new StateLimit(NodeLimits.of(env, node), maxBytes, byDefault, env.shards().self() == 0);
-        LongSupplier totalBytes = () -> limit.bytes(metadata.image().configs());
-        UserBudget budget = new UserBudget(new StateBudget(name, maxBytes, env.clock()), totalBytes, () -> {
-            TopicImage found = metadata.image().topics().topic(topic);
-            return found == null ? 0 : found.partitionCount();
-        });
-        stateLimits.add(limit);
-        stateBudgets.add(budget);
+        UserBudget budget = stateBudgets.create(topic, name, maxBytes, byDefault);
         unusedHeap.count(budget::usedBytes);
         return budget;
     }
 
-    /** Applies changed limits, so that a capped value is logged when it is set. */
     void onMetadata() {
-        stateLimits.forEach(limit -> limit.bytes(metadata.image().configs()));
+        stateBudgets.onMetadata();
     }
 
     @Override
     public List<String> budgetWarnings() {
-        return Stream.concat(stateBudgets.stream().map(UserBudget::warning), Stream.of(data.producerWarning()))
-                .flatMap(Optional::stream).toList();
+        return stateBudgets.warnings();
     }
 
     @Override

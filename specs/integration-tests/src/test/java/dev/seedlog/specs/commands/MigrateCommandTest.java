@@ -55,7 +55,7 @@ class MigrateCommandTest {
     @Test
     void stateBeyondTheBudgetsOfAHeapIsAChange() {
         cluster.createTopic("wide", 30, 1);
-        assertHas(check("--heap 1m").succeeds(), "broker-replicas is exceeded: 33 of 24");
+        assertHas(check("--heap 1m").succeeds(), "broker-replicas is exceeded: 33 of 20");
         assertHas(check("--heap 1g --json -b " + cluster.bootstrapServers()).succeeds(),
                 "\"result\":\"ready\",\"obstacles\":[],\"changes\":[]");
         check("--heap much").fails(ExitStatus.USAGE, "is not a size");

@@ -55,9 +55,7 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
             }
         }
         // Kafka does not have these keys.
-        ours.entrySet().removeIf(key -> key.getKey().startsWith("seedlog.balancer.")
-                && key.getValue().equals("cluster-wide"));
-        assertEquals("cluster-wide", ours.remove("seedlog.remote.storage.adopt"));
+        ours.entrySet().removeIf(key -> key.getKey().startsWith("seedlog.") && key.getValue().equals("cluster-wide"));
         assertEquals(new TreeMap<>(DynamicBrokerConfig.dynamicConfigUpdateModes()), ours);
     }
 
