@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestContext {
 
-    /** Keeps a client whose long polls are shortened from polling in a tight loop. */
-    private static final int SHORTENED_POLL_THROTTLE_MS = 100;
+    /** Keeps a client whose long polls are shortened from polling in a tight loop. It is the default fetch wait. */
+    private static final int SHORTENED_POLL_THROTTLE_MS = 500;
     /** The error message for the parts of a request that no longer fit into its response. */
     public static final String RESPONSE_FULL =
             "The response would take too much memory. Ask for less in one request.";

@@ -207,6 +207,11 @@ public final class MemoryBudget {
         return evictions;
     }
 
+    /** The number of long polls that were completed early. */
+    public long shortenedLongPolls() {
+        return longPolls.shortenedCount();
+    }
+
     /** Whether an account waits for memory. */
     public boolean hasWaiters() {
         return !waiters.isEmpty();

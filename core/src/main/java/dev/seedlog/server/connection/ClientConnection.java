@@ -409,10 +409,18 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 : inFlight.size() >= MAX_PIPELINED_REQUESTS || pipelinedBytes > MAX_PIPELINED_BYTES;
     }
 
-    /** DeleteGroups takes effect over several event loop iterations, so a later request could overtake it. */
-    private boolean isDeletingGroups() {
+    /**
+     * Whether the latest request must complete before another request is read, as all requests must in Kafka.
+     * DeleteGroups takes effect over several event loop iterations, so a later request could overtake it. Large offset
+     * commits would pile up on their coordinator's shard while a follower is slow.
+     */
+    private boolean isLatestRequestExclusive() {
         RequestContext latest = inFlight.peekLast();
-        return latest != null && latest.api() == Api.DELETE_GROUPS && !latest.responded();
+        if (latest == null || latest.responded()) {
+            return false;
+        }
+        boolean isCommit = latest.api() == Api.OFFSET_COMMIT || latest.api() == Api.TXN_OFFSET_COMMIT;
+        return latest.api() == Api.DELETE_GROUPS || isCommit && latest.heldBytes() > MAX_PIPELINED_BYTES;
     }
 
     private void drain() {
@@ -501,7 +509,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     void pauseOrResume() {
         boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT || isPipelineFull()
                 || host.holding() || muted != null || admission.isWaiting() || identity.holdsReads()
-                || isDeletingGroups() || !account.hasSpace(0) && (!inFlight.isEmpty() || hasUnsentResponses());
+                || isLatestRequestExclusive()
+                || !account.hasSpace(0) && (!inFlight.isEmpty() || hasUnsentResponses());
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
             host.watchDeadlines();

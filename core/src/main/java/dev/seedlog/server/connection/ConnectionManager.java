@@ -92,6 +92,7 @@ public final class ConnectionManager {
     private List<ClientConnection> sending = new ArrayList<>();
     private List<ClientConnection> sentBefore = new ArrayList<>();
     private int maxReadBytes = Integer.MAX_VALUE;
+    private long loggedLongPolls;
     private boolean holding;
     private boolean heldBack;
     private boolean areSessionsHeldBack;
@@ -243,6 +244,7 @@ public final class ConnectionManager {
         frameBuffers.endTurn();
         env.probes().load().buffersRecycled(frameBuffers.usedBytes(), budget.retainedBytes(), connectionFrameBytes);
         memory.endTurn(budget.hasWaiters() || scheduler.hasBlockedLanes());
+        logShortenedLongPolls();
         // Sockets are written after this call, so the unsent bytes are not known until the next event loop iteration.
         List<ClientConnection> written = sentBefore;
         for (int i = 0; i < written.size(); i++) {
@@ -252,6 +254,14 @@ public final class ConnectionManager {
         written.clear();
         sentBefore = sending;
         sending = written;
+    }
+
+    private void logShortenedLongPolls() {
+        if (budget.shortenedLongPolls() != loggedLongPolls) {
+            loggedLongPolls = budget.shortenedLongPolls();
+            limited.add(nanoTime(), "Completed waiting fetches early and throttled their clients, to free memory",
+                    "; increase the heap size, or use clients that support fetch sessions");
+        }
     }
 
     /** Called after a connection has processed received bytes. */

@@ -10,6 +10,7 @@ import dev.seedlog.machine.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
@@ -187,6 +188,14 @@ class MemoryBudgetTest {
         assertEquals(List.of("mallory completes 340000"), events);
         assertEquals(340_000, large.retainedBytes());
         assertFalse(ofAlice.wasShortened() || last.wasShortened());
+    }
+
+    @Test
+    void theNewestOfEqualLongPollsIsShortened() {
+        MemoryBudget large = new MemoryBudget(800_000, timers, Probes.NONE);
+        List<LongPoll> polls = Stream.generate(() -> waitingPoll(large, "alice", 125_000)).limit(5).toList();
+        large.enforce();
+        assertEquals(List.of(false, false, false, false, true), polls.stream().map(LongPoll::wasShortened).toList());
     }
 
     private LongPoll waitingPoll(MemoryBudget in, String user, long bytes) {

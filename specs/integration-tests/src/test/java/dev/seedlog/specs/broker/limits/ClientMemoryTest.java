@@ -234,7 +234,32 @@ class ClientMemoryTest extends SingleNodeTest {
         assertIsServedInPieces(client);
         assertEquals(0, closed(consumers));
         WireClient served = consumers.stream().filter(WireClient::hasResponse).findFirst().orElseThrow();
-        assertEquals(100, ByteBuffer.wrap(served.receiveFrame()).getInt(Integer.BYTES + 1), "the throttle time");
+        assertEquals(500, ByteBuffer.wrap(served.receiveFrame()).getInt(Integer.BYTES + 1), "the throttle time");
+    }
+
+    @Test
+    void aConnectionHasOneLargeOffsetCommitAtATime() {
+        restartWith("seedlog.fsync.acks", "true");
+        createTopic("t", 100);
+        cluster.coordinatorOf("g");
+        cluster.runFor(Duration.ofSeconds(1));
+        var offsets = OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t")
+                .partitions(IntStream.range(0, 100)
+                        .mapToObj(index -> OffsetCommitRequest.OffsetCommitRequestPartition.builder()
+                                .partitionIndex(index).build())
+                        .toList());
+        var commit = OffsetCommitRequest.builder().groupId("g").topics(List.of(offsets.build())).build();
+        node.stickDisk();
+        client.send(Api.OFFSET_COMMIT, 8, commit);
+        cluster.runFor(Duration.ofMillis(50));
+        double oneCommitBytes = metric("UsedByRequests");
+        client.send(Api.OFFSET_COMMIT, 8, commit);
+        cluster.runFor(Duration.ofMillis(50));
+        assertFalse(client.hasResponse());
+        assertEquals(oneCommitBytes, metric("UsedByRequests"));
+        node.unstickDisk();
+        client.receiveFrame();
+        client.receiveFrame();
     }
 
     @Test
