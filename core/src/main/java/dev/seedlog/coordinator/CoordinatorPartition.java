@@ -12,6 +12,7 @@ import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.machine.Requester;
+import dev.seedlog.machine.ScanBudget;
 import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.machine.StateMachineStatus;
@@ -21,7 +22,6 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingLeadershipCheck;
 import dev.seedlog.replica.leader.TransactionMarker;
 import dev.seedlog.replica.leader.TurnBudget;
-import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +56,7 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
     private final CoordinatorLoader<T> loader;
     private final LogPruner pruner;
     private final Timer loading;
+    private final ScanBudget scans;
     private final Supplier<MetadataImage> metadata;
     /** The deleted topics that the state machine learns of once it is active, one set for each metadata change. */
     private final List<SortedSet<String>> deletions = new ArrayList<>();
@@ -77,8 +78,8 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         this.commitTimeoutNanos = commitTimeoutNanos;
         host = new StateMachineRunner<>(machine, log, StateMachineErrors.COORDINATOR, env.clock(), env.timers(),
                 env.faults(), shard.failures(), MAX_OWN_PENDING_RESPONSES);
-        TurnBudget turns = shard.turns();
-        loading = env.timers().create("coordinator-load", () -> turns.defer(new LoadStep(turns), Progress.NEXT_STEP));
+        scans = shard.scans();
+        loading = env.timers().create("coordinator-load", this::loadStep);
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
         // enough.
         deletions.add(Collections.emptySortedSet());
@@ -308,27 +309,14 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
     }
 
     /** Loads the next part of the log. After a failover, many partitions load at once, so they share the budget. */
-    private final class LoadStep implements TurnBudget.Task {
-        private final TurnBudget turns;
-
-        private LoadStep(TurnBudget turns) {
-            this.turns = turns;
+    private void loadStep() {
+        if (scans.isSpent()) {
+            loading.startIn(scans.pauseNanos());
+            return;
         }
-
-        @Override
-        public Progress attempt() {
-            if (!ended) {
-                long before = replayedRecords;
-                advance();
-                turns.spend(Decision.WORK_PER_RECORD * (replayedRecords - before));
-            }
-            return Progress.COMPLETE;
-        }
-
-        @Override
-        public Progress slice() {
-            return attempt();
-        }
+        long before = replayedRecords;
+        advance();
+        scans.spend(Decision.WORK_PER_RECORD * (replayedRecords - before));
     }
 
     /** Applies records to the state machine while the log is being loaded. */

@@ -1,6 +1,6 @@
 package dev.seedlog.machine;
 
-/** Limits the work that all {@link StateScan}s of a shard do together in one event loop iteration. */
+/** Limits the work that a shard's {@link StateScan}s and loading coordinators do in one event loop iteration. */
 public interface ScanBudget {
 
     /** Whether additional entries must wait for a later iteration. */

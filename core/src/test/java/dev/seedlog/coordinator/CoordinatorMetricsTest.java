@@ -42,8 +42,8 @@ class CoordinatorMetricsTest {
     @Test
     void theTimeToLoadIsReported() {
         partition.lead().passSeconds(2).turns();
-        assertEquals(2_002, metric(".partition-load-time-max"));
-        assertEquals(2_002, metric(".partition-load-time-avg"));
+        assertEquals(2_001, metric(".partition-load-time-max"));
+        assertEquals(2_001, metric(".partition-load-time-avg"));
     }
 
     @Test

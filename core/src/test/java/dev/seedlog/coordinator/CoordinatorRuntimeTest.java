@@ -129,8 +129,8 @@ class CoordinatorRuntimeTest {
     /** offsets.load.buffer.size */
     @Test
     void aSmallerBufferTakesMoreTurnsToLoad() {
-        assertTrue(turnsToLoad(1_000) > 30);
-        assertEquals(2, turnsToLoad(1_000_000), "one step, which waits a turn for the budget");
+        assertTrue(turnsToLoad(1_000) > 15);
+        assertEquals(1, turnsToLoad(1_000_000));
     }
 
     private static int turnsToLoad(int bufferBytes) {

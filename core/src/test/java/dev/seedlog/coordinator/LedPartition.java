@@ -2,7 +2,6 @@ package dev.seedlog.coordinator;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
@@ -34,7 +33,6 @@ import dev.seedlog.replica.LoneBroker;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionMarker;
-import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.WireMessage;
@@ -92,7 +90,7 @@ final class LedPartition {
                         new EntrySizes(TestBudgets.unlimited(clock)), new TestScanBudget()),
                 new GroupRecordCodec(),
                 new CoordinatorShard(new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
-                        codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+                        codecs, new TestScanBudget(),
                         UnexpectedFailures.forbidden()),
                 logs);
         replicas.listen(coordinators);
@@ -165,7 +163,7 @@ final class LedPartition {
 
     /** Runs enough turns to load the partition. */
     LedPartition turns() {
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 5; i++) {
             turn();
         }
         return this;

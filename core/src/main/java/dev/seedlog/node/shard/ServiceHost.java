@@ -100,7 +100,8 @@ final class ServiceHost implements BrokerShard {
     public <T, M extends CoordinatorStateMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
         CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
-                new CoordinatorShard(env, data.codecs(), turnBudget(), new RequestFailures(env.clock(), env.probes())),
+                new CoordinatorShard(env, data.codecs(), turnBudget().forScans(),
+                        new RequestFailures(env.clock(), env.probes())),
                 logs);
         coordinators.shareIn(budget);
         data.replicas().listen(coordinators);
