@@ -3,6 +3,7 @@ package dev.seedlog.request;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.machine.Reply;
@@ -329,6 +330,30 @@ public final class RequestContext {
     public Runnable guardTask(Runnable task) {
         Continuation<Runnable> continuation = new Continuation<>(this, task);
         return () -> continuation.resume(Runnable::run);
+    }
+
+    /**
+     * Returns a replacement for {@link #resume} that lets go of the request when the client disconnects, but still runs
+     * the work. An exception is then only logged.
+     */
+    public Consumer<Runnable> guardRequiredWork() {
+        return requiredWork(new Continuation<>(this, this::resume), requireNonNull(failures), api, connection.remote());
+    }
+
+    /** Static, so that the result has no reference to a context. */
+    private static Consumer<Runnable> requiredWork(Continuation<Consumer<Runnable>> continuation,
+            RequestFailures failures, Api api, HostPort client) {
+        return work -> {
+            if (continuation.context() != null) {
+                continuation.resume(resume -> resume.accept(work));
+                return;
+            }
+            try {
+                work.run();
+            } catch (RuntimeException | StackOverflowError e) {
+                failures.contain(api.apiName(), client, e);
+            }
+        };
     }
 
     /** Like {@link #guardTask}, for a callback with a result. */

@@ -36,11 +36,12 @@ public final class DeferredAppends {
     /**
      * One partition's records from a Produce request.
      *
+     * @param version the request's version
      * @param grant renewed before each step, so that removing an ACL also denies queued batches
      * @param records released after the append
      * @param verification allows the batch to start a transaction; null if the batch needed no verification
      */
-    public record Batch(RequestContext request, Grant grant, RetainedBytes records, Acks acks,
+    public record Batch(short version, Grant grant, RetainedBytes records, Acks acks,
             @Nullable TransactionVerification verification) {
     }
 
@@ -62,19 +63,20 @@ public final class DeferredAppends {
      * @param wasAttempted whether its append has returned {@link AppendOutcome#UNFINISHED}
      * @param then receives the outcome, unless the client has disconnected
      */
-    public void add(PartitionLeader leader, Batch batch, boolean wasAttempted, Consumer<AppendOutcome> then) {
+    public void add(RequestContext request, PartitionLeader leader, Batch batch, boolean wasAttempted,
+            Consumer<AppendOutcome> then) {
         Queue queue = queues.get(leader);
         if (queue == null) {
             queue = new Queue(leader);
             queues.put(leader, queue);
             budget.defer(queue, wasAttempted ? Progress.NEXT_SLICE : Progress.NEXT_STEP);
         }
-        queue.byConnection.computeIfAbsent(batch.request.connection().remote().toString(), any -> new ArrayDeque<>(1))
-                .add(new Waiting(batch, batch.request.guardCallback(then)));
+        queue.byConnection.computeIfAbsent(request.connection().remote().toString(), any -> new ArrayDeque<>(1))
+                .add(new Waiting(batch, request.guardRequiredWork(), request.guardCallback(then)));
     }
 
-    /** A batch and the receiver of its outcome. */
-    private record Waiting(Batch batch, Consumer<AppendOutcome> then) {
+    /** A batch and the receiver of its outcome. It must not refer to the request, which refers to its connection. */
+    private record Waiting(Batch batch, Consumer<Runnable> resume, Consumer<AppendOutcome> then) {
     }
 
     /** The batches of one partition. */
@@ -90,7 +92,7 @@ public final class DeferredAppends {
 
         @Override
         public Progress attempt() {
-            return run(first -> leader.append(first.records.bytes(), first.acks, first.request.version(),
+            return run(first -> leader.append(first.records.bytes(), first.acks, first.version,
                     first.verification));
         }
 
@@ -101,7 +103,7 @@ public final class DeferredAppends {
                 if (inSlices != first) {
                     inSlices = first;
                     preparation.begin(leader.log().partition().topic(), leader.settings(), first.records.bytes(),
-                            first.request.version());
+                            first.version);
                 }
                 return appender.continueAppend(leader, preparation, first.acks, first.verification);
             });
@@ -112,7 +114,8 @@ public final class DeferredAppends {
             ArrayDeque<Waiting> batches = requireNonNull(byConnection.get(connection));
             Batch first = batches.element().batch;
             AppendOutcome[] outcome = {FAILED};
-            first.request.resume(() -> outcome[0] = grants.renew(first.grant) == null ? DENIED : append.apply(first));
+            batches.element().resume
+                    .accept(() -> outcome[0] = grants.renew(first.grant) == null ? DENIED : append.apply(first));
             if (outcome[0] == AppendOutcome.UNFINISHED) {
                 return Progress.NEXT_SLICE;
             }

@@ -155,8 +155,8 @@ public final class MemoryAccount {
     }
 
     /** Whether the user may start a request of this class, given the user's draining memory in that class. */
-    public boolean mayStartRequest(RequestClass requestClass) {
-        return budget.mayStartRequest(this, requestClass);
+    public boolean mayStartRequest(RequestClass requestClass, int frameBytes) {
+        return budget.mayStartRequest(this, requestClass, frameBytes);
     }
 
     void addDraining(RequestClass requestClass, long moreBytes) {

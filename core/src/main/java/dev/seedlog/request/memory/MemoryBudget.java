@@ -58,6 +58,8 @@ public final class MemoryBudget {
     private static final int HEADROOM_PART = 8;
     private static final int RESERVE_PART = 8;
     private static final int REQUEST_PART = 4;
+    private static final int LARGE_ALLOWANCE_PART = 3;
+    private static final int SMALL_ALLOWANCE_PART = 10;
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
     private static final int OVERDUE_RETRIES = 5;
     private static final int REPORTED_PART = 16;
@@ -258,12 +260,16 @@ public final class MemoryBudget {
      * An allowance shrinks as the budget fills up, so that some memory is always left for other users (Choudhury and
      * Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998). It is never negative, so a
      * request starts at the latest when the earlier requests of its user and class have drained.
+     *
+     * <p>The allowances are also capped, so that all classes of one user together leave memory for other users' frames.
+     * The cap includes the new request, which may retain both its frame and a copy of its batches.
      */
-    boolean mayStartRequest(MemoryAccount account, RequestClass requestClass) {
+    boolean mayStartRequest(MemoryAccount account, RequestClass requestClass, int frameBytes) {
         if (account.isOfNode() && areNodesProtected()) {
             return true;
         }
-        long allowedBytes = Math.max(0, limitBytes - usedBytes()) / 2;
+        long capBytes = limitBytes / (requestClass.isSmall() ? SMALL_ALLOWANCE_PART : LARGE_ALLOWANCE_PART);
+        long allowedBytes = Math.max(0, Math.min((limitBytes - usedBytes()) / 2, capBytes - 2L * frameBytes));
         Map<String, Long> userBytes = requireNonNull(drainingBytes.get(requestClass));
         return retainedBytes < limitBytes && userBytes.getOrDefault(account.user(), 0L) <= allowedBytes;
     }

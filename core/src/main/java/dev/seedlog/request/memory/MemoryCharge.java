@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryCharge implements Retainable {
     private final @Nullable MemoryAccount account;
     /** The class whose allowance the retained memory counts against. Null if no request waits for this memory. */
-    private @Nullable RequestClass drainingClass;
+    private final @Nullable RequestClass drainingClass;
     private long bytes;
+    private long drainingBytes;
     private int holders;
+    private int parkedHolders;
     private boolean hasRequestEnded;
 
     /**
@@ -51,6 +53,7 @@ public final class MemoryCharge implements Retainable {
         if (holders++ == 0) {
             change(0, bytes);
         }
+        updateDraining();
     }
 
     @Override
@@ -58,12 +61,19 @@ public final class MemoryCharge implements Retainable {
         if (--holders == 0) {
             change(hasRequestEnded ? -bytes : 0, -bytes);
         }
+        updateDraining();
     }
 
     @Override
     public void park() {
-        addDraining(holders > 0 ? -bytes : 0);
-        drainingClass = null;
+        parkedHolders++;
+        updateDraining();
+    }
+
+    @Override
+    public void unpark() {
+        parkedHolders--;
+        updateDraining();
     }
 
     /** Called when the request's response has been sent. */
@@ -79,10 +89,12 @@ public final class MemoryCharge implements Retainable {
         if (account != null) {
             account.change(moreBytes, moreRetainedBytes);
         }
-        addDraining(moreRetainedBytes);
+        updateDraining();
     }
 
-    private void addDraining(long moreBytes) {
+    private void updateDraining() {
+        long moreBytes = (holders > parkedHolders ? bytes : 0) - drainingBytes;
+        drainingBytes += moreBytes;
         if (account != null && drainingClass != null && moreBytes != 0) {
             account.addDraining(drainingClass, moreBytes);
         }

@@ -30,6 +30,10 @@ public enum RequestClass {
         return isSmall ? SMALL_OTHER : LARGE_OTHER;
     }
 
+    boolean isSmall() {
+        return this == SMALL_PRODUCE || this == SMALL_FETCH || this == SMALL_OTHER;
+    }
+
     public boolean isProduce() {
         return this == SMALL_PRODUCE || this == LARGE_PRODUCE;
     }

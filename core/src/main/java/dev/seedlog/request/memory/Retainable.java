@@ -13,8 +13,11 @@ public interface Retainable {
     void release();
 
     /**
-     * Notes that a holder now waits for another node. The memory stays charged, but it is no longer draining, so the
-     * user's later requests do not wait for it.
+     * Notes that a holder now waits for another node. While all holders wait, the memory stays charged but is not
+     * draining, so the user's later requests do not wait for it.
      */
     void park();
+
+    /** Ends a holder's wait. A holder that has called {@link #park} must call this before {@link #release}. */
+    void unpark();
 }

@@ -23,7 +23,8 @@ final class RequestAdmission implements RequestScheduler.Task {
     private State state = State.IDLE;
     /** Null in the state IDLE. */
     private @Nullable BufferSlice waiting;
-    /** The lane of the latest request. */
+    /** The size and the lane of the latest request. */
+    private int frameBytes;
     private RequestLane lane = RequestLane.ofForwarded("");
 
     /** Both waiting states are entered from IDLE. A throttled request is queued before it starts. */
@@ -43,7 +44,8 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     /** Starts a request that has just been received, or makes it wait. */
     void onFrame(BufferSlice frame) {
-        selectLane(RequestClass.of(apiOf(frame), frame.lengthBytes()));
+        frameBytes = frame.lengthBytes();
+        selectLane(RequestClass.of(apiOf(frame), frameBytes));
         if (!tryStart(frame)) {
             waiting = memory.keep(frame);
             enqueue();
@@ -105,7 +107,7 @@ final class RequestAdmission implements RequestScheduler.Task {
 
     @Override
     public boolean isBlocked() {
-        return isHeldBack() || !account.mayStartRequest(requestClass());
+        return isHeldBack() || !account.mayStartRequest(requestClass(), frameBytes);
     }
 
     /** Whether the request waits for another shard to process its messages. */

@@ -68,20 +68,26 @@ public final class RetainedFrames {
         @Override
         public void retain() {
             holders++;
+            charge.retain();
         }
 
         @Override
         public void release() {
             if (--holders == 0) {
                 charge.add(-buffer.capacity());
-                charge.release();
                 buffers.release(buffer);
             }
+            charge.release();
         }
 
         @Override
         public void park() {
             charge.park();
+        }
+
+        @Override
+        public void unpark() {
+            charge.unpark();
         }
     }
 }

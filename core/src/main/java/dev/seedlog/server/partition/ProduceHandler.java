@@ -187,7 +187,8 @@ final class ProduceHandler {
             }
             undecided++;
             RetainedBytes retained = verified == null ? context.retain(records) : verified.take();
-            deferred.add(leader, new DeferredAppends.Batch(context, grant, retained, requireAcks(), verification),
+            deferred.add(context, leader,
+                    new DeferredAppends.Batch(context.version(), grant, retained, requireAcks(), verification),
                     mayAttempt,
                     outcome -> {
                         parts.set(place, pending.add(leader, outcome));
@@ -201,9 +202,7 @@ final class ProduceHandler {
                 TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.requireLeader();
-            RetainedBytes retained = context.retain(records);
-            retained.memory().park();
-            UnverifiedBatch batch = new UnverifiedBatch(verification, retained);
+            UnverifiedBatch batch = new UnverifiedBatch(verification, context.retain(records));
             context.whenAbandoned(batch::release);
             undecided++;
             verification.await(context.guardCallback(error -> {
@@ -294,6 +293,7 @@ final class ProduceHandler {
         UnverifiedBatch(TransactionVerification verification, RetainedBytes records) {
             this.verification = verification;
             this.records = records;
+            records.memory().park();
         }
 
         BufferSlice bytes() {
@@ -304,6 +304,7 @@ final class ProduceHandler {
         RetainedBytes take() {
             RetainedBytes taken = requireNonNull(records);
             records = null;
+            taken.memory().unpark();
             return taken;
         }
 

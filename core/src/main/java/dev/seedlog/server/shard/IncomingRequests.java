@@ -113,7 +113,7 @@ public final class IncomingRequests {
         } else if (message instanceof RequestMessage.Returned returned) {
             returned.memory().forEach(Retainable::release);
         } else if (message instanceof RequestMessage.Parked parked) {
-            parked.memory().forEach(Retainable::park);
+            parked.memory().forEach(parked.isParked() ? Retainable::park : Retainable::unpark);
         } else {
             return false;
         }
@@ -283,6 +283,11 @@ public final class IncomingRequests {
         public void park() {
             charge.park();
         }
+
+        @Override
+        public void unpark() {
+            charge.unpark();
+        }
     }
 
     /** One request. Counts the holders of the sending shard's memory on this event loop. */
@@ -299,6 +304,8 @@ public final class IncomingRequests {
         @LateInit
         private WorkTime time;
         private int holders = 1;
+        private int parkedHolders;
+        /** What the sending shard was last told. */
         private boolean isParked;
         /** Both are set when the response enters the gate. */
         private Runnable leaveGate = () -> {};
@@ -350,11 +357,14 @@ public final class IncomingRequests {
         @Override
         public void retain() {
             holders++;
+            reportParking();
         }
 
         @Override
         public void release() {
-            if (--holders == 0) {
+            holders--;
+            reportParking();
+            if (holders == 0) {
                 source.finished.addAll(memory);
                 source.finishedBytes += frameBytes;
                 source.mayDeferReturn &= isProduce && source.calls.containsKey(number);
@@ -363,9 +373,20 @@ public final class IncomingRequests {
 
         @Override
         public void park() {
-            if (!isParked) {
-                isParked = true;
-                source.sendSoon(new RequestMessage.Parked(memory));
+            parkedHolders++;
+            reportParking();
+        }
+
+        @Override
+        public void unpark() {
+            parkedHolders--;
+            reportParking();
+        }
+
+        private void reportParking() {
+            if (isParked != (holders > 0 && parkedHolders == holders)) {
+                isParked = !isParked;
+                source.sendSoon(new RequestMessage.Parked(memory, isParked));
             }
         }
 

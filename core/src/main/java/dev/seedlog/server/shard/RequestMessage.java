@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Response} or {@link Disconnect} with the same request number.
  *
  * <p>The sender of a message stays charged for the message's memory. The receiver must not use the {@link Retainable}
- * objects in a message, except to send them back in a {@link Parked} message, and once in a {@link Returned}
+ * objects in a message, except to send them back in {@link Parked} messages, and once in a {@link Returned}
  * message.
  */
 sealed interface RequestMessage extends ShardMessage {
@@ -70,8 +70,8 @@ sealed interface RequestMessage extends ShardMessage {
     record Abandon(long number, Retainable memory) implements RequestMessage {
     }
 
-    /** The requests that use this memory now wait for another node. The memory is returned later. */
-    record Parked(List<Retainable> memory) implements RequestMessage {
+    /** The request that uses this memory has begun, or ceased, to wait only for another node. */
+    record Parked(List<Retainable> memory, boolean isParked) implements RequestMessage {
     }
 
     /** Releases memory that the sending event loop has finished using. */

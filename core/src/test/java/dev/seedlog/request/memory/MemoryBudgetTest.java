@@ -122,11 +122,11 @@ class MemoryBudgetTest {
         queued.retain();
         first.account.close();
         MemoryAccount second = new Holder("mallory", 0).account;
-        assertFalse(second.mayStartRequest(RequestClass.LARGE_PRODUCE));
-        assertTrue(second.mayStartRequest(RequestClass.LARGE_OTHER), "offset commits continue");
-        assertTrue(new Holder("alice", 0).account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertFalse(second.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
+        assertTrue(second.mayStartRequest(RequestClass.LARGE_OTHER, 0), "offset commits continue");
+        assertTrue(new Holder("alice", 0).account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
         queued.release();
-        assertTrue(second.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertTrue(second.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
         assertEquals(0, budget.usedBytes());
     }
 
@@ -134,16 +134,30 @@ class MemoryBudgetTest {
     void noRequestWaitsForParkedMemory() {
         MemoryAccount account = new Holder("alice", 0).account;
         new MemoryCharge(account, RequestClass.LARGE_OTHER).add(3_000);
-        assertTrue(account.mayStartRequest(RequestClass.LARGE_OTHER), "JoinGroup requests wait for other members");
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_OTHER, 0), "JoinGroup requests wait for other members");
         MemoryCharge batch = new MemoryCharge(account, RequestClass.LARGE_PRODUCE);
         batch.add(3_000);
         batch.retain();
-        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
         batch.park();
-        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE), "the batch waits for its coordinator");
-        batch.release();
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0), "the batch waits for its coordinator");
         batch.retain();
-        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0), "another batch of the request is queued");
+        batch.release();
+        batch.unpark();
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0), "the verified batch is queued");
+    }
+
+    @Test
+    void aVeryLargeRequestWaitsUntilItsLaneHasDrained() {
+        MemoryAccount account = new Holder("mallory", 0).account;
+        MemoryCharge queued = new MemoryCharge(account, RequestClass.LARGE_PRODUCE);
+        queued.add(1_000);
+        queued.retain();
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 500));
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 2_000));
+        queued.release();
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 2_000));
     }
 
     @Test

@@ -118,14 +118,22 @@ class CrossShardRequestsTest {
         MemoryCharge batch = new MemoryCharge(account, RequestClass.LARGE_PRODUCE);
         batch.add(BUDGET_BYTES / 2);
         batch.retain();
-        handler = context -> context.retain(BufferSlice.EMPTY).memory().park();
+        List<Retainable> holders = new ArrayList<>();
+        handler = context -> {
+            holders.add(context.retain(BufferSlice.EMPTY).memory());
+            holders.get(0).park();
+        };
         send("alice", List.of(batch));
-        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
         run(sender, owner);
         clock.advanceMillis(100);
         run(sender, owner);
-        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE));
+        assertTrue(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
         assertEquals(BUDGET_BYTES / 2, sender.budget.retainedBytes());
+        holders.get(0).unpark();
+        clock.advanceMillis(100);
+        run(sender, owner);
+        assertFalse(account.mayStartRequest(RequestClass.LARGE_PRODUCE, 0));
     }
 
     @Test

@@ -208,7 +208,7 @@ enum CheckBug {
             Bug.in("request.RequestScheduler", "mayBypass/1", PlantedBugs.Always.class)),
     /** A request waits while any requests, including long polls, hold half of the memory budget. */
     PARKED_MEMORY_AWAITED("request-stalled", VerdictOfSeed.NONE,
-            Bug.in("request.memory.MemoryBudget", "mayStartRequest/2", PlantedMemoryBugs.ParkedMemoryAwaited.class)),
+            Bug.in("request.memory.MemoryBudget", "mayStartRequest/3", PlantedMemoryBugs.ParkedMemoryAwaited.class)),
     /** All records count as recently appended, even after a restart. */
     EVERYTHING_CACHED("cold-read", VerdictOfSeed.ALL,
             Bug.in("log.RecentAppends", "covers/2", PlantedBugs.Always.class)),

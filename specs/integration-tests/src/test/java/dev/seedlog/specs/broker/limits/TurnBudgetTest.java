@@ -1,6 +1,7 @@
 package dev.seedlog.specs.broker.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,14 +16,18 @@ import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.RetainedMemory;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +97,28 @@ class TurnBudgetTest extends SingleNodeTest {
 
         long offset = DataPath.produce(client, "t", 0, DataPath.batch(1)).baseOffset();
         assertTrue(offset < 5, "the batch waited for all of the other connection's batches");
+    }
+
+    @Test
+    void aDeferredBatchDoesNotKeepItsClosedConnection() {
+        createTopic("t", 1);
+        send(client, DataPath.ALL, gzip(DataPath.NOW, 100 * LARGE_BYTES));
+        cluster.stepUntil("a batch waits", () -> metric("Waiting") > 0);
+        long before = new RetainedMemory(cluster).bytes();
+        String name = "a".repeat(32_000);
+        for (int i = 0; i < 50; i++) {
+            WireClient leaving = node.connect();
+            leaving.call(Api.API_VERSIONS, 3,
+                    ApiVersionsRequest.builder().clientSoftwareName(name).clientSoftwareVersion(name).build(),
+                    ApiVersionsResponse::read);
+            send(leaving, DataPath.ALL, DataPath.batch(1));
+            cluster.runFor(Duration.ofMillis(2));
+            leaving.close();
+        }
+        cluster.runFor(Duration.ofMillis(5));
+        assertFalse(client.hasResponse(), "the batches are still deferred");
+        long keptBytes = new RetainedMemory(cluster).bytes() - before;
+        assertTrue(keptBytes < 1_500_000, keptBytes + " bytes are kept");
     }
 
     @Test
