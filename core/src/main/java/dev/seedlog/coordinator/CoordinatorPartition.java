@@ -21,7 +21,6 @@ import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingLeadershipCheck;
 import dev.seedlog.replica.leader.TransactionMarker;
-import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;

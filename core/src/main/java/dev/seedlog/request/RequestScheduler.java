@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Decides when the client requests of one event loop start, so that <b>a request that has been read starts after a
  * bounded amount of other work, whoever shares its principal.</b>
  *
- * <p>A request waits in a {@link RequestLane}, which is a FIFO queue for one user and request class. A connection has at most
- * one waiting request. The first request of a lane is tested for memory and started in the same step. If that request
- * is <em>blocked</em>, it keeps its place and delays only its own lane. A user with C connections therefore waits for
- * at most C-1 earlier requests in the lane.
+ * <p>A request waits in a {@link RequestLane}, which is a FIFO queue for one user and request class. A connection has
+ * at most one waiting request. The first request of a lane is tested for memory and started in the same step. If that
+ * request is <em>blocked</em>, it keeps its place and delays only its own lane. A user with C connections therefore
+ * waits for at most C-1 earlier requests in the lane.
  *
  * <p>An iteration starts client requests until they have used one <em>slice</em> of time. Without that limit, a client
  * could pipeline thousands of expensive requests, and delay Raft, heartbeats and replication until the broker is

@@ -343,7 +343,7 @@ public final class MemoryBudget {
             return;
         }
         retry.startIn(RETRY_NANOS);
-        if (longPolls.bytes() > spareBytes) {
+        if (!waitingFrames.isEmpty() && longPolls.bytes() > spareBytes) {
             longPolls.shrinkTo(spareBytes / 2);
         }
         MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());

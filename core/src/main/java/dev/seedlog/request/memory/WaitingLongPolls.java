@@ -36,8 +36,8 @@ final class WaitingLongPolls {
 
     /**
      * Shortens long polls until the rest hold at most {@code maxBytes}, starting with the largest user's largest. Among
-     * equal polls, the newest goes first. Otherwise each returning client would displace another client, and all clients
-     * would poll continuously.
+     * equal polls, the newest goes first. Otherwise each returning client would displace another client, and all
+     * clients would poll continuously.
      */
     void shrinkTo(long maxBytes) {
         Map<String, Long> userBytes = new LinkedHashMap<>();
