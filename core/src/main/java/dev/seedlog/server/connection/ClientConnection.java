@@ -409,18 +409,17 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 : inFlight.size() >= MAX_PIPELINED_REQUESTS || pipelinedBytes > MAX_PIPELINED_BYTES;
     }
 
-    /**
-     * Whether the latest request must complete before another request is read, as all requests must in Kafka.
-     * DeleteGroups takes effect over several event loop iterations, so a later request could overtake it. Large offset
-     * commits would pile up on their coordinator's shard while a follower is slow.
-     */
-    private boolean isLatestRequestExclusive() {
+    /** DeleteGroups takes effect over several event loop iterations, so a later request could overtake it. */
+    private boolean isDeletingGroups() {
         RequestContext latest = inFlight.peekLast();
-        if (latest == null || latest.responded()) {
-            return false;
-        }
-        boolean isCommit = latest.api() == Api.OFFSET_COMMIT || latest.api() == Api.TXN_OFFSET_COMMIT;
-        return latest.api() == Api.DELETE_GROUPS || isCommit && latest.heldBytes() > MAX_PIPELINED_BYTES;
+        return latest != null && latest.api() == Api.DELETE_GROUPS && !latest.responded();
+    }
+
+    /** Pipelined large offset commits would pile up on their coordinator's shard while a follower is slow. */
+    private boolean isCommittingManyOffsets() {
+        RequestContext latest = inFlight.peekLast();
+        return latest != null && (latest.api() == Api.OFFSET_COMMIT || latest.api() == Api.TXN_OFFSET_COMMIT)
+                && !latest.responded() && latest.heldBytes() > MAX_PIPELINED_BYTES;
     }
 
     private void drain() {
@@ -509,14 +508,18 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     void pauseOrResume() {
         boolean hold = state == State.AWAITING_ADMISSION || sending == Sending.AWAITING_CLIENT || isPipelineFull()
                 || host.holding() || muted != null || admission.isWaiting() || identity.holdsReads()
-                || isLatestRequestExclusive()
+                || isDeletingGroups()
                 || !account.hasSpace(0) && (!inFlight.isEmpty() || hasUnsentResponses());
         if (readsHeld != hold) {
             input.restart(host.nanoTime());
             host.watchDeadlines();
         }
         readsHeld = hold;
-        frames.holdReads(hold);
+        if (!hold && isCommittingManyOffsets()) {
+            frames.holdNextFrame();
+        } else {
+            frames.holdReads(hold);
+        }
     }
 
     /** Records that are sent from files do not count, because they take no memory. */

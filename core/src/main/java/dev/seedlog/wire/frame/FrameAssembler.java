@@ -47,8 +47,10 @@ public final class FrameAssembler {
     private boolean resuming;
     private boolean hasProgressed;
 
-    /** Whether the owner has paused reads, and whether reads are paused for any reason. */
+    /** Whether the owner accepts no frames, and whether that pauses reads even before any bytes have arrived. */
     private boolean held;
+    private boolean pausesWhileHeld;
+    /** Whether reads are paused for any reason. */
     private boolean paused;
     private boolean closed;
 
@@ -119,7 +121,17 @@ public final class FrameAssembler {
      * because they also pause while a frame waits for memory.
      */
     public void holdReads(boolean hold) {
+        hold(hold, true);
+    }
+
+    /** Like {@code holdReads(true)}, but reads until more bytes arrive, so that a disconnect is still noticed. */
+    public void holdNextFrame() {
+        hold(true, false);
+    }
+
+    private void hold(boolean hold, boolean pausesReads) {
         held = hold;
+        pausesWhileHeld = pausesReads;
         if (!hold && waiting != null && !needsMemory && !resuming) {
             resuming = true;
             buffers.later(this::resume);
@@ -244,7 +256,7 @@ public final class FrameAssembler {
     }
 
     private void pauseOrResume() {
-        boolean pause = held || waiting != null;
+        boolean pause = held && pausesWhileHeld || waiting != null;
         if (pause == paused || closed) {
             return;
         }
