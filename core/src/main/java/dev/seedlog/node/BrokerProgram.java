@@ -6,6 +6,7 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.ReclaimingDisk;
+import dev.seedlog.node.shard.ExpiryClock;
 import dev.seedlog.node.shard.WorkerShard;
 import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.quorum.storage.QuorumObserver;

@@ -1,5 +1,6 @@
 package dev.seedlog.quorum.recovery;
 
+import dev.seedlog.base.DurationText;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.log.directory.DirectoryIdentity;
@@ -38,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 /** A copy of one node's metadata log that {@link QuorumRecovery} can use to rebuild a lost quorum. */
 final class SurvivingCopy {
 
-    private static final long MS_PER_SECOND = 1_000;
-    private static final int SIXTY = 60;
     private static final int MAX_SHOWN_TOPICS = 20;
 
     private final String source;
@@ -147,7 +146,8 @@ final class SurvivingCopy {
         lines.add("  " + name());
         lines.add(files.end().offset() == 0 ? "      no usable records" : "      epoch " + files.end().epoch()
                 + ", end offset " + files.end().offset() + ", last record "
-                + age(nowMs - files.lastTimestampMs()) + " ago; topics: " + image.topics().byId().size()
+                + DurationText.describe(nowMs - files.lastTimestampMs()) + " ago; topics: "
+                + image.topics().byId().size()
                 + ", brokers: " + image.cluster().brokers().size());
         Set<String> topics = image.topics().idByName().keySet();
         if (!topics.isEmpty()) {
@@ -160,13 +160,6 @@ final class SurvivingCopy {
             lines.add("      corrupt: " + e.getMessage());
         }
         return lines;
-    }
-
-    private static String age(long millis) {
-        long seconds = Math.max(0, millis) / MS_PER_SECOND;
-        long minutes = seconds / SIXTY;
-        return minutes == 0 ? seconds + " s" : (minutes < SIXTY ? "" : minutes / SIXTY + " h ") + minutes % SIXTY
-                + " min";
     }
 
     /** A display name that includes the path and the node id. */

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.oracle.replica;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.node.ExpiryClock;
+import dev.seedlog.node.shard.ExpiryClock;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimClock;

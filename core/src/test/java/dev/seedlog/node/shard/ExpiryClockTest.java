@@ -1,4 +1,4 @@
-package dev.seedlog.node;
+package dev.seedlog.node.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -43,12 +43,49 @@ class ExpiryClockTest {
     }
 
     @Test
-    void anotherJumpStartsTheDayAgain() {
+    void eachJumpIsIgnoredForItsOwnDay() {
         host.jumpWallMillis(HOUR_MS);
-        runHours(24);
+        runHours(20);
         host.jumpWallMillis(MONTH_MS);
-        runHours(24);
+        runHours(4);
         assertEquals(MONTH_MS + HOUR_MS, ignoredMs());
+        runHours(1);
+        assertEquals(MONTH_MS, ignoredMs());
+        runHours(20);
+        assertEquals(0, ignoredMs());
+    }
+
+    @Test
+    void aCorrectionCancelsOnlyTheWrongJump() {
+        host.jumpWallMillis(HOUR_MS);
+        runHours(10);
+        host.jumpWallMillis(MONTH_MS);
+        runHours(10);
+        host.jumpWallMillis(-MONTH_MS + 1_000);
+        runHours(4);
+        assertEquals(HOUR_MS, ignoredMs());
+        runHours(1);
+        assertEquals(0, ignoredMs());
+    }
+
+    @Test
+    void theRestOfAPartlyCorrectedJumpKeepsItsDeadline() {
+        host.jumpWallMillis(MONTH_MS);
+        runHours(20);
+        host.jumpWallMillis(-MONTH_MS + HOUR_MS);
+        runHours(4);
+        assertEquals(HOUR_MS, ignoredMs());
+        runHours(1);
+        assertEquals(0, ignoredMs());
+    }
+
+    @Test
+    void anOvercorrectedBackwardJumpIsIgnoredForAWholeDay() {
+        host.jumpWallMillis(-HOUR_MS);
+        runHours(20);
+        host.jumpWallMillis(HOUR_MS + MONTH_MS);
+        runHours(24);
+        assertEquals(MONTH_MS, ignoredMs());
     }
 
     @ParameterizedTest
