@@ -47,6 +47,12 @@ public interface Disk {
     /** Whether a file or directory exists. */
     boolean exists(String path);
 
+    /** The wall clock time of a file's last write, in milliseconds since 1970. A rename does not change it. */
+    long lastModifiedMs(String path);
+
+    /** Sets a file's {@link #lastModifiedMs}. Does nothing if the file system does not allow that. */
+    void setLastModifiedMs(String path, long epochMs);
+
     /** Creates a directory and its missing parents. */
     void createDirectories(String directory);
 

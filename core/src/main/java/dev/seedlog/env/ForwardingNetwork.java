@@ -82,4 +82,9 @@ public abstract class ForwardingNetwork implements Network {
     public final void checkTls(String name, TlsConfig config) {
         network.checkTls(name, config);
     }
+
+    @Override
+    public final List<String> listenersWithExpiredCertificates() {
+        return network.listenersWithExpiredCertificates();
+    }
 }

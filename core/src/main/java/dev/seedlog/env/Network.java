@@ -117,6 +117,11 @@ public interface Network {
         throw new UnsupportedOperationException("no TLS");
     }
 
+    /** The names in {@link #useTls} whose own certificate has expired, sorted. */
+    default List<String> listenersWithExpiredCertificates() {
+        return List.of();
+    }
+
     /**
      * Listens for connections with TLS. Their handlers get and send plain bytes. A failed handshake closes the
      * connection with {@link CloseReason#TLS_FAILED}.

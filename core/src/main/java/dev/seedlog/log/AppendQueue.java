@@ -14,15 +14,13 @@ final class AppendQueue {
     private BufferSlice[] slices = new BufferSlice[0];
     private int count;
     private int sizeBytes;
-    private long records;
 
-    void add(BufferSlice slice, long recordCount) {
+    void add(BufferSlice slice) {
         if (count == slices.length) {
             slices = Arrays.copyOf(slices, Math.max(FIRST_CAPACITY, 2 * count));
         }
         slices[count++] = slice;
         sizeBytes += slice.lengthBytes();
-        records += recordCount;
     }
 
     boolean isEmpty() {
@@ -41,14 +39,9 @@ final class AppendQueue {
         return sizeBytes;
     }
 
-    long records() {
-        return records;
-    }
-
     void clear() {
         Arrays.fill(slices, 0, count, null);
         count = 0;
         sizeBytes = 0;
-        records = 0;
     }
 }

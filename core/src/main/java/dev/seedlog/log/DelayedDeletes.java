@@ -4,8 +4,9 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.Segment;
-import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 
 /**
  * Deletes the files of removed segments after {@code file.delete.delay.ms}, because in-flight fetches may still be
@@ -21,7 +22,9 @@ final class DelayedDeletes {
 
     private final LogState log;
     private final Timer timer;
-    private final ArrayDeque<PendingDeletion> pending = new ArrayDeque<>(0);
+    /** Ordered by deadline, because the delay can be lowered. */
+    private final PriorityQueue<PendingDeletion> pending =
+            new PriorityQueue<>(1, Comparator.comparingLong(PendingDeletion::deadlineNanos));
 
     DelayedDeletes(LogState log) {
         this.log = log;
@@ -30,10 +33,11 @@ final class DelayedDeletes {
 
     void add(Segment segment, List<String> paths, long delayMs) {
         long delayNanos = Math.max(0, Math.min(delayMs, Long.MAX_VALUE / 4_000_000)) * 1_000_000;
-        pending.add(new PendingDeletion(log.context.clock().nanoTime() + delayNanos, segment, paths));
+        PendingDeletion deletion = new PendingDeletion(log.context.clock().nanoTime() + delayNanos, segment, paths);
+        pending.add(deletion);
         if (log.context.isSegmentBudgetExhausted()) {
             timer.startIn(0);
-        } else if (!timer.armed()) {
+        } else if (pending.element() == deletion) {
             timer.startIn(delayNanos);
         }
     }
@@ -41,11 +45,11 @@ final class DelayedDeletes {
     private void deleteDue() {
         long now = log.context.clock().nanoTime();
         while (!pending.isEmpty()
-                && (pending.peekFirst().deadlineNanos <= now || log.context.isSegmentBudgetExhausted())) {
-            delete(pending.removeFirst());
+                && (pending.element().deadlineNanos <= now || log.context.isSegmentBudgetExhausted())) {
+            delete(pending.remove());
         }
         if (!pending.isEmpty()) {
-            timer.startIn(pending.peekFirst().deadlineNanos - now);
+            timer.startIn(pending.element().deadlineNanos - now);
         }
     }
 
@@ -53,7 +57,7 @@ final class DelayedDeletes {
     void deleteAll() {
         timer.stop();
         while (!pending.isEmpty()) {
-            delete(pending.removeFirst());
+            delete(pending.remove());
         }
     }
 
@@ -75,7 +79,7 @@ final class DelayedDeletes {
     void stop() {
         timer.stop();
         while (!pending.isEmpty()) {
-            pending.removeFirst().segment.close();
+            pending.remove().segment.close();
         }
     }
 }

@@ -43,10 +43,15 @@ import org.jspecify.annotations.Nullable;
  * round advances the flushed end offset only to 100. A second round covers both appends, while the metadata phase
  * advances the recovery point to 100.
  *
+ * <p>Kafka flushes inside the append that reaches {@code flush.messages}, so a power failure loses fewer than that many
+ * acknowledged records. Here the append returns immediately, and the acknowledgement waits instead: see
+ * {@link #canAcknowledge}.
+ *
  * <p>Invariants:
  *
  * <ul>
  *   <li>The recovery point never exceeds the flushed end offset, which never exceeds the log end offset.
+ *   <li>While the last record cannot be acknowledged, a round is in progress or is about to start.
  *   <li>At most one round and one metadata phase are in progress at a time.
  *   <li>If the log is truncated during either phase, that phase advances no offset and is repeated, because the
  *       remembered offset may now refer to different records.
@@ -122,8 +127,6 @@ public final class FlushTracker {
     /** What the next round must flush in addition to the segments. */
     private final Set<Dirty> dirty = EnumSet.noneOf(Dirty.class);
     private CrashLeftovers leftovers = CrashLeftovers.NONE;
-    /** The number of records written since the last round started, for {@code flush.messages}. */
-    private long unflushedRecords;
     /** The number of segment rolls in this log that are not yet durable. */
     private int pendingRolls;
     /** The round's outstanding disk operations, plus one while operations are still being submitted. */
@@ -219,6 +222,9 @@ public final class FlushTracker {
         } else {
             onEpochsLoaded();
         }
+        if (log.offsets.flushedEnd() < log.offsets.end()) {
+            startFlushTimer();
+        }
     }
 
     /**
@@ -292,18 +298,43 @@ public final class FlushTracker {
         return !onMetadataRest.isEmpty();
     }
 
-    /** Called after a write. Starts or schedules a flush according to {@code flush.messages} and {@code flush.ms}. */
-    void onWritten(long records) {
-        unflushedRecords += records;
+    /**
+     * Whether enough of the records below {@code endOffset} are flushed for a leader to acknowledge them, or for a
+     * follower to report them. Fewer than {@code flush.messages} ({@code log.flush.interval.messages}) records may be
+     * unflushed, and none with {@code seedlog.fsync.acks}.
+     */
+    boolean canAcknowledge(long endOffset) {
         LogConfig config = log.config();
-        // The limits are flush.messages (log.flush.interval.messages) and flush.ms (log.flush.interval.ms,
-        // log.flush.scheduler.interval.ms).
-        if (config.flushesAcknowledged() || unflushedRecords >= config.flushMessages()
-                || log.context.faults().at("log.flush")) {
+        return endOffset - log.offsets.flushedEnd() < (config.flushesAcknowledged() ? 1 : config.flushMessages());
+    }
+
+    /** Whether the last record cannot be {@linkplain #canAcknowledge acknowledged} until the next flush. */
+    boolean isFlushRequired() {
+        return !canAcknowledge(log.offsets.end());
+    }
+
+    /** Called after a write. Starts or schedules a flush according to {@code flush.messages} and {@code flush.ms}. */
+    void onWritten() {
+        startFlushTimer();
+        // A running round may flush enough records. If it does not, the next round starts when it ends.
+        if (isFlushRequired() && state != State.FLUSHING || log.context.faults().at("log.flush")) {
             request();
-        } else if (config.flushMs() != Long.MAX_VALUE && !flushTimer.armed()) {
-            flushTimer.startIn(config.flushMs() > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE
-                    : config.flushMs() * 1_000_000);
+        }
+    }
+
+    /** The delay is {@code flush.ms} ({@code log.flush.interval.ms}, {@code log.flush.scheduler.interval.ms}). */
+    private void startFlushTimer() {
+        long flushMs = log.config().flushMs();
+        if (flushMs <= Long.MAX_VALUE / 1_000_000 && !flushTimer.armed()) {
+            flushTimer.startIn(flushMs * 1_000_000);
+        }
+    }
+
+    /** Flushes the records that were written under less strict flush settings. */
+    void onConfigChanged(LogConfig previous) {
+        boolean isStricter = log.config().flushMs() < previous.flushMs() || isFlushRequired();
+        if (isStricter && log.offsets.flushedEnd() < log.offsets.end() && state != State.STOPPED) {
+            flushTimer.startIn(0);
         }
     }
 
@@ -351,7 +382,6 @@ public final class FlushTracker {
         assert state == State.IDLE : "only one flush round may run";
         flushTimer.stop();
         isRequested = false;
-        unflushedRecords = 0;
         if (isDurable()) {
             writeMetadata();
             return;
@@ -455,7 +485,8 @@ public final class FlushTracker {
                 onFlushed.run();
             }
         }
-        if ((isRequested || !isValid) && !isPaused && state == State.IDLE) {
+        isRequested |= !isValid || isFlushRequired();
+        if (isRequested && !isPaused && state == State.IDLE) {
             begin();
         }
         writeMetadata();

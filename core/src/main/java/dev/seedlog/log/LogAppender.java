@@ -146,7 +146,7 @@ final class LogAppender {
         if (queue.isEmpty()) {
             turnWrites.add(write);
         }
-        queue.add(batches, endOffset - queuedEndOffset);
+        queue.add(batches);
         queuedEndOffset = endOffset;
         queuedEpoch = epoch;
     }
@@ -225,12 +225,11 @@ final class LogAppender {
             dropQueued();
             throw e;
         }
-        long records = queue.records();
         log.offsets.advanceEnd(queuedEndOffset);
         log.reportOffsets();
         queue.clear();
         releaseViews();
-        flushes.onWritten(records);
+        flushes.onWritten();
         onWritten.run();
     }
 

@@ -123,6 +123,15 @@ public final class LogState implements LogView {
         onChanged();
     }
 
+    /**
+     * Counts each loaded producer as idle since the last write to the segment that has its last batch. The first
+     * segment stands in for a deleted segment. A transaction marker may be later, and has the broker's timestamp.
+     */
+    void restoreProducerIdleTimes() {
+        producers.restoreIdleTimes(context.clock().nanoTime(), context.clock().expiryMillis(), entry -> Math.max(
+                entry.lastTimestampMs(), segments.get(Math.max(0, segments.floor(entry.lastOffset()))).lastWriteMs()));
+    }
+
     void markClosed() {
         context.activity().addLogs(closed ? 0 : -1);
         closed = true;

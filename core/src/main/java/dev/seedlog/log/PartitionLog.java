@@ -137,6 +137,7 @@ public final class PartitionLog {
         LogState state = new LogState(location, recovered.topicId(), config, recovered.contents(), recovered.offsets());
         PartitionLog log = new PartitionLog(state, writes, listener);
         log.flushes().onRecovered(recovered);
+        state.restoreProducerIdleTimes();
         return log;
     }
 
@@ -312,6 +313,16 @@ public final class PartitionLog {
         return true;
     }
 
+    /** See {@link FlushTracker#canAcknowledge}. */
+    public boolean canAcknowledge(long endOffset) {
+        return endOffset <= log.offsets.end() && storage.flushes.canAcknowledge(endOffset);
+    }
+
+    /** Whether the last record cannot be acknowledged until the next flush. */
+    public boolean isFlushRequired() {
+        return storage.flushes.isFlushRequired();
+    }
+
     /** Flushes everything written so far, then notifies the listener. Requests made during a flush are coalesced. */
     public void requestFlush() {
         storage.flushes.request();
@@ -341,7 +352,9 @@ public final class PartitionLog {
 
     /** Replaces the configuration. */
     public void updateConfig(LogConfig config) {
+        LogConfig previous = log.config();
         log.updateConfig(config);
+        storage.flushes.onConfigChanged(previous);
     }
 
     /** Stores the high watermark computed by the replica, for use by checkpointing and retention. */
@@ -422,6 +435,17 @@ public final class PartitionLog {
      */
     public int applyRetention() {
         return storage.retention.apply();
+    }
+
+    /** Whether {@link #applyRetention} would advance the log start offset. */
+    public boolean hasExpiredSegments() {
+        return storage.retention.hasExpiredSegments();
+    }
+
+    /** The largest timestamp in the local segments that have readable records; negative if there is none. */
+    public long maxTimestampMs() {
+        return log.segments.all().stream().skip(Math.max(0, log.segments.floor(log.offsets.start())))
+                .mapToLong(Segment::maxTimestampMs).max().orElseThrow();
     }
 
     /** Deletes the segments whose records are all below the log start offset, even the active segment. */

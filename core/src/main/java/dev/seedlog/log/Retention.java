@@ -54,6 +54,11 @@ final class Retention {
         return deleteOldest(() -> countExpired(log.context.clock().expiryMillis()));
     }
 
+    /** See {@link PartitionLog#hasExpiredSegments}. */
+    boolean hasExpiredSegments() {
+        return log.search(() -> countExpired(log.context.clock().expiryMillis())) > countBelow(log.offsets.start());
+    }
+
     /** See {@link PartitionLog#deleteBelowLogStart}. */
     void deleteBelowStart() {
         deleteOldest(() -> log.offsets.start() == log.offsets.end() && log.segments.active().sizeBytes() > 0
@@ -149,11 +154,10 @@ final class Retention {
             // A segment expires after retention.ms (log.retention.ms, log.retention.minutes, log.retention.hours).
             boolean old = config.retentionMs() >= 0 && nowMs - segment.retentionTimestampMs() > config.retentionMs();
             boolean surplus = surplusBytes >= segment.sizeBytes();
-            if (old && segment.corruption().ranges().isEmpty() || surplus) {
+            if (old || surplus) {
                 expired = number + 1;
-            } else if (!old && segment.hasRecords()) {
-                // A segment of unknown age (empty or partly corrupt) does not stop the scan; it expires with its
-                // successor.
+            } else if (segment.hasRecords()) {
+                // An empty segment does not stop the scan; it expires with its successor.
                 break;
             }
             surplusBytes -= segment.sizeBytes();

@@ -3,16 +3,20 @@ package dev.seedlog.node;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Timer;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.shard.FlushWatchdog;
+import dev.seedlog.node.shard.ShardControlMessage;
 import dev.seedlog.node.shard.ShardWatchdog;
+import dev.seedlog.server.config.EffectiveTopicConfigs;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,6 +39,7 @@ final class StallHandler {
     private final BrokerLifecycle lifecycle;
     private final ShardWatchdog watchdog;
     private final FlushWatchdog flushes;
+    private final EffectiveTopicConfigs topicConfigs;
     /** Armed from the first leadership loss during a stall until the stall ends. */
     private final Timer disconnect;
     private MetadataImage image;
@@ -46,16 +51,22 @@ final class StallHandler {
         this.image = image;
         this.node = node;
         this.lifecycle = lifecycle;
+        this.topicConfigs = new EffectiveTopicConfigs(node.config());
         this.watchdog =
                 new ShardWatchdog(node.env(), BrokerTiming.of(node.config().config()).sessionTimeoutMs(), this::update);
         this.flushes = new FlushWatchdog(node.env(), node.directories().data(),
-                node.config().config().getLong(BrokerConfigKeys.SEEDLOG_FSYNC_TIMEOUT_MS), this::update);
+                node.config().config().getLong(BrokerConfigKeys.SEEDLOG_FSYNC_TIMEOUT_MS), this::onFlushStall);
         this.disconnect = node.env().timers().create("stalled connections", this::disconnect);
         distributeConnections();
     }
 
     boolean isStalled() {
         return stalledMs > 0;
+    }
+
+    private void onFlushStall() {
+        node.mailbox().send(0, new ShardControlMessage.DirectoriesStalled(flushes.stalledDirectories()));
+        update();
     }
 
     private void update() {
@@ -72,13 +83,23 @@ final class StallHandler {
         lifecycle.shardStalled(stalledMs);
     }
 
-    /** A replica with a reserved directory id may be in any directory. */
     private boolean delaysAcknowledgements(Uuid directoryId) {
+        return image.topics().byId().values().stream()
+                .anyMatch(topic -> hasReplicaIn(topic, directoryId) && waitsForFlushes(topic));
+    }
+
+    /** A replica with a reserved directory id may be in any directory. */
+    private boolean hasReplicaIn(TopicImage topic, Uuid directoryId) {
         int self = node.config().nodeId();
+        return topic.partitions().values().stream().filter(partition -> partition.replicas().contains(self))
+                .map(partition -> partition.directoryOf(self))
+                .anyMatch(id -> id.equals(directoryId) || DirectoryIds.isReserved(id));
+    }
+
+    private boolean waitsForFlushes(TopicImage topic) {
         return node.config().config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS)
-                && partitions().filter(partition -> partition.replicas().contains(self))
-                        .map(partition -> partition.directoryOf(self))
-                        .anyMatch(id -> id.equals(directoryId) || DirectoryIds.isReserved(id));
+                || topicConfigs.of(image.configs(), topic.name())
+                        .getLong(TopicConfigKeys.FLUSH_MESSAGES) < Long.MAX_VALUE;
     }
 
     private Stream<PartitionImage> partitions() {

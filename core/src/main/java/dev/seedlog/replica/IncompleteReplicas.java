@@ -69,6 +69,14 @@ final class IncompleteReplicas {
         return true;
     }
 
+    /** Called after an empty log has been created, because the broker has no log of the partition. */
+    void onEmptyLogCreated(Replica replica, PartitionImage partition, PartitionLog log) {
+        if (replica.isOlderThanProcess() && partition.replicas().size() == 1) {
+            log.corruption().onRecordsLost("the partition's directory was missing at startup, so any earlier records"
+                    + " are lost");
+        }
+    }
+
     /** Sends a deferred directory report once the replica's new log contains records. */
     void onChanged(Replica replica) {
         if (replica.lossReport() == LossReport.DEFERRED && replica.requireLog().sizeBytes() > 0) {
@@ -127,6 +135,10 @@ final class IncompleteReplicas {
         if (hasUnrecordedLoss(replica)) {
             report(replica, "its log has lost records");
             return;
+        }
+        if (log.corruption().isEndMissing() && partition.replicas().size() == 1) {
+            log.corruption().onRecordsLost("files were missing or incomplete at startup, so records from offset "
+                    + log.logEndOffset() + " on may be lost");
         }
         log.corruption().removeMissingEnd();
         if (replica.state() == ReplicaState.RECORDS_LOST && partition.isIncomplete(brokerId) && partition.hasLeader()

@@ -178,7 +178,9 @@ final class ReplicaLogOpener {
             return new Blocked(Fact.LOAD_FAILED, directory.path() + "/" + name);
         }
         try {
-            return new Opened(directory.create(name, replica.topicId(), configs.log(replica.topic()), replicas));
+            PartitionLog log = directory.create(name, replica.topicId(), configs.log(replica.topic()), replicas);
+            incomplete.onEmptyLogCreated(replica, partition, log);
+            return new Opened(log);
         } catch (LogDirectoryOffline e) {
             LOG.warn("Partition {}: failed to create the log in {}: {}", replica, directory.path(), e.getMessage());
             return create(replica, name, partition, null);

@@ -180,6 +180,12 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
         return logs;
     }
 
+    /** Whether the metadata has a leader for this log's partition, on any broker. */
+    public boolean hasLeader(PartitionLog log) {
+        Replica replica = byLog.get(log);
+        return replica != null && replica.metadata().leader() >= 0;
+    }
+
     /**
      * Reports the shard-wide replication metrics.
      *

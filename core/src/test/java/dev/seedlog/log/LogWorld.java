@@ -62,7 +62,9 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     }
 
     public static LogWorld on(MemoryDisk disk) {
-        return new LogWorld(disk, disk::complete);
+        LogWorld world = new LogWorld(disk, disk::complete);
+        disk.epochMillis = () -> world.nowMs;
+        return world;
     }
 
     /** Sets the id of the directory, which must be unique among several. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -33,6 +34,7 @@ public final class MemoryDisk implements Disk {
     private static final class Inode {
         private byte[] cached = new byte[0];
         private byte[] durable = new byte[0];
+        private long lastModifiedMs;
     }
 
     private record NameChange(String directory, String removed, String added, Inode inode) {
@@ -53,6 +55,8 @@ public final class MemoryDisk implements Disk {
     /** The number of bytes that a failing write still writes. */
     public int bytesOfFailingWrite;
     public DiskException.Kind failure = DiskException.Kind.IO_ERROR;
+    /** The wall clock, for modification times. */
+    public LongSupplier epochMillis = () -> 0;
     public boolean bootIdKnown = true;
     public boolean failFlushes;
     public boolean failPrefetches;
@@ -219,6 +223,16 @@ public final class MemoryDisk implements Disk {
     @Override
     public boolean exists(String path) {
         return files.containsKey(path) || directories.contains(path);
+    }
+
+    @Override
+    public long lastModifiedMs(String path) {
+        return files.get(path).lastModifiedMs;
+    }
+
+    @Override
+    public void setLastModifiedMs(String path, long epochMs) {
+        files.get(path).lastModifiedMs = epochMs;
     }
 
     @Override
@@ -404,6 +418,7 @@ public final class MemoryDisk implements Disk {
         }
 
         private void put(long position, byte[] bytes) {
+            inode.lastModifiedMs = epochMillis.getAsLong();
             if (position + bytes.length > inode.cached.length) {
                 inode.cached = Arrays.copyOf(inode.cached, (int) position + bytes.length);
             }

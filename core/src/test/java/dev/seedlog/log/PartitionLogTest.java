@@ -232,6 +232,21 @@ class PartitionLogTest {
     }
 
     @Test
+    void stricterFlushSettingsApplyToRecordsThatAreAlreadyWritten() {
+        world.config = LogConfig.DEFAULT.withFlush(Long.MAX_VALUE, 3_600_000);
+        PartitionLog log = withBatches(2, 2);
+        log.updateConfig(LogConfig.DEFAULT.withFlush(Long.MAX_VALUE, 500));
+        world.runForMs(510);
+        assertEquals(4, log.flushedEndOffset());
+
+        LogWorld.append(log, Batches.at(1).records(2, 1), 3);
+        world.turns(1);
+        log.updateConfig(log.config().withFlush(2, 500));
+        world.runForMs(5);
+        assertEquals(6, log.flushedEndOffset());
+    }
+
+    @Test
     void aLargeCoordinatorBatchIsWrittenImmediatelyWhateverTheSegmentSize() {
         PartitionLog log = withBatches(1, 1);
         log.updateConfig(world.config.withSegmentBytes(1));

@@ -79,13 +79,13 @@ public final class LoneBroker {
 
             @Override
             public LogConfig log(String topic) {
-                return LogConfig.DEFAULT;
+                return LogConfig.DEFAULT.withFlushesAcknowledged(flushedAcks.getAsBoolean());
             }
 
             @Override
             public TopicSettings settings(String topic) {
                 return new TopicSettings(ValidationRules.DEFAULT, CompressionLevels.DEFAULT,
-                        minInsyncReplicas.getAsInt(), flushedAcks.getAsBoolean());
+                        minInsyncReplicas.getAsInt());
             }
         };
     }

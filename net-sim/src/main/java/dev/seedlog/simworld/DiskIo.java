@@ -58,6 +58,11 @@ final class DiskIo {
         return disk.context().nowNanos();
     }
 
+    /** The host's wall clock. */
+    long epochMillis() {
+        return clock.epochMillis();
+    }
+
     void reportWrite(String path) {
         disk.context().ioObserver().onWrite(process.name(), path);
     }

@@ -112,6 +112,7 @@ final class OpenFile implements DiskFile {
             file.write(position + done, parts[i].buffer(), parts[i].offset(), part);
             done += part;
         }
+        file.setLastModifiedMs(io.epochMillis());
         disk.pageCache().load(file, position, length);
         disk.used(file.size() - sizeBefore);
     }
@@ -128,6 +129,7 @@ final class OpenFile implements DiskFile {
         long cut = file.size() - size;
         long number = disk.nextOperation();
         SimFile.Truncation before = file.truncate(size);
+        file.setLastModifiedMs(io.epochMillis());
         disk.truncated(file);
         disk.used(-cut);
         io.journal().add(new TurnJournal.Step(number, file) {

@@ -90,6 +90,23 @@ final class ShardDisk implements Disk {
     }
 
     @Override
+    public long lastModifiedMs(String path) {
+        io.access(path);
+        if (!(disk.find(path) instanceof SimFile file)) {
+            throw new DiskException(Kind.NOT_FOUND, path, "cannot read the modification time", null);
+        }
+        return file.lastModifiedMs();
+    }
+
+    @Override
+    public void setLastModifiedMs(String path, long epochMs) {
+        io.access(path);
+        if (disk.find(path) instanceof SimFile file) {
+            file.setLastModifiedMs(epochMs);
+        }
+    }
+
+    @Override
     public void createDirectories(String directory) {
         if (!exists(directory)) {
             disk.faults().beforeFileOperation("create", directory);
@@ -265,6 +282,7 @@ final class ShardDisk implements Disk {
         SimDirectory parent = disk.parent(path);
         disk.faults().beforeFileOperation("create", path);
         SimFile file = new SimFile();
+        file.setLastModifiedMs(io.epochMillis());
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
         parent.change(operation, SimPaths.lastName(path), file);

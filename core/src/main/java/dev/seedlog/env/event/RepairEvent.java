@@ -29,6 +29,20 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
+    /** A partition's only replica has lost records, or may have. */
+    record LostRecords(TopicPartition partition, String what) implements RepairEvent {
+        /** The loss and the remedy. */
+        public static String describe(String what) {
+            return what + ". No other replica has the records. Check the disk, and whether another process deletes"
+                    + " files in the log directory. To survive such a loss, increase the replication factor.";
+        }
+
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: {}", partition, describe(what));
+        }
+    }
+
     /** A segment's index or producer snapshot is corrupt. */
     record FoundCorruptIndex(TopicPartition partition, String segment) implements RepairEvent {
         @Override
@@ -84,6 +98,16 @@ public sealed interface RepairEvent extends PartitionEvent {
         public void log(Logger to) {
             to.info("Partition {}: deleted {} ({} bytes), which exceeds seedlog.quarantine.max.bytes; the log has"
                     + " all its records again", partition, path, sizeBytes);
+        }
+    }
+
+    /** A quarantined file is deleted because of its age. Reported immediately before the deletion. */
+    record DeletedExpiredFile(TopicPartition partition, String path, long sizeBytes, long retentionMs)
+            implements RepairEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: deleted {} ({} bytes); the quarantine and all readable records are older than"
+                    + " retention.ms={}", partition, path, sizeBytes, retentionMs);
         }
     }
 

@@ -33,7 +33,7 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
         for (int number = firstDirtySegment; number < active; number++) {
             Segment segment = segments.get(number);
             // min.compaction.lag.ms (log.cleaner.min.compaction.lag.ms) protects young records.
-            if (config.minLagMs() > 0 && segment.maxTimestampMs() > nowMs - config.minLagMs()) {
+            if (config.minLagMs() > 0 && segment.retentionTimestampMs() > nowMs - config.minLagMs()) {
                 limit = Math.min(limit, segment.baseOffset());
             }
             // The first timestamp may need a disk read, and matters only if a record can be overdue.

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,16 +43,22 @@ public final class LogCleaner {
     private final long sliceWork;
     private final Timer timer;
     private final CleanerMetrics metrics;
-    /** The logs that cannot be compacted, with the size of their dirty part. */
-    private final Map<PartitionLog, Long> uncleanable = new LinkedHashMap<>();
+    /** The logs that cannot be compacted. */
+    private final Map<PartitionLog, Failure> uncleanable = new LinkedHashMap<>();
     /**
      * Logs whose compaction was aborted. They go last, so that a log too large for the free space cannot starve others.
      */
     private final Set<PartitionLog> postponed = new LinkedHashSet<>();
+    /** The logs whose latest compaction ran out of disk space. */
+    private final Set<PartitionLog> outOfSpace = new LinkedHashSet<>();
     private CleanerConfig settings;
     private @Nullable LogCompaction current;
     private @Nullable PartitionLog currentLog;
     private boolean stopped = true;
+
+    /** Why a log cannot be compacted, and the size of its dirty part. */
+    private record Failure(String reason, long dirtyBytes) {
+    }
 
     /**
      * Creates a cleaner that is not started yet.
@@ -100,6 +107,22 @@ public final class LogCleaner {
         uncleanable.remove(log);
     }
 
+    /** Why a log is not being compacted, and the remedy; empty if nothing prevents its compaction. */
+    public Optional<String> blockedCompaction(PartitionLog log) {
+        if (!log.config().compacts()) {
+            return Optional.empty();
+        } else if (!log.corruption().isEmpty() && !log.corruption().isOutdated()) {
+            return Optional.of("compaction is suspended until the log's corrupt or missing records are repaired.");
+        } else if (uncleanable.containsKey(log)) {
+            return Optional
+                    .of("compaction has failed: " + uncleanable.get(log).reason() + ". Fix the cause, and restart"
+                            + " the broker.");
+        } else if (outOfSpace.contains(log)) {
+            return Optional.of("compaction has too little disk space for the compacted copy. Free some space.");
+        }
+        return Optional.empty();
+    }
+
     private void rest() {
         // The cleaner looks for work again after log.cleaner.backoff.ms.
         timer.startIn(Nanos.ofMillis(settings.backoffMs()));
@@ -141,9 +164,14 @@ public final class LogCleaner {
 
     private void noteEnd() {
         if (requireCurrent().failure() != null) {
-            LOGGER.warn("Stopped compacting {}: {}", requireCurrentLog().directory(),
-                    requireCurrent().failure().getMessage());
-            uncleanable.put(currentLog, requireCurrent().dirtyBytes());
+            String reason = String.valueOf(requireCurrent().failure().getMessage());
+            LOGGER.warn("Stopped compacting {}: {}", requireCurrentLog().directory(), reason);
+            uncleanable.put(currentLog, new Failure(reason, requireCurrent().dirtyBytes()));
+        }
+        if (requireCurrent().ranOutOfSpace()) {
+            outOfSpace.add(currentLog);
+        } else {
+            outOfSpace.remove(currentLog);
         }
         boolean done = requireCurrent().isDone();
         if (done) {
@@ -169,6 +197,7 @@ public final class LogCleaner {
         List<PartitionLog> all = logs.get();
         uncleanable.keySet().retainAll(all);
         postponed.retainAll(all);
+        outOfSpace.retainAll(all);
         metrics.look();
         PartitionLog dirtiest = null;
         CleanableRange chosen = null;
@@ -220,9 +249,9 @@ public final class LogCleaner {
         for (String directory : directories) {
             long bytes = 0;
             long partitions = 0;
-            for (Map.Entry<PartitionLog, Long> log : uncleanable.entrySet()) {
+            for (Map.Entry<PartitionLog, Failure> log : uncleanable.entrySet()) {
                 if (log.getKey().state().context.health().directory().equals(directory)) {
-                    bytes += log.getValue();
+                    bytes += log.getValue().dirtyBytes();
                     partitions++;
                 }
             }

@@ -98,6 +98,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
     /** Whether to abort once the current swap, which is already committed, has completed. */
     private boolean abandoning;
     private @Nullable RuntimeException failure;
+    private boolean ranOutOfSpace;
     private long workedBytes;
     private long sizeBefore;
 
@@ -141,6 +142,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
             if (e.kind() == DiskException.Kind.NO_SPACE && state == State.COPYING) {
                 // The log is unchanged, and there may be enough space the next time.
                 LOGGER.warn("Failed to compact {}: {}", log.directory(), e.getMessage());
+                ranOutOfSpace = true;
                 abandon();
                 return false;
             }
@@ -519,6 +521,11 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
     /** The reason why the log cannot be compacted. */
     @Nullable RuntimeException failure() {
         return failure;
+    }
+
+    /** Whether the compaction was abandoned because the compacted copy did not fit on the disk. */
+    boolean ranOutOfSpace() {
+        return ranOutOfSpace;
     }
 
     /** Returns the number of bytes read and written since the last call. */

@@ -1,6 +1,7 @@
 package dev.seedlog.log.directory;
 
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.scrub.SegmentRestore;
 import java.util.ArrayDeque;
 import java.util.Collection;
 
@@ -42,6 +43,7 @@ final class LogCloser {
         for (; mayClose > 0 && !left.isEmpty(); mayClose--) {
             PartitionLog log = left.removeFirst();
             closing++;
+            SegmentRestore.beforeClose(log.storage());
             log.closeCleanly(() -> {
                 closeMore(1);
                 oneClosed();

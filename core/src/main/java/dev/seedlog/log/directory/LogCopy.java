@@ -56,7 +56,7 @@ public final class LogCopy {
         this.copy = copy;
         this.target = copy.state();
         // Acknowledgements wait only for the source log's flushes, not for the future log's flushes.
-        copy.updateConfig(log.config().withFlushesAcknowledged(false));
+        copy.updateConfig(log.config().withFlushesAcknowledged(false).withFlush(Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
     /** The future log. After {@link #replace}, it holds the source log's old files. */

@@ -2,6 +2,8 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +77,9 @@ public final class LogFileNames {
 
     private static final String IGNORED_BY_KAFKA = TopicPartition.METADATA_TOPIC + "-0.";
     private static final String REFETCHED = LOG + ".refetched-";
-    private static final Pattern STRAY_SEGMENT = Pattern.compile("(\\d{20})\\.log\\.[a-z-]+-([0-9a-f]{16}-stray)");
+    private static final Pattern STRAY_SEGMENT =
+            Pattern.compile("(\\d{20})\\.log\\.[a-z-]+-((?:(?<time>\\d{1,12})-)?[0-9a-f]{16}-stray)");
+    private static final long MS_PER_SECOND = 1_000;
     private static final int OFFSET_DIGITS = 20;
     private static final int MAX_NAME_LENGTH = 255;
     private static final int HEX_DIGITS = 16;
@@ -174,13 +178,15 @@ public final class LogFileNames {
     }
 
     /**
-     * The suffix for a quarantined segment file, such as {@code .after-corruption-<hex>-stray}. Kafka ignores such
-     * files.
+     * The suffix for a quarantined segment file, such as {@code .after-corruption-1799079792-<hex>-stray}. Kafka
+     * ignores such files.
      *
      * @param why the reason in one word
+     * @param nowMs the wall clock time. The name has it in seconds since 1970, rounded up
      */
-    public static String straySegment(String why, long unique) {
-        StringBuilder ending = new StringBuilder().append('.').append(why).append('-');
+    public static String straySegment(String why, long nowMs, long unique) {
+        StringBuilder ending = new StringBuilder().append('.').append(why).append('-')
+                .append(Math.max(0, nowMs + MS_PER_SECOND - 1) / MS_PER_SECOND).append('-');
         appendHex(ending, unique);
         return ending.append(STRAY).toString();
     }
@@ -190,9 +196,16 @@ public final class LogFileNames {
         return STRAY_SEGMENT.matcher(name).matches();
     }
 
-    /**
-     * The new name for a quarantined file whose records were re-fetched: {@code <offset>.log.refetched-<hex>-stray}.
-     */
+    /** The time in a quarantined segment file's name, in milliseconds since 1970; empty for any other name. */
+    public static OptionalLong quarantineTimeMs(String name) {
+        Matcher matcher = STRAY_SEGMENT.matcher(name);
+        if (!matcher.matches() || matcher.group("time") == null) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(Long.parseLong(matcher.group("time")) * MS_PER_SECOND);
+    }
+
+    /** The new name for a quarantined file whose records were re-fetched. The reason becomes {@code refetched}. */
     public static String refetched(String straySegment) {
         return STRAY_SEGMENT.matcher(straySegment).replaceFirst("$1" + REFETCHED + "$2");
     }

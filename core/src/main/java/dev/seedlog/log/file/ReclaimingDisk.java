@@ -139,6 +139,16 @@ public final class ReclaimingDisk implements Disk {
     }
 
     @Override
+    public long lastModifiedMs(String path) {
+        return disk.lastModifiedMs(path);
+    }
+
+    @Override
+    public void setLastModifiedMs(String path, long epochMs) {
+        disk.setLastModifiedMs(path, epochMs);
+    }
+
+    @Override
     public void createDirectories(String directory) {
         disk.createDirectories(directory);
     }

@@ -13,6 +13,7 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,8 @@ public final class CorruptRanges {
     private @Nullable CorruptRange unfillableHole;
     private boolean endMissing;
     private boolean outdated;
+    /** The latest loss of records that no other replica has; null if there was none since the log was loaded. */
+    private @Nullable String lostRecords;
     private Runnable onSuspected = () -> {};
     private Runnable onChanged = () -> {};
 
@@ -216,6 +219,7 @@ public final class CorruptRanges {
             Segment segment = segmentOf(range);
             if (range.isHole() && segment != null) {
                 context.probes().report(LOGGER, new RepairEvent.SkipsRange(partition, range.toString()));
+                lostRecords = RepairEvent.LostRecords.describe("consumers skip " + range);
                 segment.corruption().remove(range);
                 segment.forgetOffsets();
                 boolean isAtStart = range.startOffset() <= startOffset && segment.sizeBytes() == 0;
@@ -224,6 +228,23 @@ public final class CorruptRanges {
         }
         refresh();
         return startOffset;
+    }
+
+    /**
+     * Reports that the partition's only replica has lost records, unless a loss has already been reported.
+     *
+     * @param what the loss, as a clause
+     */
+    public void onRecordsLost(String what) {
+        if (lostRecords == null) {
+            lostRecords = RepairEvent.LostRecords.describe(what);
+            context.probes().report(LOGGER, new RepairEvent.LostRecords(partition, what));
+        }
+    }
+
+    /** Describes a loss since the log was loaded that no other replica can repair, and the remedy. */
+    public Optional<String> lostRecords() {
+        return Optional.ofNullable(lostRecords);
     }
 
     /** Whether the offset lies in a corrupt or missing range. */

@@ -1,5 +1,6 @@
 package dev.seedlog.log.producer;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -336,7 +338,7 @@ public final class ProducerStateManager {
 
     /**
      * Removes producers that have no open transaction and have been idle for {@code expirationNanos}. Idle time is
-     * measured from the first call to this method after the producer's last batch or after broker startup. Record
+     * measured from the first call to this method after the producer's last batch; see also {@link #restoreIdleTimes}. Record
      * timestamps are not used, because a producer that writes old timestamps would expire early and its retries would
      * be appended twice.
      */
@@ -351,6 +353,16 @@ public final class ProducerStateManager {
             }
         });
         expired.forEach(entry -> producers.remove(entry.producerId));
+    }
+
+    /**
+     * Sets the idle times of the loaded producers, so that a restart does not postpone their expiration.
+     *
+     * @param lastActivityMs returns a wall clock time that is not before a producer's last write
+     */
+    public void restoreIdleTimes(long nowNanos, long nowMs, ToLongFunction<ProducerEntry> lastActivityMs) {
+        producers.values().forEach(entry -> entry.idleSinceNanos =
+                nowNanos - Nanos.ofMillis(Math.max(0, nowMs - lastActivityMs.applyAsLong(entry))));
     }
 
     /**

@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the disk space used by a shard's quarantined files, which preserve corrupt or truncated records that were
- * removed from a log. Enforces {@code seedlog.quarantine.max.bytes} on each replica's {@link QuarantinedFiles}. Each
- * periodic check visits the logs that have, or may have gained, quarantined files. A file may be deleted only if its
- * records have been re-fetched into the log. Checks therefore run more often after a log repair, before retention or
- * compaction can remove the re-fetched records.
+ * removed from a log. Each periodic check visits the {@link QuarantinedFiles} of the logs that have, or may have
+ * gained, such files, and deletes the files that have expired or been re-fetched. Checks run more often after a log
+ * repair, before retention or compaction can remove the re-fetched records.
  */
 public final class QuarantineCleaner {
 
@@ -33,6 +32,7 @@ public final class QuarantineCleaner {
     private static final long STEP_NANOS = Nanos.ofMillis(2);
 
     private final Supplier<List<PartitionLog>> logs;
+    private final Predicate<PartitionLog> hasLeader;
     private final long maxBytes;
     private final QuarantinedDirectories directories;
     private final Timer timer;
@@ -48,13 +48,14 @@ public final class QuarantineCleaner {
      * Creates a cleaner that is not started yet.
      *
      * @param logs returns all logs of the shard
+     * @param hasLeader whether a log's partition has a leader, on any broker
      * @param logDirectories the log directory paths on the first shard; an empty list on all other shards
      * @param maxBytes {@code seedlog.quarantine.max.bytes}
      */
-    public QuarantineCleaner(ShardEnv env, Supplier<List<PartitionLog>> logs, List<String> logDirectories,
-            Predicate<Uuid> isTopicDeleted,
-            long maxBytes) {
+    public QuarantineCleaner(ShardEnv env, Supplier<List<PartitionLog>> logs, Predicate<PartitionLog> hasLeader,
+            List<String> logDirectories, Predicate<Uuid> isTopicDeleted, long maxBytes) {
         this.logs = logs;
+        this.hasLeader = hasLeader;
         this.maxBytes = maxBytes;
         this.directories = new QuarantinedDirectories(env, logDirectories, isTopicDeleted);
         this.timer = env.timers().create("quarantine cleaner", this::advance);
@@ -125,7 +126,8 @@ public final class QuarantineCleaner {
 
     private void findLogs() {
         for (PartitionLog log : logs.get()) {
-            files.computeIfAbsent(log.storage(), storage -> new QuarantinedFiles(storage, maxBytes, this::resume));
+            files.computeIfAbsent(log.storage(),
+                    storage -> new QuarantinedFiles(storage, maxBytes, () -> hasLeader.test(log), this::resume));
         }
         files.values().removeIf(each -> !each.isUsable());
         files.values().stream().filter(QuarantinedFiles::needsRound).forEach(leftInRound::add);

@@ -4,6 +4,8 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.LogState;
 import dev.seedlog.log.LogStorage;
+import dev.seedlog.log.SegmentRewrites;
+import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
@@ -12,8 +14,10 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
@@ -21,11 +25,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the quarantined files in a replica's partition directory, which preserve corrupt or truncated records that
- * were removed from the log. Once all records in a file have been re-fetched into the log, the file is renamed to
- * {@code *.refetched-<hex>-stray} if the re-fetched files fit within {@code seedlog.quarantine.max.bytes}, and deleted
- * otherwise. All other quarantined files are kept.
+ * were removed from the log. A file is deleted for one of two reasons:
  *
- * <p>Invariant: a file is deleted only in the same event loop iteration in which its {@link RefetchCheck} succeeds. The
+ * <ul>
+ *   <li>All its records have been re-fetched into the log, and the re-fetched files exceed
+ *       {@code seedlog.quarantine.max.bytes}. Within that limit, the file is only renamed to
+ *       {@code *.refetched-*-stray}.
+ *   <li>It has expired: both the quarantine and the file's newest readable record are older than
+ *       {@code retention.ms}, so retention would have deleted the records from the log. Offsets prove nothing, because
+ *       another leader may have reused them. While the partition has no leader, an operator may still need the file.
+ * </ul>
+ *
+ * <p>Invariant: a re-fetched file is deleted only in the event loop iteration in which its {@link RefetchCheck} succeeds. The
  * {@code refetched} name only makes a file count toward that size limit. It does not prove that deletion is safe,
  * because the log may have lost the records again.
  */
@@ -36,7 +47,9 @@ final class QuarantinedFiles {
     private final LogStorage storage;
     private final LogState log;
     private final long maxBytes;
+    private final BooleanSupplier hasLeader;
     private final Runnable onDiskDone;
+    private final Map<String, TimestampScan> scans = new LinkedHashMap<>();
     private final Map<String, RefetchCheck> checks = new LinkedHashMap<>();
     /** The files that may contain data missing from the log. They are rechecked only after a truncation or repair. */
     private final Set<String> different = new LinkedHashSet<>();
@@ -46,12 +59,14 @@ final class QuarantinedFiles {
 
     /**
      * @param maxBytes the limit for refetched files
+     * @param hasLeader whether the partition has a leader, on any broker
      * @param onDiskDone called when the disk operations of a check have ended
      */
-    QuarantinedFiles(LogStorage storage, long maxBytes, Runnable onDiskDone) {
+    QuarantinedFiles(LogStorage storage, long maxBytes, BooleanSupplier hasLeader, Runnable onDiskDone) {
         this.storage = storage;
         this.log = storage.state;
         this.maxBytes = maxBytes;
+        this.hasLeader = hasLeader;
         this.onDiskDone = onDiskDone;
     }
 
@@ -70,12 +85,14 @@ final class QuarantinedFiles {
         if (seenEvents != storage.quarantineEvents()) {
             seenEvents = storage.quarantineEvents();
             checks.clear();
+            scans.clear();
             different.clear();
         }
         leftInRound.clear();
         if (isUsable()) {
             sizes = StrayFiles.sizes(log.context.disk(), log.directory(), name -> name.endsWith(LogFileNames.STRAY));
             checks.keySet().retainAll(sizes.keySet());
+            scans.keySet().retainAll(sizes.keySet());
             leftInRound.addAll(sizes.keySet());
         }
     }
@@ -83,19 +100,62 @@ final class QuarantinedFiles {
     /** Whether the check of the current file is waiting for disk I/O. */
     boolean isBlocked() {
         RefetchCheck check = checks.get(leftInRound.peek());
-        return check != null && check.isBlocked() && isUsable();
+        TimestampScan scan = scans.get(leftInRound.peek());
+        return isUsable() && (check != null && check.isBlocked() || scan != null && scan.isBlocked());
     }
 
     /** Advances the check of the current file. Returns false when the round is over. */
     boolean advance(Supplier<UnsafeBuffer> buffer) {
-        while (!leftInRound.isEmpty() && !needsCheck(leftInRound.peek())) {
-            leftInRound.poll();
-        }
-        String name = leftInRound.peek();
-        if (name == null || !isUsable() || !log.kind().isRepairable() || !storage.isAppendable()
-                || !log.corruption.isEmpty() || seenEvents != storage.quarantineEvents()) {
+        if (!isUsable() || !log.kind().isRepairable() || !storage.isAppendable()
+                || seenEvents != storage.quarantineEvents()) {
             return false;
         }
+        for (String name = leftInRound.peek(); name != null; name = leftInRound.peek()) {
+            if (mayHaveExpired(name)) {
+                advanceExpiration(name);
+                return true;
+            }
+            if (needsCheck(name)) {
+                return advanceCheck(name, buffer);
+            }
+            leftInRound.poll();
+        }
+        return false;
+    }
+
+    /** Whether everything that is known about the file allows its deletion by age. */
+    private boolean mayHaveExpired(String name) {
+        OptionalLong quarantinedMs = LogFileNames.quarantineTimeMs(name);
+        TimestampScan scan = scans.get(name);
+        // A running repair may still be writing the file.
+        return quarantinedMs.isPresent() && isPastRetention(quarantinedMs.getAsLong())
+                && (scan == null || isPastRetention(scan.maxTimestampMs())) && hasLeader.getAsBoolean()
+                && !log.rewrites.isRunning(SegmentRewrites.Kind.REPAIR);
+    }
+
+    private boolean isPastRetention(long timestampMs) {
+        LogConfig config = log.config();
+        return config.deletes() && config.retentionMs() >= 0
+                && log.context.clock().expiryMillis() - timestampMs > config.retentionMs();
+    }
+
+    private void advanceExpiration(String name) {
+        TimestampScan scan = scans.computeIfAbsent(name, any -> new TimestampScan(log, name, sizeOf(name), onDiskDone));
+        if (!scan.isFinished() && !scan.hasFailed()) {
+            scan.advance();
+            return;
+        }
+        leftInRound.poll();
+        scans.remove(name);
+        if (scan.isFinished()) {
+            String path = log.directory() + "/" + name;
+            log.context.probes().report(LOGGER,
+                    new RepairEvent.DeletedExpiredFile(log.partition, path, sizeOf(name), log.config().retentionMs()));
+            changeFile(name, () -> log.context.disk().delete(path));
+        }
+    }
+
+    private boolean advanceCheck(String name, Supplier<UnsafeBuffer> buffer) {
         RefetchCheck check = checks.computeIfAbsent(name,
                 any -> new RefetchCheck(storage, name, sizeOf(name), onDiskDone));
         RefetchCheck.Result result;
@@ -121,6 +181,7 @@ final class QuarantinedFiles {
 
     private boolean needsCheck(String name) {
         return LogFileNames.isStraySegment(name) && sizeOf(name) > 0 && !different.contains(name)
+                && log.corruption.isEmpty()
                 && (!LogFileNames.isRefetched(name) || refetchedBytes() > maxBytes);
     }
 
@@ -129,7 +190,7 @@ final class QuarantinedFiles {
         String path = log.directory() + "/" + name;
         long sizeBytes = sizeOf(name);
         log.context.probes().refetched(log.topicId(), log.directory(), name);
-        try {
+        changeFile(name, () -> {
             if (refetchedBytes() + (LogFileNames.isRefetched(name) ? 0 : sizeBytes) > maxBytes) {
                 log.context.disk().delete(path);
                 log.context.probes().report(LOGGER,
@@ -140,10 +201,17 @@ final class QuarantinedFiles {
                 sizes.put(renamed, sizeBytes);
                 log.context.probes().report(LOGGER, new RepairEvent.RenamedRefetchedFile(log.partition, path, renamed));
             }
+        });
+    }
+
+    /** Deletes or renames a file, which an operator may have deleted already. */
+    private void changeFile(String name, Runnable change) {
+        try {
+            change.run();
             sizes.remove(name);
         } catch (DiskException e) {
             if (e.kind() != DiskException.Kind.NOT_FOUND) {
-                log.context.health().fail("deleting or renaming " + path, e);
+                log.context.health().fail("deleting or renaming " + log.directory() + "/" + name, e);
             }
         }
     }

@@ -241,6 +241,11 @@ public final class LogRecovery {
         if (!hints.startKnown() && log.inventory != null) {
             log.logStartOffset = Math.max(log.logStartOffset, Math.min(log.inventory.startOffset(), log.logEndOffset));
         }
+        boolean hasLostCommitted = log.logEndOffset < hints.highWatermark() && !missing.isTruncationPending();
+        if (hasLostCommitted && !log.isReplicated && location.kind().isRepairable()) {
+            log.corruption.onRecordsLost("offsets " + log.logEndOffset + " to " + (hints.highWatermark() - 1)
+                    + " are missing from the end of the log, and will be assigned to new records");
+        }
         log.highWatermark = Math.max(log.logStartOffset, Math.min(hints.highWatermark(), log.logEndOffset));
         log.compactedBelow = hints.maybeCompactedBelow(log);
         log.epochs.truncateFromEnd(log.logEndOffset);

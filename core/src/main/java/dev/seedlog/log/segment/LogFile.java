@@ -270,6 +270,11 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         }
     }
 
+    /** Whether the file has a descriptor at the moment. */
+    boolean isOpen() {
+        return open != null;
+    }
+
     boolean isClosed() {
         return closed;
     }

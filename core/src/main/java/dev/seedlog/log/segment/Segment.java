@@ -36,7 +36,9 @@ public final class Segment {
     private SegmentIndexes indexes;
     /** The log file's temporary suffix during compaction or repair; otherwise empty. */
     private String logEnding;
+    /** When this process created or opened the segment. */
     private long createdMs;
+    private long lastWriteMs;
     private int sizeBytes;
     /** Until this time, the file is assumed to have {@link #sizeBytes}. */
     private long sizeTrustedUntilNanos = Long.MIN_VALUE;
@@ -60,6 +62,7 @@ public final class Segment {
         this.search = new IndexedSearch(this, context.scan());
         context.segments().addSegments(1);
         this.createdMs = context.clock().epochMillis();
+        this.lastWriteMs = createdMs;
         // segment.jitter.ms (log.roll.jitter.ms, log.roll.jitter.hours) keeps partitions from rolling together.
         this.rollJitterMs = config.segmentJitterMs() <= 0 ? 0
                 : context.random().nextInt((int) Math.min(Integer.MAX_VALUE - 1,
@@ -117,6 +120,7 @@ public final class Segment {
             throw new CorruptFileException(segment.path(), size + " bytes exceed the size limit");
         }
         segment.sizeBytes = (int) size;
+        segment.lastWriteMs = context.disk().lastModifiedMs(segment.path());
         segment.offsetsChecksum = size == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
         return segment;
     }
@@ -221,6 +225,7 @@ public final class Segment {
             throw e;
         }
         sizeBytes += lengthBytes;
+        lastWriteMs = context.clock().epochMillis();
         context.pageCache().add(lengthBytes);
     }
 
@@ -408,6 +413,11 @@ public final class Segment {
         indexes.seal();
     }
 
+    /** Whether this process holds a descriptor of the log file, which it can still read after a deletion. */
+    public boolean isFileOpen() {
+        return file.isOpen();
+    }
+
     /** Whether the log file is flushed. */
     public boolean isFlushed() {
         return file.isFlushed();
@@ -477,9 +487,10 @@ public final class Segment {
         indexes.onRenamed(newDirectory);
     }
 
-    /** Inherits the creation time of the segment that this segment replaces. */
+    /** Inherits the {@link #lastWriteMs} of the segment that this complete segment replaces. */
     public void inheritAge(Segment replaced) {
-        createdMs = replaced.createdMs;
+        lastWriteMs = replaced.lastWriteMs;
+        context.disk().setLastModifiedMs(path(), lastWriteMs);
     }
 
     private String path() {
@@ -536,15 +547,18 @@ public final class Segment {
     }
 
     /**
-     * The timestamp for time-based retention: the largest record timestamp, or {@link #createdMs()} if there is none.
+     * The time from which the segment ages. As in Kafka, this is the largest record timestamp, or the last write if no
+     * record has a timestamp. Corruption may hide the largest timestamp, so a corrupt segment ages from the later of
+     * the two.
      */
     public long retentionTimestampMs() {
-        return maxTimestampMs() >= 0 ? maxTimestampMs() : createdMs;
+        boolean isTimestampKnown = maxTimestampMs() >= 0 && corruption.ranges().isEmpty();
+        return isTimestampKnown ? maxTimestampMs() : Math.max(maxTimestampMs(), lastWriteMs);
     }
 
-    /** The time at which this process created or opened the segment. */
-    public long createdMs() {
-        return createdMs;
+    /** The wall clock time of the last write. After a restart, this is the file's modification time. */
+    public long lastWriteMs() {
+        return lastWriteMs;
     }
 
     /** Whether the segment contains any records. Compaction may leave only batch headers, or nothing at all. */

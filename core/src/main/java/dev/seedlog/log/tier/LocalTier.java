@@ -57,12 +57,8 @@ public final class LocalTier {
         for (int number = Math.max(0, segments.floor(fromOffset)); number < segments.size() - 1
                 && segments.get(number + 1).baseOffset() <= maxEndOffset; number++) {
             Segment segment = segments.get(number);
-            Segment next = segments.get(number + 1);
-            // Corruption may hide a segment's largest timestamp, so a corrupt segment expires no earlier than its
-            // successor.
-            long timestampMs = segment.corruption().ranges().isEmpty() ? segment.retentionTimestampMs()
-                    : Math.max(segment.retentionTimestampMs(), next.retentionTimestampMs());
-            parts.add(new Part(next.baseOffset(), bytesFrom(segment, fromOffset), timestampMs));
+            parts.add(new Part(segments.get(number + 1).baseOffset(), bytesFrom(segment, fromOffset),
+                    segment.retentionTimestampMs()));
         }
         return parts;
     }
@@ -156,10 +152,8 @@ public final class LocalTier {
         int count = 0;
         for (; count < segments.size(); count++) {
             Segment segment = segments.get(count);
-            boolean isActive = count == segments.size() - 1;
             // A timestamp in the future must not keep an uploaded segment on the disk (KAFKA-20609).
-            long rolledMs = isActive ? nowMs : segments.get(count + 1).createdMs();
-            long ageMs = nowMs - Math.min(segment.retentionTimestampMs(), rolledMs);
+            long ageMs = nowMs - Math.min(segment.retentionTimestampMs(), segment.lastWriteMs());
             boolean isOld = config.localRetentionMs() >= 0 && ageMs > config.localRetentionMs();
             if (!isOld && surplusBytes < segment.sizeBytes()) {
                 break;

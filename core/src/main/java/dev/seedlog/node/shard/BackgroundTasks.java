@@ -22,6 +22,7 @@ import dev.seedlog.replica.background.LogMaintenance;
 import dev.seedlog.replica.repair.ReplicaRepairs;
 import dev.seedlog.replica.report.IsrUpdates;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs background maintenance for a shard's replicas, including retention, compaction, ISR checks and log repair. */
 final class BackgroundTasks {
@@ -53,7 +54,7 @@ final class BackgroundTasks {
         LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
                 (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / shards.count(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
-        quarantine = new QuarantineCleaner(env, replicas::compactableLogs,
+        quarantine = new QuarantineCleaner(env, replicas::compactableLogs, replicas::hasLeader,
                 env.shards().self() == 0 ? directories : List.of(), replicas::isTopicDeleted,
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_QUARANTINE_MAX_BYTES));
         IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
@@ -85,6 +86,11 @@ final class BackgroundTasks {
     /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */
     long quarantinedBytes() {
         return quarantine.sizeBytes();
+    }
+
+    /** See {@link LogCleaner#blockedCompaction}. */
+    Optional<String> blockedCompaction(PartitionLog log) {
+        return cleaner.blockedCompaction(log);
     }
 
     void report(MetricReport report) {

@@ -59,6 +59,7 @@ public final class DataPlane {
     private final ReplicaMetrics metrics;
     private final StartupLogLoader recovery;
     private final BackgroundTasks tasks;
+    private final ShardConditions conditions;
     private final EffectiveBrokerConfigs brokerConfigs;
     private final StateLimit producerLimit;
     private final ProducerBudget producers;
@@ -104,6 +105,7 @@ public final class DataPlane {
             onRecovered.run();
         });
         tasks = new BackgroundTasks(env, config, replicas, replication, codecs, turns.sliceWork(), controller);
+        conditions = new ShardConditions(env, config.nodeId(), replicas, tasks);
         brokers = new BrokerConnections(toBrokers, config.nodeId(), () -> clusterId,
                 config.interBrokerListenerName().orElseThrow(), metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
@@ -138,6 +140,10 @@ public final class DataPlane {
 
     List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs() {
         return reclaimer.keptLogs();
+    }
+
+    ShardConditions conditions() {
+        return conditions;
     }
 
     StoreStatus storeStatus() {

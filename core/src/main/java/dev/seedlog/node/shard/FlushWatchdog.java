@@ -63,6 +63,11 @@ public final class FlushWatchdog {
                 .mapToLong(each -> each.waitedMs - timeoutMs).max().orElse(0);
     }
 
+    /** The paths of the stalled directories. */
+    public List<String> stalledDirectories() {
+        return observations.stream().filter(Observation::isStalled).map(each -> each.directory.path()).toList();
+    }
+
     private long stalledCount() {
         return observations.stream().filter(Observation::isStalled).count();
     }

@@ -120,8 +120,15 @@ final class ServiceHost implements BrokerShard {
     }
 
     @Override
-    public List<String> budgetWarnings() {
-        return stateBudgets.warnings();
+    public List<String> problems() {
+        return data.conditions().problems();
+    }
+
+    @Override
+    public List<String> warnings() {
+        List<String> warnings = data.conditions().warnings();
+        warnings.addAll(stateBudgets.warnings());
+        return warnings;
     }
 
     @Override

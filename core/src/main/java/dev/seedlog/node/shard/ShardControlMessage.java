@@ -110,6 +110,10 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record DiskUsage(DiskUsageField usage) implements ShardControlMessage {
     }
 
+    /** To shard 0, for the broker's status: the paths of the log directories that complete no flush. */
+    record DirectoriesStalled(List<String> paths) implements ShardControlMessage {
+    }
+
     /** To shard 0, for the broker's status: why authenticating with a controller failed, or null after a success. */
     record Authenticated(String address, @Nullable String failure) implements ShardControlMessage {
     }

@@ -133,6 +133,8 @@ public final class WorkerShard implements ShardProgram {
             controller.onMail(said);
         } else if (mail instanceof ShardControlMessage.Authenticated result) {
             authenticationFailures.record(result.address(), result.failure());
+        } else if (mail instanceof ShardControlMessage.DirectoriesStalled stalled) {
+            requireData().conditions().setStalledDirectories(stalled.paths());
         } else if (directories != null) {
             directories.onMail(mail);
         }

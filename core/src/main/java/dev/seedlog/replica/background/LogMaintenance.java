@@ -8,6 +8,8 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaManager;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,10 +19,14 @@ public final class LogMaintenance {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogMaintenance.class);
     private static final int LOGS_PER_TURN = 100;
+    /** As in Kafka, the first check does not wait for a long interval, which a restart would begin again. */
+    private static final long INITIAL_DELAY_NANOS = Nanos.ofSeconds(30);
 
     private final ReplicaManager replicas;
     private final Sweep retention;
     private final Sweep producers;
+    /** The replicas whose blocked retention has been logged. */
+    private final Set<Replica> blocked = new LinkedHashSet<>();
 
     /**
      * Creates the timers without starting them.
@@ -37,8 +43,8 @@ public final class LogMaintenance {
 
     /** Starts the timers. */
     public void start() {
-        retention.schedule();
-        producers.schedule();
+        retention.start();
+        producers.start();
     }
 
     /** Stops the timers. */
@@ -59,6 +65,11 @@ public final class LogMaintenance {
             // Followers and consumers with a fetch session need the new log start offset.
             replicas.onStartMoved(log);
         }
+        BlockedRetention.of(replica, replicas.clock().epochMillis()).ifPresentOrElse(reason -> {
+            if (blocked.add(replica)) {
+                LOG.warn("Partition {}: {}", replica.name(), reason);
+            }
+        }, () -> blocked.remove(replica));
     }
 
     /** A task that visits all logs at an interval. */
@@ -76,13 +87,18 @@ public final class LogMaintenance {
             this.timer = timers.create(name, this::advance);
         }
 
-        void schedule() {
+        void start() {
+            timer.startIn(Math.min(intervalNanos, INITIAL_DELAY_NANOS));
+        }
+
+        private void schedule() {
             timer.startIn(left.isEmpty() ? intervalNanos : 0);
         }
 
         private void advance() {
             if (left.isEmpty()) {
                 left.addAll(replicas.all());
+                blocked.removeIf(replica -> replicas.find(replica.topicId(), replica.partition()) != replica);
             }
             for (int i = 0; i < LOGS_PER_TURN && !left.isEmpty(); i++) {
                 visit(left.poll());

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A fetch is also an acknowledgement: the leader treats the fetch offset as proof that this replica holds all
  * earlier records. The partition is therefore not fetched while a crash could undo a change such as a truncation.
- * {@link PartitionFetchState} has a state for each such wait. With {@code seedlog.fsync.acks}, a fetch also waits until
- * the last append is flushed.
+ * {@link PartitionFetchState} has a state for each such wait. A fetch also waits for a flush that
+ * {@code flush.messages} or {@code seedlog.fsync.acks} requires.
  *
  * <p>For example, a former leader has records from epoch 3 up to offset 12, and fetches at 12. The new leader responds
  * that epoch 3 ends at 10. The partition stays in TRUNCATING until the truncation is durable, and then fetches at 10. A
@@ -180,7 +180,7 @@ public final class FollowedPartition {
 
     /** Whether the log has to be flushed before the next fetch. */
     boolean isFlushing() {
-        return log.config().flushesAcknowledged() && log.flushedEndOffset() < log.logEndOffset();
+        return log.isFlushRequired();
     }
 
     /**

@@ -86,7 +86,7 @@ public final class PartitionLeader extends ServedPartition {
         this.proposer = new IsrProposer(this, log, context);
         this.diskSpace = new LowDiskSpacePolicy(this, log, context);
         begin(image);
-        if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
+        if (log.isFlushRequired()) {
             log.requestFlush();
         }
         proposer.confirmReassignment();
@@ -413,7 +413,7 @@ public final class PartitionLeader extends ServedPartition {
     boolean acknowledges(long endOffset, Acks acks) {
         return switch (acks) {
             case ALL -> highWatermark() >= endOffset;
-            case LEADER -> (settings.flushedAcks() ? log.flushedEndOffset() : log.logEndOffset()) >= endOffset;
+            case LEADER -> log.canAcknowledge(endOffset);
             case NONE -> log.logEndOffset() >= endOffset;
         };
     }
@@ -508,8 +508,7 @@ public final class PartitionLeader extends ServedPartition {
         if (!hasMinInsyncReplicas()) {
             return false;
         }
-        // With seedlog.fsync.acks, only flushed records count.
-        long end = settings.flushedAcks() ? log.flushedEndOffset() : log.logEndOffset();
+        long end = log.isFlushRequired() ? log.flushedEndOffset() : log.logEndOffset();
         long min = replicas.minEnd(end, log.logEndOffset());
         if (min <= before) {
             return false;

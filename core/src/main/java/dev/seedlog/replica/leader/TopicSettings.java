@@ -9,8 +9,6 @@ import dev.seedlog.record.ValidationRules;
  * @param rules the validation rules for produced batches
  * @param compressionLevels the levels for recompression
  * @param minInsyncReplicas {@code min.insync.replicas}
- * @param flushedAcks {@code seedlog.fsync.acks}: acknowledge flushed records only
  */
-public record TopicSettings(ValidationRules rules, CompressionLevels compressionLevels, int minInsyncReplicas,
-        boolean flushedAcks) {
+public record TopicSettings(ValidationRules rules, CompressionLevels compressionLevels, int minInsyncReplicas) {
 }

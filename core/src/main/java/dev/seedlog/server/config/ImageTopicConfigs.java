@@ -101,7 +101,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
                         config.getLong(TopicConfigKeys.MAX_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.DELETE_RETENTION_MS)))
                 .withTiering(tieringOf(topic, config, cleanup))
-                .withFlushesAcknowledged(flushedAcks())
+                .withFlushesAcknowledged(node.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS))
                 .withProducerIdExpirationMs(broker.of(metadata.image().configs()).getLong(
                         BrokerConfigKeys.PRODUCER_ID_EXPIRATION_MS));
     }
@@ -140,17 +140,13 @@ public final class ImageTopicConfigs implements TopicConfigs {
         CompressionLevels levels = new CompressionLevels(config.getInt(TopicConfigKeys.COMPRESSION_GZIP_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_LZ4_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_ZSTD_LEVEL));
-        return new TopicSettings(rules, levels, config.getInt(TopicConfigKeys.MIN_INSYNC_REPLICAS), flushedAcks());
+        return new TopicSettings(rules, levels, config.getInt(TopicConfigKeys.MIN_INSYNC_REPLICAS));
     }
 
     /** {@code internal.segment.bytes} has precedence. It allows smaller segments than the public configuration. */
     private static int segmentBytes(TopicConfig config) {
         Object internal = config.value(TopicConfigKeys.INTERNAL_SEGMENT_BYTES);
         return internal == null ? config.getInt(TopicConfigKeys.SEGMENT_BYTES) : (int) internal;
-    }
-
-    private boolean flushedAcks() {
-        return node.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS);
     }
 
     private TopicConfig of(String topic) {

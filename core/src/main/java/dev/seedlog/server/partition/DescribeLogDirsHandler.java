@@ -58,9 +58,6 @@ public final class DescribeLogDirsHandler {
     }
 
     private BrokerStatus status() {
-        List<String> lowOnSpace = replicas.directories().all().stream()
-                .filter(directory -> directory.health().isOnline() && directory.space().isShort())
-                .map(LogStore::absolutePath).toList();
         List<BrokerStatusField.ReplicaEntry> states = new ArrayList<>();
         for (Replica replica : replicas.all()) {
             ReplicaState state = replicas.stateOf(replica);
@@ -71,7 +68,7 @@ public final class DescribeLogDirsHandler {
             }
         }
         return new BrokerStatus(shard.quarantinedBytes(), shard.authenticationFailures(), shard.storeStatus(),
-                lowOnSpace, shard.budgetWarnings(), directories(), shard.quarantinedLogs(), states);
+                shard.problems(), shard.warnings(), directories(), shard.quarantinedLogs(), states);
     }
 
     private List<BrokerStatusField.DirectoryEntry> directories() {

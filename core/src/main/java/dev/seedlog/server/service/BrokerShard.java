@@ -21,6 +21,7 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.extension.BrokerStatus;
 import dev.seedlog.wire.extension.BrokerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
 import java.util.List;
@@ -45,8 +46,11 @@ public interface BrokerShard {
     /** This shard's portion of the broker's quarantined data, in bytes. */
     long quarantinedBytes();
 
-    /** A sentence for each of this shard's stored-state budgets that is nearly full. */
-    List<String> budgetWarnings();
+    /** This shard's portion of {@link BrokerStatus#problems}. */
+    List<String> problems();
+
+    /** This shard's portion of {@link BrokerStatus#warnings}. */
+    List<String> warnings();
 
     /** The quarantined logs of reassigned replicas. Only the first shard reports them. */
     List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs();

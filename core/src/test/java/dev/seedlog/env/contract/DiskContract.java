@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
@@ -83,6 +84,22 @@ public abstract class DiskContract extends WorldTest {
             assertThrows(DiskException.class, () -> env.disk().open(path("d"), OpenMode.READ_WRITE));
             put(env.disk(), path("f"), "x");
             assertThrows(DiskException.class, () -> env.disk().createDirectories(path("f/below")));
+        });
+    }
+
+    @Test
+    void aRenameKeepsTheModificationTimeAndAWriteChangesIt() {
+        run(shard, env -> {
+            Disk disk = env.disk();
+            put(disk, path("a"), "");
+            disk.setLastModifiedMs(path("a"), 2_000);
+            disk.rename(path("a"), path("b"));
+            assertEquals(2_000, disk.lastModifiedMs(path("b")));
+            assertFails(DiskException.Kind.NOT_FOUND, () -> disk.lastModifiedMs(path("a")));
+            DiskFile file = disk.open(path("b"), OpenMode.READ_WRITE);
+            file.write(0, new BufferSlice[] {BufferSlice.of(new byte[1])}, 1);
+            file.close();
+            assertTrue(disk.lastModifiedMs(path("b")) > 2_000);
         });
     }
 

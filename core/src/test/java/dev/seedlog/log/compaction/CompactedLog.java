@@ -60,6 +60,7 @@ public final class CompactedLog {
     public CleanerConfig settings = new CleanerConfig(true, BACKOFF_MS, 1 << 20, 0.9, Double.MAX_VALUE);
     public Compression compression = Compression.NONE;
     public int leaderEpoch;
+    public boolean hasTimestamps = true;
     long sliceWork = 8_000_000;
     /** The maximum number of event loop iterations that the cleaner may take to finish. */
     public int patienceTurns = 400;
@@ -154,7 +155,8 @@ public final class CompactedLog {
     private AppendResult offer(String... records) {
         for (String record : records) {
             int equals = record.indexOf('=');
-            builder.append(world.nowMs, slice(equals < 0 ? record : record.substring(0, equals)),
+            builder.append(hasTimestamps ? world.nowMs : RecordBatch.NO_TIMESTAMP,
+                    slice(equals < 0 ? record : record.substring(0, equals)),
                     equals < 0 ? null : slice(record.substring(equals + 1)));
         }
         return offer(builder.build().toByteArray());

@@ -382,7 +382,7 @@ class LogDirectoryTest {
         assertEquals(1, log.segmentCount());
         assertEquals(List.of("00000000000000000003.log.after-corruption", "00000000000000000005.log.after-corruption"),
                 disk.list(log.directory()).stream().map(DirectoryEntry::name).filter(name -> name.endsWith("-stray"))
-                        .map(name -> name.replaceAll("-[0-9a-f]{16}-stray", "")).toList());
+                        .map(name -> name.replaceAll("-\\d+-[0-9a-f]{16}-stray", "")).toList());
     }
 
     private boolean hasDeleted() {

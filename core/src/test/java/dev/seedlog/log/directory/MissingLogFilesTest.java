@@ -115,7 +115,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
     /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were corrupt. */
     @Test
-    void aCorruptSegmentExpiresWithTheNextSegment() {
+    void aCorruptSegmentDoesNotExpireByItsReadableTimestampsAlone() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(200).withSegmentMs(Long.MAX_VALUE);
         world.nowMs += world.config.retentionMs();
         world.start();

@@ -19,18 +19,25 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** With a limit of 0, only a quarantined copy of a log's batches is deleted. The log has six batches. */
+/**
+ * With a limit of 0, a quarantined file is deleted only if it is a copy of the log's batches, or if it has expired. The
+ * log has six batches.
+ */
 class QuarantinedFilesTest {
 
     private static final int BATCHES = 6;
+    private static final long RETENTION_MS = 60_000;
 
     private final MemoryDisk disk = new MemoryDisk();
     private final CompactedLog writer = CompactedLog.on(disk, 1_000_000);
     private final PartitionLog log = writer.log;
     private final String segment = LogFileNames.file(log.directory(), 0, LogFileNames.LOG);
-    private final String copy = segment + LogFileNames.straySegment("truncated", 1);
-    private final QuarantinedFiles files = new QuarantinedFiles(log.storage(), 0, () -> {});
+    private final String copy = segment + LogFileNames.straySegment("truncated", writer.world.nowMs, 1);
+    private boolean hasLeader = true;
+    private final QuarantinedFiles files = new QuarantinedFiles(log.storage(), 0, () -> hasLeader, () -> {});
     private byte[] batches;
 
     @BeforeEach
@@ -92,6 +99,42 @@ class QuarantinedFilesTest {
     void keepsAQuarantinedFileThatEndsWithAPartialBatch() {
         write(copy, Arrays.copyOf(batches, batches.length - 1));
         log.highWatermark(BATCHES);
+        assertFalse(isDeleted());
+    }
+
+    @Test
+    void deletesAFileWhenItsQuarantineIsOlderThanTheRetention() {
+        write(copy, batches);
+        log.updateConfig(LogConfig.DEFAULT.withRetention(RETENTION_MS, -1));
+        writer.world.nowMs += RETENTION_MS;
+        assertFalse(isDeleted(), "the records are old, but the quarantine is not");
+
+        writer.world.nowMs++;
+        assertTrue(isDeleted());
+    }
+
+    @Test
+    void keepsAFileUntilARecordAfterCorruptBytesHasExpired() {
+        LogWorld.append(log, Batches.at(writer.world.nowMs + RETENTION_MS).keyed().records(1, 10), 0);
+        log.write();
+        byte[] content = disk.all(LogWorld.PATH).get(segment).clone();
+        Arrays.fill(content, 0, batches.length - 1, (byte) 0);
+        write(copy, content);
+        log.updateConfig(LogConfig.DEFAULT.withRetention(RETENTION_MS, -1));
+        writer.world.nowMs += 2 * RETENTION_MS;
+        assertFalse(isDeleted());
+
+        writer.world.nowMs++;
+        assertTrue(isDeleted());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, true", "true, -1, true", "true, 0, false"})
+    void ageDeletesNothingWithoutRetentionOrWithoutALeader(boolean deletes, long retentionMs, boolean isLed) {
+        write(copy, batches);
+        hasLeader = isLed;
+        log.updateConfig(LogConfig.DEFAULT.withCleanupPolicy(deletes, !deletes).withRetention(retentionMs, 0));
+        writer.world.nowMs += RETENTION_MS;
         assertFalse(isDeleted());
     }
 }

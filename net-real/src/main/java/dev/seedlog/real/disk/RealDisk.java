@@ -24,6 +24,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -136,6 +137,30 @@ public final class RealDisk implements Disk {
         boolean exists = Files.exists(at);
         FileInUse.end();
         return exists;
+    }
+
+    @Override
+    public long lastModifiedMs(String path) {
+        FileInUse.begin(path);
+        try {
+            return Files.getLastModifiedTime(pathOf(path)).toMillis();
+        } catch (IOException e) {
+            throw DiskErrors.of(path, "reading the modification time", e);
+        } finally {
+            FileInUse.end();
+        }
+    }
+
+    @Override
+    public void setLastModifiedMs(String path, long epochMs) {
+        FileInUse.begin(path);
+        try {
+            Files.setLastModifiedTime(pathOf(path), FileTime.fromMillis(epochMs));
+        } catch (IOException e) {
+            // Some network file systems reject this. The file then keeps the time of its last write.
+        } finally {
+            FileInUse.end();
+        }
     }
 
     @Override

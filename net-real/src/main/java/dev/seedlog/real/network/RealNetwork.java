@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -175,6 +176,11 @@ public final class RealNetwork implements Network {
     @Override
     public void checkTls(String name, TlsConfig config) {
         tls.check(name, config);
+    }
+
+    @Override
+    public List<String> listenersWithExpiredCertificates() {
+        return tls.expired(Instant.now());
     }
 
     private void accepted(SocketChannel channel, @Nullable TlsContext context, Acceptor acceptor) {

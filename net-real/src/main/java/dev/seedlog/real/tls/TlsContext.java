@@ -138,6 +138,10 @@ public final class TlsContext {
         }
     }
 
+    boolean hasExpired(Instant now) {
+        return loaded.own().validities().stream().anyMatch(validity -> now.isAfter(validity.end()));
+    }
+
     void report(MetricReport report, Instant now) {
         List<CertificateValidity> validities = loaded.own().validities();
         validities.stream().map(CertificateValidity::end).min(Comparator.naturalOrder()).ifPresent(end -> {

@@ -8,6 +8,7 @@ import dev.seedlog.metric.MetricReport;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -90,6 +91,11 @@ public final class TlsContexts {
     /** Reports when each listener's certificates expire. Any thread may call this method. */
     public void report(MetricReport report) {
         byName.values().forEach(context -> context.report(report, Instant.now()));
+    }
+
+    /** The sorted names of the contexts with an expired certificate. Any thread may call this method. */
+    public List<String> expired(Instant now) {
+        return byName.keySet().stream().filter(name -> get(name).hasExpired(now)).sorted().toList();
     }
 
     /** The context of a name that is in use. */

@@ -99,6 +99,7 @@ class TlsContextsTest {
         contexts.use("EXPIRED", keyStore(write("expired.p12", certificates.expired())));
 
         assertTrue(metric("RemainingSeconds", "VALID") > 0 && metric("RemainingSeconds", "EXPIRED") < 0);
+        assertEquals(List.of("EXPIRED"), contexts.expired(Instant.now()));
         assertEquals(0, metric("RenewalDue", "VALID"));
         assertEquals(1, metric("RenewalDue", "EXPIRED"));
     }

@@ -211,6 +211,7 @@ public final class SimDisk {
         SimFile copy = new SimFile();
         byte[] bytes = original.soundBytes();
         copy.write(0, new UnsafeBuffer(bytes), 0, bytes.length);
+        copy.setLastModifiedMs(original.lastModifiedMs());
         copy.replaced();
         return copy;
     }

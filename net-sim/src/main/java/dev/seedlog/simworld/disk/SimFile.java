@@ -33,6 +33,7 @@ public final class SimFile extends Inode {
     private final NavigableMap<Long, TreeMap<Long, byte[]>> images = new TreeMap<>();
     private final List<Baseline> asked = new ArrayList<>();
     private long size;
+    private long lastModifiedMs;
     private long truncations;
     private long baselines;
     private long durableBaseline;
@@ -98,6 +99,15 @@ public final class SimFile extends Inode {
 
     public long size() {
         return size;
+    }
+
+    /** The host's wall clock time at the last write. A power failure does not change it. */
+    public long lastModifiedMs() {
+        return lastModifiedMs;
+    }
+
+    public void setLastModifiedMs(long epochMs) {
+        lastModifiedMs = epochMs;
     }
 
     public long truncations() {

@@ -23,6 +23,7 @@ import dev.seedlog.sim.oracle.metadata.MinIsrWatch;
 import dev.seedlog.sim.oracle.metadata.QuorumWatch;
 import dev.seedlog.sim.oracle.metadata.ReplicaRemovalWatch;
 import dev.seedlog.sim.oracle.metadata.ThrottleWatch;
+import dev.seedlog.sim.oracle.replica.FlushWatch;
 import dev.seedlog.sim.oracle.replica.ObjectStoreAudit;
 import dev.seedlog.sim.oracle.replica.QuietReplicas;
 import dev.seedlog.sim.oracle.replica.RecoveryCheck;
@@ -66,6 +67,7 @@ public final class ClusterOracle {
     private final Recorder recorder;
     private final QuorumWatch quorum;
     private final ReplicaWatch replicas;
+    private final FlushWatch flushes;
     private final DecisionWatches decisions;
     private final DeadlineWatches deadlines;
     private final RecoveryCheck recovery;
@@ -101,7 +103,9 @@ public final class ClusterOracle {
         replicas = new ReplicaWatch(world, cluster, recorder);
         decisions = new DecisionWatches(world, cluster, recorder);
         deadlines = new DeadlineWatches(world, cluster, recorder, plan);
+        flushes = new FlushWatch(world, cluster, recorder);
         replicas.observeHighWatermarks(deadlines::onHighWatermark);
+        replicas.observeHighWatermarks(flushes::onHighWatermark);
         replicas.observe(new RecordEvents((node, record) -> {
             decisions.onCommitted(record);
             events.onEvent(node, record);
@@ -147,7 +151,10 @@ public final class ClusterOracle {
     /** Checks a node's event. Called during the node's event loop iteration. */
     public void onEvent(String node, Event event) {
         mayHaveGaps |= event instanceof RepairEvent.DiscardedRange;
-        cluster.named(node).ifPresent(server -> deadlines.onEvent(server, event));
+        cluster.named(node).ifPresent(server -> {
+            deadlines.onEvent(server, event);
+            flushes.onEvent(server, event);
+        });
         if (event instanceof HostEvent.FileChanged file) {
             decisions.onFault(node, file.path());
         } else if (event instanceof HostEvent.ObjectChanged object) {
@@ -159,6 +166,8 @@ public final class ClusterOracle {
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
         } else if (event instanceof RepairEvent.FoundCorruption corruption) {
             cluster.named(node).ifPresent(server -> replicas.onCorruption(server, corruption));
+        } else if (event instanceof RepairEvent.DeletedExpiredFile deleted) {
+            cluster.named(node).ifPresent(server -> replicas.onExpired(server, deleted));
         } else if (event instanceof NodeEvent.ReclaimsLog reclaimed) {
             cluster.named(node).ifPresent(server -> replicas.onReclaiming(server, reclaimed));
         } else if (event instanceof ReplicaEvent.Moved moved) {

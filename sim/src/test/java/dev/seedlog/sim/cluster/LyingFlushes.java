@@ -57,6 +57,16 @@ public final class LyingFlushes implements NodeProgram {
         }
 
         @Override
+        public long lastModifiedMs(String path) {
+            return disk.lastModifiedMs(path);
+        }
+
+        @Override
+        public void setLastModifiedMs(String path, long epochMs) {
+            disk.setLastModifiedMs(path, epochMs);
+        }
+
+        @Override
         public void createDirectories(String directory) {
             disk.createDirectories(directory);
         }

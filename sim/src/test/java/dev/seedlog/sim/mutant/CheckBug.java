@@ -27,6 +27,9 @@ enum CheckBug {
     /** A vote is sent before it is durable. */
     VOTE_NOT_DURABLE("vote-forgotten", VerdictOfSeed.ALL,
             ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
+    /** Records are acknowledged, and reported by followers, without the flush that flush.messages requires. */
+    FLUSH_NOT_AWAITED("acknowledged-before-flush", VerdictOfSeed.ALL,
+            Bug.in("log.FlushTracker", "isFlushRequired/0", PlantedBugs.Nothing.class)),
     /** A node does not name the peer that it expects. */
     PEER_NOT_VERIFIED("wrong-cluster", VerdictOfSeed.ALL,
             Bug.in("wire.frame.PeerIdentity", "canVerify/0", PlantedBugs.Nothing.class)),

@@ -69,7 +69,7 @@ enum ScenarioBug {
             "sim.tier.KnownTieringBugsTest", "aRetentionAboveTheCurrentTimeDeletesNothingAndHindersNothing"),
     /** Local retention believes a timestamp in the future (KAFKA-20609). */
     FUTURE_TIMESTAMP_KEEPS_SEGMENT(
-            Bug.in("log.segment.Segment", "createdMs/0", PlantedTieringBugs.Endless.class),
+            Bug.in("log.segment.Segment", "lastWriteMs/0", PlantedTieringBugs.Endless.class),
             "sim.tier.KnownTieringBugsTest", "aTimestampInTheFutureDoesNotKeepAnUploadedSegmentOnTheDisk"),
     /** Reads from the store take any amount of memory (KAFKA-19763). */
     REMOTE_READS_UNLIMITED(

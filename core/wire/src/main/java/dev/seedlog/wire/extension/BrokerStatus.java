@@ -12,14 +12,15 @@ import java.util.stream.Stream;
  *
  * @param quarantinedBytes the size of the quarantined data; -1 if unknown
  * @param authenticationFailures why the broker failed to authenticate to other nodes, by address
- * @param directoriesLowOnSpace the paths of the log directories that have less free space than their reserve
- * @param budgetWarnings a sentence for each stored-state budget that is nearly full
+ * @param problems the current faults that make the broker unhealthy, each as a phrase that can follow "broker 1"
+ * @param warnings what an operator should know about a healthy broker, such as a past loss, blocked retention or a
+ *     budget that is nearly full
  * @param directories the online log directories, with one entry per shard and directory
  * @param quarantinedLogs the largest quarantined logs of reassigned replicas, and why they are kept
  * @param replicas the states of the replicas that are neither intact leaders nor in-sync followers
  */
 public record BrokerStatus(long quarantinedBytes, Map<String, String> authenticationFailures, StoreStatus store,
-        List<String> directoriesLowOnSpace, List<String> budgetWarnings,
+        List<String> problems, List<String> warnings,
         List<BrokerStatusField.DirectoryEntry> directories,
         List<BrokerStatusField.QuarantinedLogEntry> quarantinedLogs, List<BrokerStatusField.ReplicaEntry> replicas) {
 
@@ -38,14 +39,14 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         field.authenticationFailures().forEach(each -> failures.put(each.address(), each.reason()));
         return new BrokerStatus(field.quarantinedBytes(), failures, new StoreStatus(field.storeUrl(),
                 field.storeProblem(), field.adoptionCode(), field.failingPartitions(), field.partitionProblems()),
-                field.directoriesLowOnSpace(), field.budgetWarnings(), field.directories(), field.quarantinedLogs(),
+                field.problems(), field.warnings(), field.directories(), field.quarantinedLogs(),
                 field.replicas());
     }
 
     /** The field with this status. */
     public BrokerStatusField toField() {
         return new BrokerStatusField(quarantinedBytes, store.url(), store.problem(), store.adoptionCode(),
-                store.failingPartitions(), store.partitionProblems(), directoriesLowOnSpace, budgetWarnings,
+                store.failingPartitions(), store.partitionProblems(), problems, warnings,
                 authenticationFailures.entrySet().stream()
                         .map(each -> new BrokerStatusField.AuthenticationFailureEntry(each.getKey(), each.getValue()))
                         .toList(),
@@ -57,8 +58,8 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
         Map<String, String> failures = new TreeMap<>(authenticationFailures);
         failures.putAll(other.authenticationFailures);
         return new BrokerStatus(quarantinedBytes + other.quarantinedBytes, failures, store.plus(other.store),
-                Stream.concat(directoriesLowOnSpace.stream(), other.directoriesLowOnSpace.stream()).distinct().toList(),
-                Stream.concat(budgetWarnings.stream(), other.budgetWarnings.stream()).distinct().toList(),
+                Stream.concat(problems.stream(), other.problems.stream()).distinct().toList(),
+                Stream.concat(warnings.stream(), other.warnings.stream()).distinct().toList(),
                 Stream.concat(directories.stream(), other.directories.stream()).toList(),
                 Stream.concat(quarantinedLogs.stream(), other.quarantinedLogs.stream()).toList(),
                 Stream.concat(replicas.stream(), other.replicas.stream()).toList());

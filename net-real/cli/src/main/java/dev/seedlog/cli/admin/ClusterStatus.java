@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -99,11 +100,11 @@ public final class ClusterStatus {
         probes.forEach(this::noteSoftware);
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
         report.table("AUTHENTICATION FAILURES", authenticationFailures(details));
-        addShortages(details);
-        addStore(details);
         Map<Integer, BrokerStatus> live = new TreeMap<>();
         details.forEach((id, call) -> live.put(id, call.error() == ErrorCode.NONE ? call.get() : BrokerStatus.UNKNOWN));
         live.keySet().removeIf(id -> requireNonNull(probes.get(id)).error() != ErrorCode.NONE);
+        addProblems(details, live.keySet());
+        addStore(details);
         List<Integer> silent = live.keySet().stream()
                 .filter(id -> SEEDLOG.equals(software.get(id)) && sizeOf(details.get(id)) == null).toList();
         if (!silent.isEmpty()) {
@@ -126,14 +127,14 @@ public final class ClusterStatus {
         if (hasController) {
             addBalancer();
         }
-        addBudgetWarnings(live, hasController);
+        addWarnings(live, hasController);
     }
 
-    /** A budget that is nearly full does not make the cluster unhealthy. */
-    private void addBudgetWarnings(Map<Integer, BrokerStatus> brokers, boolean hasController) {
+    /** A warning does not make the cluster unhealthy. */
+    private void addWarnings(Map<Integer, BrokerStatus> brokers, boolean hasController) {
         List<String> warnings = new ArrayList<>();
         brokers.forEach(
-                (id, status) -> status.budgetWarnings().forEach(text -> warnings.add("Broker " + id + ": " + text)));
+                (id, status) -> status.warnings().forEach(text -> warnings.add("Broker " + id + ": " + text)));
         if (hasController) {
             Pending<List<String>> ofController =
                     session.start("read the controller's budgets", ClusterCalls.controllerBudgetWarnings(), maxWait);
@@ -225,11 +226,13 @@ public final class ClusterStatus {
         report.table("QUARANTINED LOGS", table);
     }
 
-    private void addShortages(Map<Integer, Pending<BrokerStatus>> details) {
+    /** Every shard contributes to a broker's status, so a stalled shard delays the response. */
+    private void addProblems(Map<Integer, Pending<BrokerStatus>> details, Set<Integer> reachable) {
         details.forEach((id, call) -> {
             if (call.error() == ErrorCode.NONE) {
-                call.get().directoriesLowOnSpace()
-                        .forEach(path -> problems.add("broker " + id + " is low on disk space in " + path));
+                call.get().problems().forEach(problem -> problems.add("broker " + id + " " + problem));
+            } else if (call.error() == ErrorCode.REQUEST_TIMED_OUT && reachable.contains(id)) {
+                problems.add("broker " + id + " did not report its state in time; a shard or a disk may be stalled");
             }
         });
     }

@@ -47,7 +47,8 @@ final class ReplicaAdvice {
                     + " logs. Start all brokers that are down. If this broker is the last known leader, the wait ends"
                     + " after seedlog.log.comparison.timeout.ms." + KAFKA_CONTROLLER;
             case LOW_DISK_SPACE -> "The replica has stopped fetching, because its log directory" + where + " is low on"
-                    + " disk space. Free some space or enlarge the disk; the replica then catches up.";
+                    + " disk space. Free some space or enlarge the disk; the replica then catches up."
+                    + (isOffline ? " Lowering this topic's retention frees nothing until it has a leader." : "");
             case REPAIRING -> "The log has corrupt, missing or outdated records, which the replica fetches from the"
                     + " leader again. If this state persists, check that the leader is intact and that this broker"
                     + " has free disk space.";

@@ -65,7 +65,7 @@ public final class ReplicaWatch implements LogObserver {
     private final Map<LoadedLog, TreeMap<Long, Long>> corruptRanges = new HashMap<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
-    private HighWatermarkObserver highWatermarks = (server, partition, offset) -> {};
+    private final List<HighWatermarkObserver> highWatermarks = new ArrayList<>();
     private boolean broken;
 
     /** Observes the contents of all logs. */
@@ -128,9 +128,9 @@ public final class ReplicaWatch implements LogObserver {
         observers.add(observer);
     }
 
-    /** Sets the observer of high watermarks. It is called after those of the records below. */
+    /** Adds an observer of high watermarks. It is called after those of the records below. */
     public void observeHighWatermarks(HighWatermarkObserver observer) {
-        highWatermarks = observer;
+        highWatermarks.add(observer);
     }
 
     /**
@@ -302,7 +302,8 @@ public final class ReplicaWatch implements LogObserver {
             }
             log.advance(highWatermark, Nanos.toMillis(world.nowNanos()));
         }
-        cluster.on(node).ifPresent(server -> highWatermarks.onHighWatermark(server, partition, highWatermark));
+        cluster.on(node).ifPresent(
+                server -> highWatermarks.forEach(each -> each.onHighWatermark(server, partition, highWatermark)));
         if (highWatermark > log.endOffset) {
             Change change = change(node, topicId, directory);
             change.highWatermark = Math.max(change.highWatermark, highWatermark);
@@ -367,6 +368,22 @@ public final class ReplicaWatch implements LogObserver {
         if (violation != null) {
             recorder.broken("deleted-too-early", Scope.of(requireNonNull(partition(directory))),
                     node.name() + " treats " + directory + "/" + fileName + " as refetched, but " + violation);
+        }
+    }
+
+    /** Checks a quarantined file that is about to be deleted because of its age. */
+    public void onExpired(ServerNode server, RepairEvent.DeletedExpiredFile event) {
+        if (cluster.metadata().newest().topics().topic(event.partition().topic()) == null) {
+            return;
+        }
+        recorder.reached(RunSituation.QUARANTINE_EXPIRED);
+        byte[] content = server.node().disk().content(event.path());
+        String name = event.path().substring(event.path().lastIndexOf('/') + 1);
+        long nowMs = skew.maxExpiryMs(server.node());
+        if (retentions.of(event.partition().topic(), server)
+                .noneMatch(retention -> retention.allowsDeletion(name, content, nowMs))) {
+            recorder.broken("deleted-too-early", Scope.of(event.partition()),
+                    server.node() + " deletes " + event.path() + ", which has not expired");
         }
     }
 

@@ -92,6 +92,15 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         return null;
     }
 
+    /** Whether a quarantined file may be deleted because of its age. Corrupt batches have no age. */
+    boolean allowsDeletion(String fileName, byte[] content, long nowMs) {
+        long newestMs = LogFileNames.quarantineTimeMs(fileName).orElse(nowMs);
+        for (BatchCursor cursor = ReplicaLog.batches(content); cursor.next() == BatchCursor.Step.BATCH;) {
+            newestMs = cursor.batch().isCrcValid() ? Math.max(newestMs, cursor.batch().maxTimestamp()) : newestMs;
+        }
+        return policy.contains("delete") && retentionMs >= 0 && nowMs - newestMs > retentionMs;
+    }
+
     private String tooEarly(String part, long endOffset, long bytesBehind) {
         return "deletes the " + part + " before offset " + endOffset + ", which is not older than " + retentionMs
                 + " ms, though only " + bytesBehind + " bytes follow it";

@@ -1,16 +1,22 @@
 package dev.seedlog.specs.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.Uuid;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.ProduceResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code flush.messages} and {@code flush.ms}: flushes that are independent of acknowledgements. */
+/** {@code flush.messages} and {@code flush.ms}: how many acknowledged records a power failure may take. */
 class FlushSettingsTest extends SingleNodeTest {
 
     private static final int RECORDS = 30;
@@ -32,6 +38,8 @@ class FlushSettingsTest extends SingleNodeTest {
         cluster.runFor(Duration.ofMillis(waitMs));
         node.powerCut();
         startAgain();
+        // Records are only committed again after another flush.
+        cluster.runFor(Duration.ofSeconds(1));
         List<Long> ends = new ArrayList<>();
         for (int topic = 0; topic < TOPICS; topic++) {
             ends.add(DataPath.fetch(client, "t" + topic, 0, 0).highWatermark());
@@ -47,9 +55,27 @@ class FlushSettingsTest extends SingleNodeTest {
 
     @Test
     void flushesAfterTheConfiguredNumberOfRecords() {
-        for (long end : survivors(100, "flush.messages", "10")) {
+        for (long end : survivors(0, "flush.messages", "10")) {
             assertEquals(RECORDS, end);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(shorts = {1, -1})
+    void onlyTheWriteThatReachesTheLimitWaitsForTheFlush(short acks) {
+        createTopic("t", 1, "flush.messages", "3");
+        DataPath.produce(client, "t", 0, DataPath.batch(3));
+        node.disk().faults().where(path -> path.contains("/t-0")).stick();
+        assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(2)).errorCode());
+
+        client.send(Api.PRODUCE, 9, DataPath.produceRequest("t", Uuid.ZERO, 0, acks, DataPath.batch(1)));
+        cluster.runFor(Duration.ofMillis(200));
+        assertFalse(client.hasResponse());
+        assertEquals(5, DataPath.fetch(node.connect(), "t", 0, 0).highWatermark());
+
+        node.disk().faults().clear();
+        node.disk().faults().unstick();
+        assertEquals(5, DataPath.only(client.receive(Api.PRODUCE, 9, ProduceResponse::read)).baseOffset());
     }
 
     @Test

@@ -324,7 +324,7 @@ class StoredStateBudgetsTest extends SingleNodeTest {
 
     /** The names of the budgets that the broker reports as nearly full. */
     private List<String> budgetWarnings() {
-        return cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(node.address()))).value().budgetWarnings()
+        return cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(node.address()))).value().warnings()
                 .stream().map(text -> text.split(" ")[2]).toList();
     }
 

@@ -24,7 +24,7 @@ class ColdFetchTest extends SingleNodeTest {
 
     @BeforeEach
     void produce() {
-        createTopic("t", 2);
+        createTopic("t", 2, "retention.ms", "-1");
         for (int partition = 0; partition < 2; partition++) {
             assertEquals(0, DataPath.produce(client, "t", partition, DataPath.batch(3)).errorCode());
         }

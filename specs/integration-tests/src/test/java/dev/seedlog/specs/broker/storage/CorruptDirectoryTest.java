@@ -28,7 +28,7 @@ class CorruptDirectoryTest extends SingleNodeTest {
     }
 
     private void produceAndStop() {
-        createTopic("t", PARTITIONS, "flush.messages", "1");
+        createTopic("t", PARTITIONS, "flush.messages", "1", "retention.ms", "-1");
         for (int i = 0; i < BATCHES; i++) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 assertEquals(0, DataPath.produce(client, "t", partition, DataPath.batch(2)).errorCode());

@@ -120,9 +120,9 @@ class DiskReserveTest {
         other.produceAll(1, 10);
         fillWith(topic("big"));
         cluster.runFor(MEASURED);
-        assertEquals(List.of("/data"),
+        assertEquals(List.of("is low on disk space in /data"),
                 cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(cluster.leaderOf("big", 0).address()))).value()
-                        .directoriesLowOnSpace());
+                        .problems());
         assertEquals(other.acknowledged(), other.awaitAllRead());
 
         cluster.node(1).restart();

@@ -20,22 +20,27 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log directory accepts writes, but completes no fsync. The metadata log is on another device. */
 class HungFlushTest {
     private static final String STALLED = "kafka.server:type=KafkaServer,name=StalledLogDirectoryCount";
 
+    /** The setting that causes flushes. Only {@code flush.ms} delays no acknowledgement. */
+    enum FlushRule {
+        FSYNC_ACKS, FLUSH_MESSAGES, FLUSH_MS
+    }
+
     @AutoClose
     private SimulatedCluster cluster;
     private TopicClient topic;
 
-    private void start(boolean acksFlushed) {
+    private void start(FlushRule rule) {
         cluster = ClusterDriver.simulated(1).brokers(3).config("log.dirs", "/data,/empty")
-                .config("metadata.log.dir", "/metadata").config("seedlog.fsync.acks", String.valueOf(acksFlushed))
+                .config("metadata.log.dir", "/metadata")
+                .config("seedlog.fsync.acks", String.valueOf(rule == FlushRule.FSYNC_ACKS))
                 .config("seedlog.fsync.timeout.ms", "10000").start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2)
-                .config("flush.messages", "1"));
+                .config(rule == FlushRule.FLUSH_MESSAGES ? "flush.messages" : "flush.ms", "1"));
         topic.produceAll(1, 2);
         cluster.nodes().forEach(node -> topic.moveTo(node.id(), "/data"));
         cluster.runFor(Duration.ofSeconds(2));
@@ -47,9 +52,9 @@ class HungFlushTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aBrokerFailsOverAfterTheTimeout(int broker) {
-        start(true);
+    @CsvSource({"FSYNC_ACKS, 1", "FSYNC_ACKS, 2", "FLUSH_MESSAGES, 1", "FLUSH_MESSAGES, 2"})
+    void aBrokerFailsOverAfterTheTimeout(FlushRule rule, int broker) {
+        start(rule);
         SimulatedNode node = hang(broker, "/data");
 
         WritePauses.assertBelow(cluster, List.of(topic), 25, 16);
@@ -63,9 +68,9 @@ class HungFlushTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, /data", "true, /empty"})
-    void aDirectoryThatDelaysNoAcknowledgementIsOnlyReported(boolean acksFlushed, String directory) {
-        start(acksFlushed);
+    @CsvSource({"FLUSH_MS, /data", "FSYNC_ACKS, /empty", "FLUSH_MESSAGES, /empty"})
+    void aDirectoryThatDelaysNoAcknowledgementIsOnlyReported(FlushRule rule, String directory) {
+        start(rule);
         SimulatedNode node = hang(1, directory);
 
         // This is long enough for the periodic write of the directory epoch.
@@ -78,7 +83,7 @@ class HungFlushTest {
 
     @Test
     void aHangOnEveryBrokerChangesNothing() {
-        start(true);
+        start(FlushRule.FSYNC_ACKS);
         TopicsImage before = cluster.metadata().topics();
         cluster.nodes().forEach(node -> hang(node.id(), "/data"));
         cluster.node(1).connect().send(Api.PRODUCE, DataPath.PRODUCE_VERSION,

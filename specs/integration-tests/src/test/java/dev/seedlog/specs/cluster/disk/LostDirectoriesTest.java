@@ -35,8 +35,8 @@ class LostDirectoriesTest {
     }
 
     private static SimulatedCluster.Builder twoBrokers(long seed) {
-        return ClusterDriver.simulated(seed).roles("broker", "broker", "controller").config("log.dirs",
-                "/data," + OTHER);
+        return ClusterDriver.simulated(seed).roles("broker", "broker", "controller")
+                .config("log.dirs", "/data," + OTHER).config("log.retention.ms", "-1");
     }
 
     private List<TopicClient> filledTopics(String... names) {

@@ -26,7 +26,7 @@ class UnreachableLeaderTest {
     private void start(int lagMs, int minIsr, int... replicas) {
         cluster = ClusterDriver.simulated(1).roles("broker", "broker", "broker", "controller")
                 .config("replica.lag.time.max.ms", String.valueOf(lagMs))
-                .config("leader.imbalance.check.interval.seconds", "2").start();
+                .config("log.retention.ms", "-1").config("leader.imbalance.check.interval.seconds", "2").start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(replicas).minInsyncReplicas(minIsr));
         topic.produceAll(replicas[0], 2);
     }

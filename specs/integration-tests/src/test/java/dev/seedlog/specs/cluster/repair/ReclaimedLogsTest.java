@@ -230,7 +230,7 @@ class ReclaimedLogsTest {
     @Test
     void quarantinedFilesInsideARedundantLogStay() {
         fillAndReassign("delete", 1);
-        String path = LogFileNames.file("/data/orders-0", 3, ".log" + LogFileNames.straySegment("truncated", 1));
+        String path = LogFileNames.file("/data/orders-0", 3, ".log" + LogFileNames.straySegment("truncated", 0, 1));
         absent.disk().touch(path);
         assertEquals(List.of(), returnAndWait());
         assertEquals(List.of(path.substring(path.lastIndexOf('/') + 1), LogFileNames.PARTITION_METADATA),
