@@ -29,6 +29,12 @@ invalid_values() {
     rejected 'managed by the chart' render --set 'config.controller\.quorum\.voters=0@a:9093'
     rejected 'managed by the chart' render --set 'env[0].name=KAFKA_CONTROLLER_QUORUM_VOTERS'
     rejected 'visible in pod annotations' render --set 'config.ssl\.key\.password=secret'
+    local visible='visible in pod annotations' reference='${directory:/etc/kafka/sasl:a}'
+    rejected "$visible" render --set-literal "sasl.jaas.PLAIN=Module required user_a=\"$reference\" user_b=\"b\";"
+    rejected "$visible" render --set-json 'config={"listener.name.a.plain.sasl.jaas.config": "M required password=a;"}'
+    rejected "$visible" render --set-json 'config={"seedlog.format.scram.credentials": "S=[name=a,password=a]"}'
+    render --set-literal "sasl.jaas.PLAIN=Module required username=a password=\"$reference\";" >/dev/null
+    rejected 'set tls.clientAuth' render --set 'tls.secretName=t,config.ssl\.client\.auth=none'
     rejected 'set tls.secretName' render_listener brokers=0
     rejected 'requires authentication' render_listener tls.secretName=t
     rejected 'allowInsecure=true' render_listener "tls.secretName=t,$a.authentication=none"

@@ -27,8 +27,8 @@ clusterId: ""
 clusterDomain: cluster.local
 
 # Settings for all nodes, using Kafka's setting names. These override the chart's own settings, except for the
-# node's identity, the quorum, and the protection of external listeners. They are stored in pod annotations, so keep
-# passwords in a mounted Secret, and refer to them as ${directory:PATH:ENTRY}.
+# node's identity, the quorum, ssl.client.auth, and the protection of external listeners. They are stored in pod
+# annotations, so keep passwords in a mounted Secret, and refer to them as ${directory:PATH:ENTRY}.
 config: {}
 # Additional environment variables for the containers, such as KAFKA_HEAP_OPTS, KAFKA_OPTS or CLASSPATH.
 env: []

@@ -27,7 +27,27 @@ voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
 {{- end }}
 {{- end }}
 
-{{/* Rejects settings that would expose a secret, or bypass the checks of the identity or the external listeners. */}}
+{{/* Rejects a value that contains a literal secret. Takes the setting's name and its value. */}}
+{{- define "seedlog.checkNoSecret" -}}
+{{- $key := index . 0 }}
+{{- $value := toString (index . 1) }}
+{{- $secrets := list }}
+{{- if regexMatch `(^|\.)jaas\.` $key }}
+  {{- $option := `(?i)\s(user_[^\s=]+|[^\s=]*(password|passphrase|secret))\s*=\s*("[^"]*"|'[^']*'|[^\s;]+)` }}
+  {{- $secrets = regexFindAll $option $value -1 }}
+{{- else if eq $key "seedlog.format.scram.credentials" }}
+  {{- $secrets = regexFindAll `password\s*=[^,\]]*` $value -1 }}
+{{- else if regexMatch "(password|passphrase|secret|secret.*key|keystore.key)$" $key }}
+  {{- $secrets = list $value }}
+{{- end }}
+{{- range $secrets }}
+  {{- if not (contains "${" .) }}
+    {{- fail (print $key " would be visible in pod annotations; refer to a Secret with ${directory:PATH:ENTRY}") }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Rejects settings that would expose a secret, or bypass the checks of the identity or of authentication. */}}
 {{- define "seedlog.checkOverrides" -}}
 {{- $managed := list "controller.quorum.voters" "process.roles" "node.id" "seedlog.cluster.id" }}
 {{- range $name, $_ := .Values.externalListeners }}
@@ -35,10 +55,9 @@ voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
   {{- $managed = append $managed (printf "listener.name.%s.ssl.client.auth" $name) }}
 {{- end }}
 {{- $settings := keys .Values.config }}
-{{- range $key, $value := .Values.config }}
-  {{- if and (regexMatch "(password|secret|secret.*key|keystore.key)$" $key) (not (contains "${" (toString $value))) }}
-    {{- fail (print $key " would be visible in pod annotations; refer to a Secret with ${directory:PATH:ENTRY}") }}
-  {{- end }}
+{{- range $key, $value := .Values.config }}{{ include "seedlog.checkNoSecret" (list $key $value) }}{{ end }}
+{{- range $mechanism, $jaas := .Values.sasl.jaas }}
+  {{- include "seedlog.checkNoSecret" (list (print "sasl.jaas." $mechanism) $jaas) }}
 {{- end }}
 {{- range .Values.env }}
   {{- if and $.Values.externalListeners (hasSuffix "_AUTHORIZER_CLASS_NAME" .name) }}
@@ -50,5 +69,8 @@ voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
 {{- end }}
 {{- range $settings }}
   {{- if has . $managed }}{{ fail (print . " is managed by the chart; remove it from config and env") }}{{ end }}
+  {{- if and $.Values.tls.secretName (eq . "ssl.client.auth") }}
+    {{- fail "ssl.client.auth controls authentication between the nodes; for clients, set tls.clientAuth instead" }}
+  {{- end }}
 {{- end }}
 {{- end }}
