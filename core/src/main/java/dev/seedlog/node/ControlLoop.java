@@ -158,6 +158,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
         become(BootState.OPENING_DIRECTORIES);
         LOG.info("Node {} of cluster {}: {}, log directories {}", config.nodeId(), directories.clusterId(),
                 config.roles(), config.logDirs());
+        observer.identified(directories.requireClusterId());
         config.logDirs().forEach(env.disk()::isolate);
         env.disk().isolate(config.metadataLogDir() + "/" + MetadataLogOpener.PARTITION);
         directories.open();

@@ -5,7 +5,7 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.record.RecordBatch;
 
-/** A test hook that receives events from metadata log replicas, so that a test can compare the replicas. */
+/** Receives events from a node's startup and metadata log replica, mainly so that a test can compare the replicas. */
 public interface QuorumObserver {
 
     /** Ignores all events. */
@@ -61,5 +61,9 @@ public interface QuorumObserver {
 
     /** A broker is about to send its registration, which may be committed much later or never. */
     default void registers(int brokerId, Uuid incarnationId) {
+    }
+
+    /** A starting node has determined its cluster id. */
+    default void identified(String clusterId) {
     }
 }

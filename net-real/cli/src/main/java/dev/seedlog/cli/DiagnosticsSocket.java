@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiagnosticsSocket implements AutoCloseable {
 
+    /** The first file of the stream. It is empty if the node does not know its cluster id yet. */
+    public static final String CLUSTER_ID_FILE = "cluster-id.txt";
+
     private static final Logger LOG = LoggerFactory.getLogger(DiagnosticsSocket.class);
     /** A container with a read-only root can still write here, and a failed disk does not affect it. */
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,16 +44,20 @@ final class NodeDiagnostics {
     private static final Pattern SETTING_NAME = Pattern.compile("listeners|[a-z0-9_-]+[.][a-z0-9._-]+");
 
     private final NodeConfig config;
+    /** Supplies an empty string until the node knows its cluster id. */
+    private final Supplier<String> clusterId;
     private final MonitoredNode node;
     /** The latest disk query. It is reused until it completes, so that a frozen disk blocks only one thread. */
     private CompletableFuture<String> diskQuery = CompletableFuture.completedFuture("");
 
-    NodeDiagnostics(NodeConfig config, MonitoredNode node) {
+    NodeDiagnostics(NodeConfig config, Supplier<String> clusterId, MonitoredNode node) {
         this.config = config;
+        this.clusterId = clusterId;
         this.node = node;
     }
 
     void writeTo(ZipOutputStream zip) throws IOException {
+        add(zip, DiagnosticsSocket.CLUSTER_ID_FILE, clusterId.get());
         add(zip, "process.txt", process());
         add(zip, "config.txt", staticConfig());
         add(zip, "log.txt", RecentLines.ALL.text());

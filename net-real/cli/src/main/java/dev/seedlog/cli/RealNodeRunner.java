@@ -8,6 +8,7 @@ import dev.seedlog.logging.LogOutput;
 import dev.seedlog.monitor.MemoryLimit;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
+import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.real.NodeListener;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
@@ -17,6 +18,7 @@ import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -67,11 +69,18 @@ final class RealNodeRunner implements NodeRunner {
             LOG.warn(flaw);
         }
         Ending ending = new Ending(stopWhenReady);
-        RealNode node = RealNode.start(options, new BrokerProgram(config, CodecInstances.fastest()), ending);
+        AtomicReference<String> clusterId = new AtomicReference<>("");
+        QuorumObserver observer = new QuorumObserver() {
+            @Override
+            public void identified(String id) {
+                clusterId.set(id);
+            }
+        };
+        RealNode node = RealNode.start(options, new BrokerProgram(config, CodecInstances.fastest(), observer), ending);
         ending.node(node);
         try (MonitorServer monitor = NodeMonitor.start(config.config(), node);
                 DiagnosticsSocket diagnostics = new DiagnosticsSocket(config.nodeId(),
-                        new NodeDiagnostics(config, NodeMonitor.monitored(node)))) {
+                        new NodeDiagnostics(config, clusterId::get, NodeMonitor.monitored(node)))) {
             if (monitor != null) {
                 LOG.info("Metrics at port {}: /metrics, /healthz, /readyz", monitor.port());
             }

@@ -21,8 +21,12 @@ public final class PluginSecrets {
     private static final Pattern SECRET_NAME =
             Pattern.compile(
                     "(?i)^user_|pass|pwd|secret|credential|user.info|authorization|jaas|(token|key|assertion)$");
-    /** The first group of each pattern is the secret: in a URL, a JSON Web Token, an HTTP header or OAuth JSON. */
+    /**
+     * The first group of each pattern is the secret: in a URL's user information or query, a JSON Web Token, an HTTP
+     * header or OAuth JSON.
+     */
     private static final List<Pattern> CREDENTIALS = Stream.of("://([^/@\\s]++)@",
+            "://[^?\\s]{0,1024}+\\?([^\\s\"]++)",
             "(?<![\\w-])(eyJ[\\w-]*+\\.[\\w.-]++)", "(?i)authorization\\W{1,4}(?:basic|bearer) ([\\w.~+/=-]++)",
             "_token\" ?: ?\"([^\"]++)").map(Pattern::compile).toList();
     /** A secret is recognized by its beginning, because searching for a huge password takes quadratic time. */

@@ -28,6 +28,8 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the part of a debug bundle that is available through the Kafka protocol and the brokers' metrics ports. */
@@ -38,8 +40,10 @@ final class ClusterFiles {
 
     private final ClientSession session;
     private final BundleArchive archive;
+    private final Consumer<String> onClusterId;
 
-    ClusterFiles(ClientSession session, BundleArchive archive) {
+    ClusterFiles(ClientSession session, BundleArchive archive, Consumer<String> onClusterId) {
+        this.onClusterId = onClusterId;
         this.session = session;
         this.archive = archive;
     }
@@ -48,6 +52,7 @@ final class ClusterFiles {
     void addAll() {
         archive.collect("the topics", () -> {
             MetadataResponse metadata = session.call("describe the topics", MetadataCalls.describe(null));
+            onClusterId.accept(Objects.requireNonNullElse(metadata.clusterId(), ""));
             archive.add("partitions.txt", () -> partitions(metadata));
             archive.add("topic-configs.txt", () -> topicConfigs(metadata));
         });

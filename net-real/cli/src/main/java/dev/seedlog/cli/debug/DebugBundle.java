@@ -8,13 +8,17 @@ import dev.seedlog.cli.help.Examples;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +50,7 @@ final class DebugBundle extends TerminalCommand {
             write(terminal().out());
             return;
         }
-        try (OutputStream file = Files.newOutputStream(Path.of(output), StandardOpenOption.CREATE_NEW)) {
+        try (OutputStream file = createPrivate(Path.of(output))) {
             write(file);
         } catch (IOException e) {
             throw CommandFailure.failed("cannot write " + output + ": "
@@ -56,12 +60,23 @@ final class DebugBundle extends TerminalCommand {
         print(new ObjectDescription().field("BUNDLE", output));
     }
 
+    /** Creates a file that only its owner can read, if the file system has POSIX permissions. */
+    private static OutputStream createPrivate(Path file) throws IOException {
+        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+        }
+        return Channels.newOutputStream(
+                Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+    }
+
     private void write(OutputStream out) {
         try (BundleArchive archive = new BundleArchive(out, this::warn)) {
-            archive.collect("the cluster's state",
-                    () -> withSession(connection, session -> new ClusterFiles(session, archive).addAll()));
+            AtomicReference<String> clusterId = new AtomicReference<>("");
+            archive.collect("the cluster's state", () -> withSession(connection,
+                    session -> new ClusterFiles(session, archive, clusterId::set).addAll()));
             // This comes last, so that the logs also cover the failures that occurred above.
-            LocalNodes.addTo(archive);
+            LocalNodes.addTo(archive, clusterId.get());
         } catch (UncheckedIOException e) {
             throw CommandFailure.failed("cannot write the archive: " + e.getMessage());
         }

@@ -7,6 +7,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +28,29 @@ final class LocalNodes {
     private LocalNodes() {
     }
 
-    static void addTo(BundleArchive archive) {
+    /**
+     * Adds the nodes, except for those that are known to belong to another cluster.
+     *
+     * @param clusterId the id of the bundle's cluster, or an empty string if the cluster did not respond
+     */
+    static void addTo(BundleArchive archive, String clusterId) {
         archive.collect(SUBJECT, () -> {
             Map<String, Path> sockets = DiagnosticsSocket.findAll();
             if (sockets.isEmpty()) {
                 archive.addMissing(SUBJECT, "no node is running on this host as this user");
+            } else if (clusterId.isEmpty()) {
+                archive.addMissing("the cluster id", "the bundle therefore has all of this user's nodes on this host,"
+                        + " even if they belong to other clusters");
             }
-            sockets.forEach((name, socket) -> archive.collect(name, () -> copy(name, socket, archive)));
+            sockets.forEach((name, socket) -> archive.collect(name, () -> copy(name, socket, clusterId, archive)));
         });
     }
 
-    private static void copy(String name, Path socket, BundleArchive archive) throws IOException {
+    private static boolean areDifferentClusters(String id, String otherId) {
+        return !id.isEmpty() && !otherId.isEmpty() && !id.equals(otherId);
+    }
+
+    private static void copy(String name, Path socket, String clusterId, BundleArchive archive) throws IOException {
         Set<String> awaited = new TreeSet<>(List.of("log.txt", "threads.txt", "metrics.txt", "disks.txt"));
         String reason = "the node did not supply it";
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -46,7 +59,12 @@ final class LocalNodes {
             channel.connect(UnixDomainSocketAddress.of(socket));
             ZipInputStream zip = new ZipInputStream(Channels.newInputStream(channel));
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                archive.copy(name + "/" + entry.getName(), zip);
+                if (!entry.getName().equals(DiagnosticsSocket.CLUSTER_ID_FILE)) {
+                    archive.copy(name + "/" + entry.getName(), zip);
+                } else if (areDifferentClusters(clusterId, new String(zip.readAllBytes(), StandardCharsets.UTF_8))) {
+                    archive.addMissing(name, "the node belongs to another cluster");
+                    return;
+                }
                 awaited.remove(entry.getName());
             }
         } catch (ClosedChannelException e) {

@@ -1,6 +1,7 @@
 package dev.seedlog.specs.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,8 @@ class DebugBundleTest {
                 .config("ssl.keystore.password", MARK).config("some.plugin.pin", MARK)
                 .config("delegation.token.secret.key", MARK).config("LineOfAKey" + MARK, "")
                 .config("seedlog.format.scram.credentials", "SCRAM-SHA-256=[name=a,password=" + MARK + "]")
-                .config("sasl.oauthbearer.token.endpoint.url", "https://user:" + MARK + "@example.org").start()) {
+                .config("sasl.oauthbearer.token.endpoint.url", "https://user:" + MARK + "@example.org")
+                .config("sasl.oauthbearer.jwks.endpoint.url", "https://example.org/keys?code=" + MARK).start()) {
             cluster.createTopic("orders", 1, 1);
             CommandRun.against(cluster.bootstrapServers()).input(MARK).run("produce orders -k " + MARK).succeeds();
             assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alterBroker(1, Map.of("other.pin", MARK))).error());
@@ -79,6 +82,14 @@ class DebugBundleTest {
                     "node-1/threads.txt", "node-1-control", "node-1/disks.txt", "bytes free", "node-1/metrics.txt",
                     "jvm_", "broker-1/config.txt", "ssl.keystore.password", "status.txt", "QUORUM", "partitions.txt",
                     "orders").forEach((name, text) -> assertHas(files, name, text));
+
+            try (RealCluster other = ClusterDriver.real().brokers(1).start()) {
+                Map<String, String> ofOther = filesOf(CommandRun.of(other, "debug bundle -o -"));
+                assertFalse(ofOther.containsKey("node-1/log.txt"));
+                assertHas(ofOther, "summary.txt", "belongs to another cluster");
+            }
+            assertHas(filesOf(CommandRun.against("localhost:1").run("debug bundle -o -")), "node-1/log.txt",
+                    "Serves clients");
         }
     }
 
@@ -98,6 +109,16 @@ class DebugBundleTest {
             cluster.node(2).kill();
             assertHas(filesOf(CommandRun.against(servers).run("debug bundle -o -")), "summary.txt", "cannot connect");
         }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+    void onlyTheOwnerCanReadTheFile() throws IOException {
+        Path file = directory.resolve("new.zip");
+
+        assertEquals(ExitStatus.OK, CommandRun.against("localhost:1").run("debug bundle -o '" + file + "'").status());
+
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
     @Test
