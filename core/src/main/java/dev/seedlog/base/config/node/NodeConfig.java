@@ -142,6 +142,10 @@ public final class NodeConfig {
                 .forEach(listener -> warnings.addAll(TokenConfig.warnings(config, listener.name())));
         config.entry(BrokerConfigKeys.BROKER_ID).ifPresent(entry -> warnings.add(entry.name() + " (" + entry.source()
                 + ") is deprecated; use " + BrokerConfigKeys.NODE_ID));
+        if (has(ProcessRole.BROKER) && !config.getBoolean(BrokerConfigKeys.LOG_CLEANER_ENABLE)) {
+            warnings.add(BrokerConfigKeys.LOG_CLEANER_ENABLE + " is false, so compacted topics, including"
+                    + " __consumer_offsets, grow without limit and keep their deleted records; remove the setting");
+        }
         TieredStorageSettings.warning(config).ifPresent(warnings::add);
         if (config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             for (ConfigKey key : List.of(BrokerConfigKeys.SUPER_USERS,

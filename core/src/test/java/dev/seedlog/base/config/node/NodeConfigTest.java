@@ -182,6 +182,7 @@ class NodeConfigTest {
         "listener.name.plaintext.digest-md5.sasl.jaas.config; x; has no effect",
         "sasl.login.refresh.buffer.seconds; 120; has no effect",
         "group.min.session.timeout.ms; 2000000; no consumer can join a group",
+        "log.cleaner.enable; false; grow without limit",
     })
     void harmlessSettingsWithoutEffectAreWarnedOf(String name, String value, String why) {
         List<String> warnings = standalone(name, value).warnings();
