@@ -22,6 +22,9 @@ public final class FrameAssembler {
     private static final int SIZE_BYTES = Integer.BYTES;
     private static final int TLS_HANDSHAKE = 0x1603;
     private static final int TLS_ALERT = 0x1503;
+    /** The first bytes of HAProxy's PROXY protocol headers: "PROX" in version 1, and two line breaks in version 2. */
+    private static final int PROXY_V1_START = 0x50524F58;
+    private static final int PROXY_V2_START = 0x0D0A0D0A;
     private static final int HEAD_BYTES = 1024;
 
     private final Connection connection;
@@ -245,8 +248,15 @@ public final class FrameAssembler {
     private void rejectSize() {
         close();
         handler.onBadSize(new FrameSizeException("a frame of " + size
-                + " bytes is not allowed; it must be 1 to " + largestBytes + (looksLikeTls() ? "; the peer seems to use"
-                        + " TLS on a plaintext connection, or the reverse" : "")));
+                + " bytes is not allowed; it must be 1 to " + largestBytes + likelyCause()));
+    }
+
+    private String likelyCause() {
+        if (size == PROXY_V1_START || size == PROXY_V2_START) {
+            return "; the peer sent a PROXY protocol header, which is not supported; turn off the PROXY protocol in"
+                    + " the load balancer";
+        }
+        return looksLikeTls() ? "; the peer seems to use TLS on a plaintext connection, or the reverse" : "";
     }
 
     /** Whether the size prefix is really the start of a TLS record: a handshake or an alert of any version. */

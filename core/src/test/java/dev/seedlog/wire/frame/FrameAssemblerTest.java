@@ -85,6 +85,16 @@ class FrameAssemblerTest {
     }
 
     @Test
+    void proxyProtocolHeadersAreRecognized() {
+        for (String header : List.of("PROXY TCP4 ", "\r\n\r\n\0\r\nQUIT\n")) {
+            assembler = assembler();
+            FrameSizeException e = assertThrows(FrameSizeException.class,
+                    () -> peer.deliver(header.getBytes(StandardCharsets.US_ASCII), 0));
+            assertTrue(e.getMessage().contains("PROXY protocol"), e.getMessage());
+        }
+    }
+
+    @Test
     void shardsTakeTurnsReceivingHugeFrames() {
         AtomicLong total = new AtomicLong();
         long heapBytes = 4L * LARGEST_BYTES;

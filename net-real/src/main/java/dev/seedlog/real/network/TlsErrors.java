@@ -40,7 +40,8 @@ final class TlsErrors {
                     + " ssl.keystore.location, and the peer's ssl.truststore.location";
         }
         if (hasAny(text, "nrecognized SSL message", "Unrecognized record version")) {
-            return "the peer does not use TLS; a client's security.protocol must match the listener";
+            return "the peer does not use TLS; a client's security.protocol must match the listener, and a load"
+                    + " balancer must not send a PROXY protocol header";
         }
         if (hasAny(text, "protocol_version", "supported protocol versions", "is not enabled or supported")) {
             return "the two sides have no TLS version in common; check ssl.enabled.protocols";
