@@ -1,6 +1,7 @@
 package dev.seedlog.env;
 
 import dev.seedlog.metric.MetricReport;
+import java.util.Optional;
 
 /**
  * The code that runs on a shard. A real or simulated event loop drives it, always from the same thread.
@@ -26,9 +27,12 @@ public interface ShardProgram {
         // Programs without metrics report none.
     }
 
-    /** Whether the node serves and has caught up. Only the control loop knows; called between two turns. */
-    default boolean isReady() {
-        return false;
+    /**
+     * The reason why the node does not serve or has not caught up; empty if the node is ready. Only the control loop
+     * knows; called between two turns.
+     */
+    default Optional<String> whyNotReady() {
+        return Optional.of("the program has no readiness check");
     }
 
     /** Requests a clean shutdown. It may take many turns and ends with {@link NodeControl#stopped()}. */

@@ -36,6 +36,7 @@ import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.wire.frame.PeerVersions;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -289,13 +290,22 @@ final class BrokerRole {
     }
 
     /**
-     * Whether the broker serves its clients, is neither fenced nor stalled, is reachable, and has rejoined its ISRs.
+     * The reason why a serving broker is not ready. A ready broker is neither stalled nor fenced, has rejoined its
+     * ISRs, and is reachable.
      */
-    boolean isReady() {
+    Optional<String> whyNotReady() {
+        if (stalls == null || stalls.isStalled()) {
+            return Optional.of("a shard is not responding; check the broker's disks");
+        }
         BrokerImage self = registered();
-        return serves && !stopping && self != null && self.isActive() && stalls != null && !stalls.isStalled()
-                && catchUp.isComplete(quorum.image(), self, !node.directories().offline().isEmpty())
-                && !requireLifecycle().reachability().isAwaitingPeers();
+        if (self == null || !self.isActive()) {
+            return Optional.of("the broker is fenced; check its connection to the controllers");
+        }
+        int lagging = catchUp.awaitedReplicas(quorum.image(), self, !node.directories().offline().isEmpty());
+        if (lagging > 0) {
+            return Optional.of(lagging + " replica(s) of the broker have not rejoined the ISR");
+        }
+        return requireLifecycle().reachability().whyNotReady();
     }
 
     /** The broker epoch, or -1 if the broker has not registered. */

@@ -29,24 +29,25 @@ final class CatchUp {
     }
 
     /**
-     * Whether an unfenced broker has caught up.
+     * The number of replicas that must still rejoin the ISR before an unfenced broker has caught up.
      *
      * @param hasOfflineDirectory whether any log directory is offline. If not, a replica assigned to an unknown
      *     directory was on a disk that has been replaced, and will be fetched again
      */
-    boolean isComplete(MetadataImage image, BrokerImage broker, boolean hasOfflineDirectory) {
+    int awaitedReplicas(MetadataImage image, BrokerImage broker, boolean hasOfflineDirectory) {
         List<TopicPartitionId> before = lagging == null ? findLagging(image, broker) : lagging;
         List<TopicPartitionId> remaining = new ArrayList<>();
-        boolean isComplete = true;
+        int awaited = 0;
         for (TopicPartitionId id : before) {
             PartitionImage partition = image.topics().partition(id.topicId(), id.partitionId());
             if (partition != null && lags(partition, broker)) {
                 remaining.add(id);
-                isComplete &= !partition.hasLeader() || hasOfflineDirectory && isOffline(partition, broker);
+                boolean cannotRejoin = !partition.hasLeader() || hasOfflineDirectory && isOffline(partition, broker);
+                awaited += cannotRejoin ? 0 : 1;
             }
         }
         lagging = remaining;
-        return isComplete;
+        return awaited;
     }
 
     private static List<TopicPartitionId> findLagging(MetadataImage image, BrokerImage broker) {

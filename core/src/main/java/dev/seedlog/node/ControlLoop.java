@@ -293,12 +293,15 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
     }
 
     @Override
-    public boolean isReady() {
-        if (!config.has(ProcessRole.BROKER)) {
-            return controller.map(ControllerRole::isReady).orElse(false);
+    public Optional<String> whyNotReady() {
+        if (failure.hasFailed() || state.ordinal() >= BootState.STOPPING.ordinal()) {
+            return Optional.of("the node is stopping");
         }
-        // A broker keeps serving clients during a controller election, so readiness does not require a quorum leader.
-        return broker.map(BrokerRole::isReady).orElse(false) && controller.map(ControllerRole::isCaughtUp).orElse(true);
+        if (state != BootState.SERVING) {
+            return Optional
+                    .of("the node is starting" + (state == BootState.NEW ? "" : ", and waits for " + waitingFor()));
+        }
+        return broker.flatMap(BrokerRole::whyNotReady).or(() -> controller.flatMap(ControllerRole::whyNotReady));
     }
 
     @Override

@@ -46,6 +46,7 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ClusterIdentity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -156,17 +157,20 @@ final class ControllerRole {
     /** Reports request and connection metrics for the controller listeners. */
     void report(MetricReport report) {
         connections.report(report);
-        counts.report(report, "controller-connections");
+        limits.report(report);
     }
 
-    /** Whether the controller follows or leads the metadata log, and has caught up. */
-    boolean isReady() {
-        return isCaughtUp() && requireNonNull(quorum).leaderId() >= 0;
-    }
-
-    /** Returns whether the controller has every record that was committed when it started, and is allowed to vote. */
-    boolean isCaughtUp() {
-        return quorum != null && quorum.isCaughtUp();
+    /**
+     * The reason why the controller is not ready. A ready controller has every record that was committed when it
+     * started, and is allowed to vote.
+     */
+    Optional<String> whyNotReady() {
+        if (quorum == null || !quorum.isCaughtUp()) {
+            return Optional.of("the controller has not caught up with the metadata log");
+        }
+        // A broker keeps serving clients during a controller election, so it does not require a quorum leader.
+        boolean needsLeader = quorum.leaderId() < 0 && !config.has(ProcessRole.BROKER);
+        return needsLeader ? Optional.of("the controller quorum has no leader") : Optional.empty();
     }
 
     void endTurn() {

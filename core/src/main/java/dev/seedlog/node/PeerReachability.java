@@ -12,6 +12,7 @@ import dev.seedlog.wire.extension.UnreachableBrokersField;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -120,8 +121,13 @@ final class PeerReachability {
         stop();
     }
 
-    boolean isAwaitingPeers() {
-        return state != State.ENDED;
+    /** What readiness waits for; empty once the wait has ended. */
+    Optional<String> whyNotReady() {
+        return switch (state) {
+            case NOT_STARTED -> Optional.of("the broker is waiting for a heartbeat response");
+            case WAITING -> Optional.of("brokers " + awaited + " have not connected to this broker yet");
+            case ENDED -> Optional.empty();
+        };
     }
 
     /** Ends the wait. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -108,9 +109,10 @@ public final class MonitorServer implements AutoCloseable {
         switch (http.path()) {
             case "/metrics" -> scrape(socket, http);
             case "/healthz" -> respond(http, node.isAlive(LONGEST_TURN_MS), "an event loop is blocked");
-            case "/readyz" -> respond(http, node.isReady(PROBE_TIMEOUT_MS),
-                    "the node is fenced, has a stalled shard, is waiting for its peers to connect, or has not caught up"
-                            + " with its ISRs or the metadata log; see 'seedlog status'");
+            case "/readyz" -> {
+                Optional<String> reason = node.whyNotReady(PROBE_TIMEOUT_MS);
+                respond(http, reason.isEmpty(), reason.orElse(""));
+            }
             default -> http.respond(Status.NOT_FOUND, "the available paths are /metrics, /healthz and /readyz");
         }
     }

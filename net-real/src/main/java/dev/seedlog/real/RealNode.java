@@ -17,6 +17,8 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -194,13 +196,15 @@ public final class RealNode implements AutoCloseable {
     }
 
     /**
-     * Whether the node serves and has caught up; from any other thread.
+     * The reason why the node does not serve or has not caught up, or empty if it is ready; from any other thread.
      *
-     * @param timeoutMs the longest time to wait for the control loop; then it is false
+     * @param timeoutMs the longest time to wait for the control loop
      */
-    public boolean isReady(long timeoutMs) {
-        return Boolean.TRUE.equals(await(loops[loops.length > options.shards() ? options.shards() : 0].isReady(),
-                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
+    public Optional<String> whyNotReady(long timeoutMs) {
+        ShardLoop controlLoop = loops[loops.length > options.shards() ? options.shards() : 0];
+        return Objects.requireNonNullElse(
+                await(controlLoop.whyNotReady(), System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs)),
+                Optional.of("the control loop did not respond within " + timeoutMs + " ms"));
     }
 
     /** The response of a shard; null if it does not arrive in time. */

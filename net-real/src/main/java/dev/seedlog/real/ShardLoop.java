@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.channels.Selector;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -132,9 +133,9 @@ final class ShardLoop {
         return turnNanos() > STALLED_NANOS;
     }
 
-    /** Asks whether the node serves and has caught up; from any thread. */
-    CompletableFuture<Boolean> isReady() {
-        return ask(() -> program.isReady());
+    /** Asks why the node is not ready; from any thread. */
+    CompletableFuture<Optional<String>> whyNotReady() {
+        return ask(() -> program.whyNotReady());
     }
 
     /** Asks between two turns. The result stays incomplete if the loop has ended. */

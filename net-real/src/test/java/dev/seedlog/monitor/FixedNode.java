@@ -5,6 +5,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /** A node with a few metrics, whose state a test sets. */
@@ -38,8 +39,8 @@ final class FixedNode implements MonitoredNode {
     }
 
     @Override
-    public boolean isReady(long timeoutMs) {
-        return ready;
+    public Optional<String> whyNotReady(long timeoutMs) {
+        return ready ? Optional.empty() : Optional.of("the broker is fenced");
     }
 
     @Override

@@ -75,6 +75,7 @@ class MonitorServerTest {
         node.ready = false;
         assertEquals(200, statusOf("/healthz"));
         assertEquals(503, statusOf("/readyz"));
+        assertEquals("the broker is fenced", ask("GET", "/readyz").body().strip());
         node.alive = false;
         assertEquals(503, statusOf("/healthz"));
     }

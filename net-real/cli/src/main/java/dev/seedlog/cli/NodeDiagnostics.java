@@ -99,7 +99,8 @@ final class NodeDiagnostics {
                 "processors: " + Runtime.getRuntime().availableProcessors(),
                 "memory limit in bytes: " + memory.limitBytes(), "maximum heap in bytes: " + memory.heapBytes(),
                 "JVM options: " + jvm.getInputArguments().stream().filter(SAFE_JVM_OPTION.asMatchPredicate()).toList(),
-                "started: " + Instant.ofEpochMilli(jvm.getStartTime()), "ready: " + node.isReady(TIMEOUT_MS), "");
+                "started: " + Instant.ofEpochMilli(jvm.getStartTime()),
+                "ready: " + node.whyNotReady(TIMEOUT_MS).map(reason -> "no, " + reason).orElse("yes"), "");
     }
 
     /** An unknown setting may belong to a plugin, so its value counts as a secret. */

@@ -9,6 +9,7 @@ import dev.seedlog.monitor.MonitoredNode;
 import dev.seedlog.monitor.ProcessMetrics;
 import dev.seedlog.real.RealNode;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Exposes a node's metrics through JMX and, if a port is configured, over HTTP. */
@@ -46,8 +47,8 @@ final class NodeMonitor {
             }
 
             @Override
-            public boolean isReady(long timeoutMs) {
-                return node.isReady(timeoutMs);
+            public Optional<String> whyNotReady(long timeoutMs) {
+                return node.whyNotReady(timeoutMs);
             }
 
             @Override

@@ -26,6 +26,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class NodeMonitorTest {
         release.countDown();
         cannotReport = true;
         assertNull(node.report(60_000).values().get(COUNT));
-        assertTrue(node.isReady(60_000));
+        assertEquals(Optional.empty(), node.whyNotReady(60_000));
         cannotReport = false;
         assertEquals(new MetricValue.Gauge(2L, MetricValue.Merge.SUM, 1), node.report(60_000).values().get(COUNT));
     }
@@ -101,7 +102,7 @@ class NodeMonitorTest {
         started.await();
         assertFalse(node.isAlive(0));
         assertTrue(node.isAlive(3_600_000));
-        assertFalse(node.isReady(1));
+        assertEquals(Optional.of("the control loop did not respond within 1 ms"), node.whyNotReady(1));
     }
 
     /** The first shard begins with a turn that lasts until the test ends it. */
@@ -135,8 +136,8 @@ class NodeMonitorTest {
         }
 
         @Override
-        public boolean isReady() {
-            return shard == 0;
+        public Optional<String> whyNotReady() {
+            return shard == 0 ? Optional.empty() : Optional.of("only the first shard knows");
         }
 
         @Override

@@ -374,7 +374,12 @@ public final class ServerNode {
 
     /** Whether its last process would pass a readiness probe. Only the control loop knows. */
     public boolean isReady() {
-        return shards.stream().anyMatch(ShardProgram::isReady);
+        return shards.stream().anyMatch(shard -> shard.whyNotReady().isEmpty());
+    }
+
+    /** The reasons that the event loops of its last process give for failing a readiness probe. */
+    public List<String> whyNotReady() {
+        return shards.stream().flatMap(shard -> shard.whyNotReady().stream()).toList();
     }
 
     /** The metrics of all shards of its last process. */

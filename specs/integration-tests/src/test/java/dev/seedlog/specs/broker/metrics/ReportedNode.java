@@ -3,6 +3,7 @@ package dev.seedlog.specs.broker.metrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.monitor.MetricsMBeanServerBuilder;
 import dev.seedlog.monitor.MonitoredNode;
+import java.util.Optional;
 import javax.management.MBeanServer;
 
 /** A node that always gives the same report. */
@@ -21,8 +22,8 @@ record ReportedNode(MetricReport all) implements MonitoredNode {
     }
 
     @Override
-    public boolean isReady(long timeoutMs) {
-        return true;
+    public Optional<String> whyNotReady(long timeoutMs) {
+        return Optional.empty();
     }
 
     @Override

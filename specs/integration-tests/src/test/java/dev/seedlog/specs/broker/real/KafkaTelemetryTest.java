@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -37,8 +38,8 @@ class KafkaTelemetryTest extends RealSingleNodeTest {
             }
 
             @Override
-            public boolean isReady(long timeoutMs) {
-                return true;
+            public Optional<String> whyNotReady(long timeoutMs) {
+                return Optional.empty();
             }
 
             @Override

@@ -61,6 +61,7 @@ class HungFlushTest {
 
         assertEquals(1, node.metric(STALLED));
         assertFalse(node.isReady());
+        assertTrue(node.server().whyNotReady().toString().contains("check the broker's disks"));
         assertFalse(cluster.metadata().cluster().isActive(broker));
         node.unstickDisk();
         cluster.awaitIsr("orders", 0, List.of(1, 2, 3));

@@ -56,7 +56,10 @@ class StaleAddressRestartTest {
     @Test
     void theWaitEndsButTheBrokerIsStillReportedAsUnreachable() {
         SimulatedNode node = restart(1, 140);
+        assertTrue(node.server().whyNotReady().toString().contains("the node is starting"));
         assertUnready(node, 119);
+        assertTrue(node.server().whyNotReady().contains("brokers [2, 3] have not connected to this broker yet"),
+                node.server().whyNotReady()::toString);
         cluster.runFor(Duration.ofSeconds(6));
         assertTrue(node.isReady());
         assertEquals(2, cluster.node(4).metric(DISCONNECTED));
