@@ -23,6 +23,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.server.config.DynamicBrokerKeys;
+import dev.seedlog.server.config.DynamicReferences;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -42,8 +43,6 @@ import org.pcollections.TreePMap;
  * that receives the request.
  */
 final class ListenerChangeGate implements ControllerGateway {
-
-    private static final ConfigKey PROVIDERS = ConfigDefinition.BROKER.key("config.providers");
 
     private final ControllerGateway controller;
     private final NodeConfig node;
@@ -129,10 +128,12 @@ final class ListenerChangeGate implements ControllerGateway {
         DynamicBrokerKeys.ofAuthentications(name).flatMap(node::whyIgnored).ifPresent(why -> {
             throw new ConfigException("Cannot update " + name + " dynamically: " + why);
         });
-        if (node.config().getList(PROVIDERS).stream().anyMatch(provider -> value.contains("${" + provider + ":"))) {
-            throw new ConfigException("Cannot update " + name + " dynamically with a reference to " + PROVIDERS + ","
-                    + " which are only resolved at startup; specify the literal value");
-        }
+    }
+
+    private void requireNoNewReference(Config now, Config next) {
+        List<ConfigEntry> stored = DynamicReferences.find(node, now);
+        DynamicReferences.find(node, next).stream().filter(entry -> !stored.contains(entry))
+                .forEach(DynamicReferences::reject);
     }
 
     private void checkAuthentications(Config config) {
@@ -171,13 +172,15 @@ final class ListenerChangeGate implements ControllerGateway {
         ConfigsImage configs = metadata.image().configs();
         EffectiveBrokerConfigs effective = new EffectiveBrokerConfigs(node);
         Config now = effective.of(configs);
-        if (!resource.equals(thisBroker)) {
+        boolean isClusterWide = !resource.equals(thisBroker);
+        Config next = isClusterWide ? effective.of(after, configs.of(thisBroker))
+                : effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
+        requireNoNewReference(now, next);
+        requireNoNewProblem(now, next, ConfigLimits::check);
+        if (isClusterWide) {
             // No need to check SASL and TLS settings here: the controller rejects them as cluster-wide defaults.
-            requireNoNewProblem(now, effective.of(after, configs.of(thisBroker)), ConfigLimits::check);
             return;
         }
-        Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
-        requireNoNewProblem(now, next, ConfigLimits::check);
         requireNoNewProblem(now, next, this::checkAuthentications);
         requireNoNewProblem(now, next, this::checkPlugins);
         requireNoNewProblem(now, next,

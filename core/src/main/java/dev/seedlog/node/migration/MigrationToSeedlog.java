@@ -26,6 +26,7 @@ import dev.seedlog.node.startup.StartupChecks;
 import dev.seedlog.quorum.storage.MetadataBootstrap;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.replica.leader.ProducerBudget;
+import dev.seedlog.server.config.DynamicReferences;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.wire.metadata.MetadataRecordType;
 import java.util.ArrayList;
@@ -63,9 +64,11 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
             tls.onMetadata(image.configs());
             tls.startBroker();
         });
+        Config effective = new EffectiveBrokerConfigs(node).of(image.configs());
         findings.attempt(Kind.OBSTACLE,
-                () -> TokenConfig.requireDynamicIssuers(node.listeners(), node.config(),
-                        new EffectiveBrokerConfigs(node).of(image.configs())));
+                () -> TokenConfig.requireDynamicIssuers(node.listeners(), node.config(), effective));
+        DynamicReferences.find(node, effective)
+                .forEach(entry -> findings.attempt(Kind.OBSTACLE, () -> DynamicReferences.reject(entry)));
         checkSettings(image);
         if (image.features().metadataVersion() != null) {
             checkBudgets(env, node, image);

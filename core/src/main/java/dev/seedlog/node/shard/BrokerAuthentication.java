@@ -10,6 +10,7 @@ import dev.seedlog.base.config.security.SaslClientConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.server.config.DynamicReferences;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.wire.connect.ResolvingNetwork;
 import dev.seedlog.wire.sasl.SaslCredentials;
@@ -64,6 +65,8 @@ final class BrokerAuthentication {
     /** Applies the dynamic configuration. An invalid configuration is logged and ignored. */
     void configure(Config current) {
         try {
+            DynamicReferences.find(node, current).stream()
+                    .filter(entry -> Config.keyOf(entry).orElseThrow().isSaslKey()).forEach(DynamicReferences::reject);
             NodeSaslConfig sasl = node.sasl(current);
             node.sasl().pluginToReloadFor(sasl).ifPresent(plugin -> LOG.warn("Broker {}: ignoring the dynamic"
                     + " configuration of the {}; move it to the configuration file", node.nodeId(), plugin));

@@ -96,6 +96,15 @@ class MigrateCommandTest {
     }
 
     @Test
+    void aProviderReferenceInADynamicSettingIsAnObstacle() {
+        String name = "listener.name.plaintext.ssl.key.password";
+        CommandRun.of(cluster, "config set --broker 1 " + name + "=${env:PASSWORD}").succeeds();
+        cluster.node(1).stop();
+        check("").succeeds();
+        assertHas(check("-o config.providers=env").fails(ExitStatus.VIOLATION, "1 obstacle").out(), name);
+    }
+
+    @Test
     void aMissingTokenIssuerIsAnObstacle() {
         assertHas(check("-o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT"
                 + " -o sasl.enabled.mechanisms=OAUTHBEARER -o sasl.oauthbearer.jwks.endpoint.url=file:/keys")

@@ -102,6 +102,30 @@ class DynamicAuthenticationTest extends SingleNodeTest {
     }
 
     @Test
+    void textThatNamesNoProviderIsAnOrdinaryPassword() {
+        assertTrue(completeSasl(client, "admin", "admin"));
+        set("config.providers", "file");
+        set(USERS, MODULE + "user_alice=\"${env:PASSWORD}\";");
+        assertTrue(completeSasl(node.connect(), "alice", "${env:PASSWORD}"));
+
+        assertRejected(USERS, MODULE + "user_alice=\"${file:/users:secret}\";", "only resolved at startup");
+        assertRejected("config.providers", "env", "only resolved at startup");
+    }
+
+    @Test
+    void aStoredReferenceIsNoPasswordAndCanBeReplaced() {
+        assertTrue(completeSasl(client, "admin", "admin"));
+        set(USERS, MODULE + "user_alice=\"${env:PASSWORD}\";");
+        restartWith("config.providers", "env");
+        assertFalse(completeSasl(node.connect(), "alice", "${env:PASSWORD}"));
+
+        assertTrue(completeSasl(client, "admin", "admin"));
+        set("max.connections", "1000");
+        set(USERS, MODULE + "user_alice=new;");
+        assertTrue(completeSasl(node.connect(), "alice", "new"));
+    }
+
+    @Test
     void otherNodesOnlyAcceptDeletions() {
         assertTrue(completeSasl(client, "admin", "admin"));
         set(USERS, MODULE + "user_admin=admin user_alice=new;");
