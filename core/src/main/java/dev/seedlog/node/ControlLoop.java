@@ -111,7 +111,8 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
         ConnectionRates admission = new ConnectionRates(env, QuotaWindows.ofClients(config.config()),
                 new ConnectionCounts(env.network(),
                         NodeListeners.limits(config, config.config()),
-                        NodeLimits.of(env, config).connections(ProcessRole.BROKER)));
+                        NodeLimits.of(env, config).connections(ProcessRole.BROKER)),
+                ConnectionRates.BROKER_DELAY_NANOS);
         this.others = new WorkerShards(mailbox, directories, admission);
         this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, others,
                 control.logLevels(), RequestScheduler.ofControlLoop(env.clock(), env.timers(), env.probes()));

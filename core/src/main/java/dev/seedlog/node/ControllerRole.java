@@ -35,10 +35,14 @@ import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.EnvelopeHandler;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
+import dev.seedlog.server.admission.ConnectionRateLimits;
+import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.config.BrokerLoggers;
+import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
+import dev.seedlog.server.quota.QuotaWindows;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.ListenerPrincipals;
@@ -73,7 +77,7 @@ final class ControllerRole {
     private final TurnBudget turns;
     private final RequestScheduler scheduler;
     private final ConnectionManager connections;
-    private final ConnectionCounts counts;
+    private final ControllerConnectionLimits limits;
     private final BrokerFailureDetector watches;
     /** Null until the quorum has started, as are the controller and the registration. */
     private @Nullable MetadataQuorum quorum;
@@ -97,17 +101,16 @@ final class ControllerRole {
         this.scheduler = node.scheduler();
         this.watches = new BrokerFailureDetector(PeerNetwork.plain(env, config), config.nodeId(),
                 config.interBrokerListenerName(), this::onBrokerGone);
-        ConnectionLimits limits = NodeListeners.limits(config, config.config());
+        this.limits = new ControllerConnectionLimits(env, config);
         this.failures = new RequestFailures(env.clock(), env.probes());
-        this.counts = new ConnectionCounts(env.network(), limits,
-                NodeLimits.of(env, config).connections(ProcessRole.CONTROLLER));
         this.memory = MemoryBudgets.ofController(env, config);
         this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_EVENT_LOOP_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
         this.audit = new AuditLog(env);
         this.apis = ControllerApis.emptyTable(env);
-        this.connections = new ConnectionManager(env, limits, memory, scheduler, new RequestPipeline(apis, failures),
-                counts, SaslListeners.of(config, env, () -> committed), ListenerPrincipals.of(config));
+        this.connections = new ConnectionManager(env, limits.staticLimits(), memory, scheduler,
+                new RequestPipeline(apis, failures), limits.admission(), SaslListeners.of(config, env, () -> committed),
+                ListenerPrincipals.of(config));
         connections.hold();
         listeners.openForController(connections);
     }
@@ -147,6 +150,7 @@ final class ControllerRole {
 
     /** Applies committed metadata. */
     void onMetadata(MetadataImage image) {
+        limits.onMetadata(image);
         committed = image;
         if (registration != null) {
             registration.onMetadata(image);

@@ -2,6 +2,7 @@ package dev.seedlog.server.admission;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.metadata.security.ClientQuota;
@@ -33,6 +34,8 @@ public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener
     public static final ConnectionRateLimits NONE = new ConnectionRateLimits(UNLIMITED, Collections.emptyMap(), null,
             Collections.emptyMap(), UNLIMITED);
 
+    private static final ConfigKey RATE = BrokerConfigKeys.MAX_CONNECTION_CREATION_RATE;
+
     /** Copies the maps. */
     public ConnectionRateLimits {
         byListener = Collections.unmodifiableMap(new LinkedHashMap<>(byListener));
@@ -46,7 +49,7 @@ public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener
         Map<String, Double> byListener = new LinkedHashMap<>();
         for (ListenerConfig listener : node.listeners()) {
             Config own = config.forListener(listener.name());
-            if (own != config && rate(own) != ofNode) {
+            if (!own.entry(RATE).equals(config.entry(RATE))) {
                 byListener.put(listener.name(), rate(own));
             }
         }
@@ -67,9 +70,10 @@ public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener
                 ? NONE : all;
     }
 
+    /** As in Kafka, a rate of 0 still admits a connection per second, so an operator can correct the setting. */
     private static double rate(Config config) {
-        int rate = config.getInt(BrokerConfigKeys.MAX_CONNECTION_CREATION_RATE);
-        return rate == Integer.MAX_VALUE ? UNLIMITED : rate;
+        int rate = config.getInt(RATE);
+        return rate == Integer.MAX_VALUE ? UNLIMITED : Math.max(1, rate);
     }
 
     double ofListener(String name) {

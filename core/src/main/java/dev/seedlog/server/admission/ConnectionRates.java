@@ -25,12 +25,12 @@ import java.util.function.Consumer;
  */
 public final class ConnectionRates implements ConnectionAdmission {
 
-    /**
-     * A client that waits longer times out and reconnects. Its abandoned connections would then pile up and delay all
-     * other clients.
-     */
-    private static final long LONGEST_DELAY_NANOS = Nanos.ofSeconds(10);
+    /** The longest delay on a broker listener, which is the default connection setup timeout of Kafka's clients. */
+    public static final long BROKER_DELAY_NANOS = Nanos.ofSeconds(10);
+    /** The longest delay on a controller listener. By default, Raft requests and heartbeats time out after 2 s. */
+    public static final long CONTROLLER_DELAY_NANOS = Nanos.ofSeconds(1);
 
+    private final long longestDelayNanos;
     private final Clock clock;
     private final Timers timers;
     private final Network network;
@@ -47,8 +47,11 @@ public final class ConnectionRates implements ConnectionAdmission {
      * Starts without limits.
      *
      * @param counts limits the number of connections
+     * @param longestDelayNanos the longest that a connection waits. A client that waited longer would time out and
+     *     reconnect, and its abandoned connections would pile up and delay all other clients
      */
-    public ConnectionRates(ShardEnv env, QuotaWindows windows, ConnectionCounts counts) {
+    public ConnectionRates(ShardEnv env, QuotaWindows windows, ConnectionCounts counts, long longestDelayNanos) {
+        this.longestDelayNanos = longestDelayNanos;
         this.clock = env.clock();
         this.timers = env.timers();
         this.network = env.network();
@@ -91,14 +94,14 @@ public final class ConnectionRates implements ConnectionAdmission {
             return rejectIn(rejectedNanos, listener, address, later);
         }
         long delayNanos = waitOfListener(listener);
-        if (delayNanos <= LONGEST_DELAY_NANOS && !limits.isProtected(listener)) {
+        if (delayNanos <= longestDelayNanos && !limits.isProtected(listener)) {
             // max.connection.creation.rate delays the connection.
             delayNanos = Math.max(delayNanos, waitOf(ofNode, limits.ofNode()));
         }
         if (delayNanos == 0) {
             return counted;
         }
-        if (delayNanos > LONGEST_DELAY_NANOS) {
+        if (delayNanos > longestDelayNanos) {
             return rejectIn(delayNanos, listener, address, later);
         }
         decideIn(delayNanos, counted, later);
@@ -161,7 +164,7 @@ public final class ConnectionRates implements ConnectionAdmission {
         long now = clock.nanoTime();
         bucket.limit(now, rate);
         long delayNanos = bucket.nanosOwedAfter(now, 1);
-        if (delayNanos <= LONGEST_DELAY_NANOS) {
+        if (delayNanos <= longestDelayNanos) {
             bucket.take(now, 1);
         }
         return delayNanos;

@@ -28,7 +28,7 @@ class ConnectionRatesTest {
     private final SlowNames network = new SlowNames();
     private final ConnectionRates rates = new ConnectionRates(
             new ShardEnv(clock, timers, null, network, null, null, null, null), new QuotaWindows(2, Nanos.ofSeconds(1)),
-            new ConnectionCounts(null, MANY, Integer.MAX_VALUE));
+            new ConnectionCounts(null, MANY, Integer.MAX_VALUE), ConnectionRates.BROKER_DELAY_NANOS);
     private int taken;
     private int rejected;
 

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
@@ -17,6 +21,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The effects of the settings that limit connections and requests. */
@@ -61,14 +68,18 @@ class ConnectionSettingsTest extends SingleNodeTest {
         assertEquals(4, open(6), "the earlier connection has sent nothing, and gives way");
     }
 
-    @Test
-    void aBrokerThatConnectsAboveTheLimitReplacesAClient() {
+    private void addInterBrokerListener() {
         String clients = "PLAINTEXT://" + node.host() + ":9092";
         String brokers = "BROKERS://" + node.host() + ":" + BROKER_PORT;
         restartWith("listeners", clients + "," + brokers + ",CONTROLLER://" + node.host() + ":9093",
                 "advertised.listeners", clients + "," + brokers, "listener.security.protocol.map",
-                "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT", "inter.broker.listener.name", "BROKERS",
-                "max.connections", "20");
+                "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT", "inter.broker.listener.name", "BROKERS");
+    }
+
+    @Test
+    void aBrokerThatConnectsAboveTheLimitReplacesAClient() {
+        addInterBrokerListener();
+        restartWith("max.connections", "20");
         List<WireClient> all = new ArrayList<>(List.of(client));
         for (int i = 0; i < 21; i++) {
             all.add(connectAndAsk());
@@ -97,12 +108,60 @@ class ConnectionSettingsTest extends SingleNodeTest {
         assertEquals(2, served(6));
     }
 
-    /** The number of new connections that get a response immediately. The others get it later. */
+    @Test
+    void theInterBrokerListenerHasOnlyItsOwnRate() {
+        addInterBrokerListener();
+        HostPort brokers = new HostPort(node.host(), BROKER_PORT);
+        restartWith("max.connection.creation.rate", "2", "quota.window.num", "2");
+        assertEquals(6, served(brokers, 6));
+        restartWith("listener.name.brokers.max.connection.creation.rate", "2");
+        assertEquals(2, served(brokers, 6));
+    }
+
+    @Test
+    void controllerListenersFollowTheStaticAndTheDynamicRate() {
+        restartWith("max.connection.creation.rate", "4", "quota.window.num", "2");
+        assertEquals(4, served(node.controllerAddress(), 6));
+        assertTrue(cluster.call(ConfigCalls.alterBroker(1, Map.of("max.connection.creation.rate", "3"))).isOk());
+        assertEquals(3, served(node.controllerAddress(), 5));
+    }
+
+    @Test
+    void aRateOfZeroLocksOutNeitherNodesNorOperators() {
+        assertTrue(cluster.call(ConfigCalls.alterBroker(1, Map.of("max.connection.creation.rate", "0"))).isOk());
+        restartWith("quota.window.num", "2");
+        assertEquals(1, served(2));
+    }
+
+    @Test
+    void aBrokerRegistersDuringAFloodOfTheControllerListener() {
+        try (SimulatedCluster flooded = ClusterDriver.simulated(1).controllers(1).brokers(1)
+                .config("max.connection.creation.rate", "10").start()) {
+            SimulatedNode broker = flooded.node(2).stop();
+            Random random = new Random(1);
+            Runnable flood = () -> {
+                flooded.connect(flooded.node(1).controllerAddress());
+                flooded.runFor(Duration.ofMillis(random.nextInt(100)));
+            };
+            IntStream.range(0, 500).forEach(i -> flood.run());
+            broker.start();
+            for (int i = 0; i < 600 && !broker.isServing(); i++) {
+                flood.run();
+            }
+            assertTrue(broker.isServing());
+        }
+    }
+
     private int served(int connections) {
+        return served(node.address(), connections);
+    }
+
+    /** The number of new connections that get a response immediately. The others get it later. */
+    private int served(HostPort listener, int connections) {
         cluster.runFor(Duration.ofSeconds(10));
         List<WireClient> all = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            all.add(node.connect());
+            all.add(cluster.connect(listener));
             all.get(i).send(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build());
         }
         cluster.runFor(Duration.ofMillis(100));

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Client quotas: they are validated, described, and limit clients while they work. */
@@ -174,6 +175,15 @@ class ClientQuotasTest extends SingleNodeTest {
         assertTrue(shortMs > size - 2_000 && shortMs < size, () -> shortMs + " ms for " + size + " bytes");
         restartWith("quota.window.num", "2", "quota.window.size.seconds", "60");
         assertEquals(0, produce(client).throttleTimeMs());
+    }
+
+    @Test
+    void controllerListenersEnforceTheConnectionRateOfAnAddress() {
+        restartWith("quota.window.num", "2");
+        alter("ip", null, "connection_creation_rate", 2);
+        List<WireClient> all = IntStream.range(0, 8).mapToObj(i -> cluster.connect(node.controllerAddress())).toList();
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(3, all.stream().filter(each -> !each.isClosed()).count());
     }
 
     @Test
