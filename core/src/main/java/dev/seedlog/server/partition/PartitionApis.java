@@ -39,13 +39,14 @@ final class PartitionApis {
         PartitionLookup partitions = shard.partitions();
         boolean areInternalTopicsWritable =
                 shard.node().config().getBoolean(BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE);
+        String interBrokerListener = shard.node().interBrokerListenerName().orElseThrow();
         apis.serve(Api.PRODUCE, ProduceRequest::read)
                 .ownedByShards(new ProduceSplitter())
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, ProduceRequest::transactionalId)
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfCharged)
                 .needs(AclOperation.WRITE, ResourceType.TOPIC)
                 .countsAs(QuotaClass.PRODUCE)
-                .exemptsFromQuotasOn(shard.node().interBrokerListenerName().orElseThrow(), QuotaChargedField::isIn)
+                .exemptsFromQuotasOn(interBrokerListener, QuotaChargedField::isIn)
                 .failsWith(ProduceHandler::failed)
                 .handledBy(new ProduceHandler(partitions, shard.metadata(), shard.env().timers(), shard.verifier(),
                         new DeferredAppends(shard.replicas().appender(), shard.turnBudget(), partitions.grants()),
@@ -60,7 +61,7 @@ final class PartitionApis {
                         ListOffsetsResponse.topicAccessors()))
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
-                .exemptsFromQuotas(request -> request.replicaId() >= 0)
+                .exemptsFromQuotasOn(interBrokerListener, request -> request.replicaId() >= 0)
                 .failsWith(ListOffsetsHandler::failed)
                 .handledBy(listOffsets::handle);
         apis.serve(Api.DELETE_RECORDS, DeleteRecordsRequest::read)
@@ -74,7 +75,7 @@ final class PartitionApis {
                         OffsetForLeaderEpochResponse.topicAccessors()))
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
-                .exemptsFromQuotas(request -> request.replicaId() >= 0)
+                .exemptsFromQuotasOn(interBrokerListener, request -> request.replicaId() >= 0)
                 .failsWith(OffsetForLeaderEpochHandler::failed)
                 .handledBy(new OffsetForLeaderEpochHandler(partitions)::handle);
         apis.serve(Api.DESCRIBE_LOG_DIRS, DescribeLogDirsRequest::read)

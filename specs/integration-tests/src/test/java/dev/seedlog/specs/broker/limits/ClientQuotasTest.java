@@ -27,6 +27,8 @@ import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
+import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.time.Duration;
@@ -93,12 +95,27 @@ class ClientQuotasTest extends SingleNodeTest {
         }
     }
 
-    @Test
-    void aProducerCannotClaimToBeChargedAlreadyOnAClientListener() {
+    private void addInterBrokerListener() {
         String listeners = "CLIENTS://broker:9092,NODES://broker:9094";
         restartWith("listeners", listeners + ",CONTROLLER://broker:9093", "advertised.listeners", listeners,
                 "listener.security.protocol.map", "CLIENTS:PLAINTEXT,NODES:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "inter.broker.listener.name", "NODES");
+    }
+
+    @Test
+    void aClientCannotClaimToBeAFollowerOnAClientListener() {
+        addInterBrokerListener();
+        alter("client-id", CLIENT_ID, "request_percentage", 0.01);
+
+        assertTrue(IntStream.range(0, 1_000).anyMatch(i -> listOffsets(client, 7).throttleTimeMs() > 0));
+        assertTrue(IntStream.range(0, 1_000).anyMatch(i -> client.call(Api.OFFSET_FOR_LEADER_EPOCH, 4,
+                OffsetForLeaderEpochRequest.builder().replicaId(7).build(), OffsetForLeaderEpochResponse::read)
+                .throttleTimeMs() > 0));
+    }
+
+    @Test
+    void aProducerCannotClaimToBeChargedAlreadyOnAClientListener() {
+        addInterBrokerListener();
         createTopic("t", 1);
         alter("client-id", CLIENT_ID, "producer_byte_rate", 100);
 
