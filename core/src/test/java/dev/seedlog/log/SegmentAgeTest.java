@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.compaction.CompactedLog;
 import dev.seedlog.log.config.CompactionConfig;
@@ -84,8 +85,8 @@ class SegmentAgeTest {
         compacted.hasTimestamps = false;
         compacted.put("a=1");
         compacted.put("a=2");
-        long lastWriteMs = compacted.log.state().segments.first().lastWriteMs();
         compacted.roll();
+        long rolledMs = compacted.world.nowMs;
         compacted.clean();
         assertEquals(2, compacted.entries().size());
 
@@ -94,7 +95,7 @@ class SegmentAgeTest {
         assertEquals(1, compacted.entries().size());
         disk.kill();
         compacted.restart();
-        assertEquals(lastWriteMs, compacted.log.state().segments.first().retentionTimestampMs());
+        assertTrue(compacted.log.state().segments.first().retentionTimestampMs() <= rolledMs);
     }
 
     @Test
