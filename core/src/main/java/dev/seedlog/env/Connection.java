@@ -71,11 +71,11 @@ public interface Connection {
     }
 
     /**
-     * Sets whether the kernel's socket buffers are kept small, unless the operator has configured their sizes. A buffer
-     * is limited only after substantial traffic in its direction, and then stays limited. A connection that is exempted
-     * during its first few requests is therefore unaffected.
+     * Sets whether the kernel's send buffer is kept small, unless the operator has configured its size. The buffer is
+     * limited only after substantial traffic, and then stays limited. A connection that is exempted during its first
+     * few requests is therefore unaffected.
      */
-    default void limitSocketBuffers(boolean isLimited) {
+    default void limitSendBuffer(boolean isLimited) {
         // Only real sockets have kernel buffers.
     }
 

@@ -151,7 +151,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void markAsNode() {
         account.markAsNode();
-        connection.limitSocketBuffers(false);
+        connection.limitSendBuffer(false);
         limitReads();
     }
 

@@ -444,7 +444,7 @@ public final class ConnectionManager {
         }
         connections.add(client);
         client.limitReads();
-        connection.limitSocketBuffers(true);
+        connection.limitSendBuffer(true);
         client.metrics().connections().created();
         if (decision != ConnectionAdmission.Decision.LATER) {
             admit(client, decision);

@@ -44,11 +44,11 @@ class ClientConnectionTest {
     }
 
     @Test
-    void socketBuffersAreLimitedUntilThePeerIsKnownToBeANode() {
+    void theSendBufferIsLimitedUntilThePeerIsKnownToBeANode() {
         client.send(ConnectionFixture.ask(1));
-        assertTrue(client.connection.areSocketBuffersLimited);
+        assertTrue(client.connection.isSendBufferLimited);
         fixture.asked.get(0).connection().markAsNode();
-        assertFalse(client.connection.areSocketBuffersLimited);
+        assertFalse(client.connection.isSendBufferLimited);
     }
 
     @Test

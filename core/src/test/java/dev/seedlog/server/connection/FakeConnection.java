@@ -18,7 +18,7 @@ public final class FakeConnection implements Connection {
     private final List<byte[]> sent = new ArrayList<>();
     boolean rejecting;
     boolean readsPaused;
-    boolean areSocketBuffersLimited;
+    boolean isSendBufferLimited;
     long queuedBytes;
     public CloseReason closedWhy;
     boolean closedAfterSends;
@@ -67,8 +67,8 @@ public final class FakeConnection implements Connection {
     }
 
     @Override
-    public void limitSocketBuffers(boolean isLimited) {
-        areSocketBuffersLimited = isLimited;
+    public void limitSendBuffer(boolean isLimited) {
+        isSendBufferLimited = isLimited;
     }
 
     @Override

@@ -34,7 +34,7 @@ class RealConnection implements Connection, SelectableConnection {
     private final long id;
     private final HostPort remote;
     private final SendQueue sends;
-    private final SocketBufferLimit bufferLimit;
+    private final SendBufferLimit bufferLimit;
     private HostPort local = SocketAddresses.UNKNOWN;
     private @Nullable ConnectionHandler handler;
     private ConnectionState state = ConnectionState.NEW;
@@ -78,7 +78,7 @@ class RealConnection implements Connection, SelectableConnection {
         this.attempts = attempts;
         this.handler = handler;
         this.sends = new SendQueue(buffers.arena());
-        this.bufferLimit = new SocketBufferLimit(sockets.settings());
+        this.bufferLimit = new SendBufferLimit(sockets.settings());
         this.flushQueued = true;
     }
 
@@ -91,7 +91,7 @@ class RealConnection implements Connection, SelectableConnection {
         this.remote = SocketAddresses.of(accepted.getRemoteAddress());
         this.local = SocketAddresses.of(accepted.getLocalAddress());
         this.sends = new SendQueue(buffers.arena());
-        this.bufferLimit = new SocketBufferLimit(sockets.settings());
+        this.bufferLimit = new SendBufferLimit(sockets.settings());
         this.key = sockets.register(accepted, 0, this);
         become(ConnectionState.OPEN);
     }
@@ -165,7 +165,7 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     @Override
-    public void limitSocketBuffers(boolean isLimited) {
+    public void limitSendBuffer(boolean isLimited) {
         bufferLimit.setEnabled(isLimited);
     }
 
@@ -273,7 +273,6 @@ class RealConnection implements Connection, SelectableConnection {
         try {
             read = toTarget ? channel.read(buffers.views().once(requireNonNull(target), from, targetLeft))
                     : buffers.slab().read(channel, maxReadBytes);
-            bufferLimit.afterRead(channel, read);
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
             return;
@@ -301,9 +300,7 @@ class RealConnection implements Connection, SelectableConnection {
 
     private void discard() {
         try {
-            int read = channel.read(buffers.discarded());
-            bufferLimit.afterRead(channel, read);
-            if (read < 0) {
+            if (channel.read(buffers.discarded()) < 0) {
                 close(CloseReason.DONE);
             }
         } catch (IOException e) {
@@ -502,7 +499,7 @@ class RealConnection implements Connection, SelectableConnection {
         return state;
     }
 
-    final SocketBufferLimit bufferLimit() {
+    final SendBufferLimit bufferLimit() {
         return bufferLimit;
     }
 

@@ -66,11 +66,7 @@ public final class RealNetwork implements Network {
             channel = ServerSocketChannel.open();
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            // Accepted sockets inherit socket.receive.buffer.bytes.
-            if (settings.receiveBufferBytes() > 0) {
-                // Set before the port is bound, because the TCP window scale is negotiated when a connection is opened.
-                channel.setOption(StandardSocketOptions.SO_RCVBUF, settings.receiveBufferBytes());
-            }
+            settings.applyToListener(channel);
             // The kernel queues up to socket.listen.backlog.size connections.
             channel.bind(addressToListenAt(at), settings.backlog());
             int port = ((InetSocketAddress) channel.getLocalAddress()).getPort();

@@ -41,7 +41,7 @@ final class TlsSession implements SocketOutput {
     private final TlsBuffers buffers;
     private final TlsContext context;
     private final SocketChannel channel;
-    private final SocketBufferLimit bufferLimit;
+    private final SendBufferLimit bufferLimit;
     private final Runnable onTasksDone;
     private final SocketOutput socket;
     /** Encrypted bytes that the socket did not take yet. */
@@ -60,7 +60,7 @@ final class TlsSession implements SocketOutput {
      *
      * @param onTasksDone runs on the shard when {@link #receive} can continue the handshake
      */
-    TlsSession(ShardSockets sockets, TlsContext context, SocketChannel channel, SocketBufferLimit bufferLimit,
+    TlsSession(ShardSockets sockets, TlsContext context, SocketChannel channel, SendBufferLimit bufferLimit,
             Runnable onTasksDone) {
         this.sockets = sockets;
         this.slab = sockets.buffers().slab();
@@ -150,7 +150,6 @@ final class TlsSession implements SocketOutput {
         }
         ended |= !buffers.read(channel);
         in.flip();
-        bufferLimit.afterRead(channel, in.remaining());
         if (engine == null && in.hasRemaining()) {
             engine = context.serverEngine();
             engine.beginHandshake();

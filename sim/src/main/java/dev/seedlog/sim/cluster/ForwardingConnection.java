@@ -11,8 +11,8 @@ public abstract class ForwardingConnection implements Connection {
     protected abstract Connection delegate();
 
     @Override
-    public void limitSocketBuffers(boolean isLimited) {
-        delegate().limitSocketBuffers(isLimited);
+    public void limitSendBuffer(boolean isLimited) {
+        delegate().limitSendBuffer(isLimited);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.seedlog.real.network;
 
-import static java.net.StandardSocketOptions.SO_RCVBUF;
 import static java.net.StandardSocketOptions.SO_SNDBUF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,33 +13,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Setting a buffer size cannot be undone, so it must happen only when necessary. */
-class SocketBufferLimitTest {
+class SendBufferLimitTest {
 
     private static final int TUNED_BYTES = 150_000;
     private static final int MANY_BYTES = 10_000_000;
 
     @AutoClose
     private SocketChannel channel;
-    private SocketBufferLimit limit = new SocketBufferLimit(SocketSettings.DEFAULT);
+    private SendBufferLimit limit = new SendBufferLimit(SocketSettings.DEFAULT);
 
     @BeforeEach
     void open() throws IOException {
-        channel = SocketChannel.open().setOption(SO_SNDBUF, TUNED_BYTES).setOption(SO_RCVBUF, TUNED_BYTES);
+        channel = SocketChannel.open().setOption(SO_SNDBUF, TUNED_BYTES);
         limit.setEnabled(true);
     }
 
     @Test
-    void eachDirectionIsLimitedByItsOwnTraffic() throws IOException {
-        transfer(MANY_BYTES, 1_000);
-        assertNotEquals(TUNED_BYTES, channel.getOption(SO_RCVBUF));
+    void theBufferIsLimitedOnlyAfterSubstantialTraffic() throws IOException {
+        send(1_000);
         assertEquals(TUNED_BYTES, channel.getOption(SO_SNDBUF));
-        transfer(0, MANY_BYTES);
+        send(MANY_BYTES);
         assertNotEquals(TUNED_BYTES, channel.getOption(SO_SNDBUF));
     }
 
     @Test
     void aConnectionThatIsExemptedAfterAuthenticationKeepsAutotuning() throws IOException {
-        transfer(20_000, 20_000);
+        send(20_000);
         limit.setEnabled(false);
         assertTrafficChangesNothing();
     }
@@ -48,19 +46,17 @@ class SocketBufferLimitTest {
     @ParameterizedTest
     @ValueSource(ints = {-1, TUNED_BYTES})
     void configuredSizesAreKept(int configuredBytes) throws IOException {
-        limit = new SocketBufferLimit(new SocketSettings(configuredBytes, configuredBytes, 50));
+        limit = new SendBufferLimit(new SocketSettings(configuredBytes, configuredBytes, 50));
         limit.setEnabled(true);
         assertTrafficChangesNothing();
     }
 
     private void assertTrafficChangesNothing() throws IOException {
-        transfer(MANY_BYTES, MANY_BYTES);
-        assertEquals(TUNED_BYTES, channel.getOption(SO_RCVBUF));
+        send(MANY_BYTES);
         assertEquals(TUNED_BYTES, channel.getOption(SO_SNDBUF));
     }
 
-    private void transfer(int receivedBytes, int sentBytes) throws IOException {
-        limit.afterRead(channel, receivedBytes);
+    private void send(int sentBytes) throws IOException {
         limit.onQueued(sentBytes);
         limit.beforeWrite(channel);
     }
