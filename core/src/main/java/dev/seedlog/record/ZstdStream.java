@@ -2,6 +2,7 @@ package dev.seedlog.record;
 
 import java.nio.ByteBuffer;
 import java.util.function.BiPredicate;
+import org.agrona.BufferUtil;
 
 /**
  * Calls a streaming function of zstd-jni with heap buffers.
@@ -47,8 +48,11 @@ final class ZstdStream {
     }
 
     private static ByteBuffer withCapacity(ByteBuffer buffer, int lengthBytes) {
-        return buffer.isDirect() && buffer.capacity() >= lengthBytes
-                ? buffer.clear().limit(lengthBytes)
-                : ByteBuffer.allocateDirect(lengthBytes);
+        if (buffer.isDirect() && buffer.capacity() >= lengthBytes) {
+            return buffer.clear().limit(lengthBytes);
+        }
+        ByteBuffer larger = ByteBuffer.allocateDirect(lengthBytes);
+        BufferUtil.free(buffer);
+        return larger;
     }
 }

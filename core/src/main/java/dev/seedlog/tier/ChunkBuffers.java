@@ -1,6 +1,7 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.DirectMemory;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -57,8 +58,9 @@ final class ChunkBuffers {
         return new UnsafeBuffer(new byte[bufferBytes]);
     }
 
-    /** Releases the unused buffers to the garbage collector. */
+    /** Frees the memory of the unused buffers. */
     void dropFree() {
+        free.forEach(DirectMemory::free);
         free.clear();
     }
 

@@ -5,9 +5,7 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 import java.util.function.IntPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,11 +23,8 @@ public final class MissingKeys {
     private final RecordReader reader;
     private final KeyHash hash;
     /** For each key, the offset after its latest missing record, or {@link #RESOLVED}. */
-    private final OffsetMap keys = new OffsetMap(this::nextPage);
-    /** The key map's memory, which is reused because only the garbage collector can free direct memory. */
-    private final List<ByteBuffer> pages = new ArrayList<>();
+    private final OffsetMap keys = new OffsetMap(ByteBuffer::allocateDirect);
     private final UnsafeBuffer recordPrefix = new UnsafeBuffer(new byte[2 * Long.BYTES]);
-    private int usedPages;
     private long count;
     private long work;
 
@@ -37,13 +32,6 @@ public final class MissingKeys {
     public MissingKeys(Codecs codecs, RandomSource secrets, long maxKeys) {
         reader = new RecordReader(codecs, MAX_BATCH_BYTES);
         hash = new KeyHash(secrets.nextLong(), secrets.nextLong());
-        reset(maxKeys);
-    }
-
-    /** Forgets all keys, so that another log can be checked with the same memory. */
-    public void reset(long maxKeys) {
-        usedPages = 0;
-        count = 0;
         keys.begin(maxKeys + 1, MAX_MAP_BYTES, LOAD_FACTOR);
     }
 
@@ -123,13 +111,9 @@ public final class MissingKeys {
         hash.finish();
     }
 
-    private ByteBuffer nextPage(int sizeBytes) {
-        if (usedPages == pages.size()) {
-            pages.add(ByteBuffer.allocateDirect(sizeBytes));
-        }
-        ByteBuffer page = pages.get(usedPages++);
-        new UnsafeBuffer(page).setMemory(0, sizeBytes, (byte) 0);
-        return page;
+    /** Frees the map's memory. */
+    public void release() {
+        keys.release();
     }
 
     /** The number of keys that are still missing. */

@@ -1,5 +1,6 @@
 package dev.seedlog.log.compaction;
 
+import dev.seedlog.base.DirectMemory;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,16 +43,21 @@ final class OffsetMap {
      * @param loadFactor the fraction of slots that may be occupied
      */
     void begin(long expectedKeys, long limitBytes, double loadFactor) {
+        release();
         long max = Math.min((long) Integer.MAX_VALUE, Math.max(MIN_SLOTS, limitBytes / SLOT_BYTES));
         double load = Math.max(MIN_LOAD, Math.min(MAX_LOAD, loadFactor));
         slots = Math.max(MIN_SLOTS, Math.min(max, (long) (expectedKeys / load) + 1));
         maxKeys = Math.max(1, (long) (slots * load));
-        keys = 0;
         pages = new UnsafeBuffer[(int) ((slots + SLOTS_IN_PAGE - 1) / SLOTS_IN_PAGE)];
     }
 
     /** Releases the memory. */
     void release() {
+        for (UnsafeBuffer page : pages) {
+            if (page != null) {
+                DirectMemory.free(page);
+            }
+        }
         pages = new UnsafeBuffer[0];
         slots = 0;
         maxKeys = 0;

@@ -74,7 +74,7 @@ public final class LogReclaimer {
     private long startedNanos;
     /** The earliest start of the next attempt for any log. */
     private long pausedUntilNanos;
-    /** Reused by all attempts, and dropped when no logs are left. */
+    /** The key map of the current attempt. */
     private @Nullable MissingKeys keys;
     private boolean stopped;
 
@@ -120,9 +120,6 @@ public final class LogReclaimer {
     public void onMeasured(Map<String, Long> sizes) {
         candidates.keySet().retainAll(sizes.keySet());
         sizes.forEach(this::consider);
-        if (candidates.isEmpty()) {
-            keys = null;
-        }
         if (due.isEmpty()) {
             long nowNanos = env.clock().nanoTime();
             candidates.values().stream()
@@ -161,6 +158,10 @@ public final class LogReclaimer {
         if (verification != null) {
             verification.close();
             verification = null;
+        }
+        if (keys != null) {
+            keys.release();
+            keys = null;
         }
     }
 
@@ -208,11 +209,7 @@ public final class LogReclaimer {
         var replicas =
                 new CurrentReplicas(brokers, new TopicPartition(topic.name(), log.partition), topic.id(), partition);
         replicas.requireHealthy(metadata.image());
-        if (keys == null) {
-            keys = new MissingKeys(codecs, env.random(), log.sizeBytes);
-        } else {
-            keys.reset(log.sizeBytes);
-        }
+        keys = new MissingKeys(codecs, env.random(), log.sizeBytes);
         return new LogVerification(replicas,
                 new QuarantinedLogReader(disk, log.path, new HeapReservation(env.shards())),
                 new LogComparison(configs.log(topic.name()), env.clock().expiryMillis(), keys), throttle,

@@ -3,6 +3,7 @@ package dev.seedlog.wire.frame;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.DirectMemory;
 import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.NodeTotal;
@@ -285,8 +286,9 @@ public final class FrameBuffers implements FrameMemory {
             keptBytes += capacity;
             freeList.add(buffer);
         } else {
-            // A request that waits for its response still refers to the buffer, and must not keep its memory.
-            buffer.wrap(new byte[0]);
+            // Other shards have returned the frame, and this iteration's writes are complete. A request that waits for
+            // its response still refers to the buffer, but no longer reads it.
+            DirectMemory.free(buffer);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.DirectBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -107,5 +108,16 @@ class OffsetMapTest {
         for (int i = 0; i < taken; i++) {
             assertEquals(i, get(map, i));
         }
+    }
+
+    @Test
+    void releasingOrRestartingTheMapFreesItsPages() {
+        OffsetMap map = map(2);
+        Runnable begin = () -> map.begin(10, 1 << 20, 0.9);
+        begin.run();
+        put(map, 1, 1);
+        assertTrue(DirectBytes.freedBy(begin) > 0);
+        put(map, 1, 1);
+        assertTrue(DirectBytes.freedBy(map::release) > 0);
     }
 }

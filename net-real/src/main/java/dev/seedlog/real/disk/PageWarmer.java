@@ -17,10 +17,11 @@ final class PageWarmer {
 
     private static final int CHUNK_BYTES = 128 * 1024;
     private static final String NULL_DEVICE = "/dev/null";
+    /** All threads share this buffer, because nothing reads it. An idle thread ends without freeing its buffers. */
+    private static final ByteBuffer DISCARDED = ByteBuffer.allocateDirect(CHUNK_BYTES);
     private static final ThreadLocal<PageWarmer> OF_THREAD = ThreadLocal.withInitial(PageWarmer::new);
 
     private @Nullable FileChannel nullDevice = openNullDevice();
-    private @Nullable ByteBuffer scratch;
 
     static PageWarmer ofThread() {
         return OF_THREAD.get();
@@ -56,9 +57,6 @@ final class PageWarmer {
                 nullDevice = null;
             }
         }
-        if (scratch == null) {
-            scratch = ByteBuffer.allocateDirect(CHUNK_BYTES);
-        }
-        return file.read(scratch.clear().limit(Math.min(CHUNK_BYTES, lengthBytes)), position);
+        return file.read(DISCARDED.duplicate().limit(Math.min(CHUNK_BYTES, lengthBytes)), position);
     }
 }
