@@ -31,6 +31,17 @@ public interface ConnectionHandler {
     default void onRejected(String reason) {
     }
 
+    /**
+     * The peer sends nothing more. It has closed the connection, or only its sending side; TCP does not tell which.
+     * Called at most once, after all bytes were delivered, and never while reads are paused.
+     *
+     * @return true to keep sending, in which case the handler must close the connection later. Otherwise
+     *     {@link #onClosed} follows.
+     */
+    default boolean onInputEnded() {
+        return false;
+    }
+
     /** The peer or the network closed the connection. Called at most once, and not after this side has closed it. */
     void onClosed(CloseReason why);
 }

@@ -32,6 +32,11 @@ public abstract class ForwardingConnectionHandler implements ConnectionHandler {
     }
 
     @Override
+    public boolean onInputEnded() {
+        return delegate.onInputEnded();
+    }
+
+    @Override
     public void onClosed(CloseReason why) {
         delegate.onClosed(why);
     }

@@ -38,6 +38,7 @@ public final class ForwardedRequest extends RequestOrigin {
     private @Nullable Retainable borrowedBuffers;
     private @Nullable RequestContext context;
     private boolean isOfNode;
+    private boolean hasInputEnded;
     private boolean closed;
 
     /** Creates the origin of a forwarded request. */
@@ -150,6 +151,14 @@ public final class ForwardedRequest extends RequestOrigin {
         return context == null ? 0 : context.otherShardsNanos();
     }
 
+    /** Passes on that the client sends nothing more, even if the request has not started yet. */
+    public void onInputEnded() {
+        hasInputEnded = true;
+        if (context != null) {
+            context.onInputEnded();
+        }
+    }
+
     /** Drops the response, because the client has disconnected. */
     public void abandon() {
         if (!closed) {
@@ -167,6 +176,9 @@ public final class ForwardedRequest extends RequestOrigin {
         context = newContext;
         if (isOfNode) {
             newContext.markAsNode();
+        }
+        if (hasInputEnded) {
+            newContext.onInputEnded();
         }
     }
 

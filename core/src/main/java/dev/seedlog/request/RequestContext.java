@@ -56,6 +56,9 @@ public final class RequestContext {
     private @Nullable WireMessage response;
     /** Null while there is no action. */
     private @Nullable List<Runnable> onAbandoned;
+    /** Ends the wait of a long poll; null if the request is not waiting. */
+    private @Nullable Runnable endWait;
+    private boolean hasInputEnded;
     private @Nullable RequestFailures failures;
     private @Nullable Supplier<@Nullable WireMessage> failure;
     private @Nullable Consumer<@Nullable WireMessage> onEnded;
@@ -252,6 +255,26 @@ public final class RequestContext {
         onAbandoned.add(action);
     }
 
+    /**
+     * Sets the action that completes a long poll early if the client ends its input, because such a connection is about
+     * to be closed. The action runs immediately if the input has already ended.
+     */
+    public void whenInputEnds(Runnable action) {
+        if (hasInputEnded) {
+            action.run();
+        } else if (!responded) {
+            endWait = action;
+        }
+    }
+
+    /** Notes that the client sends nothing more. It may still be waiting for the response. */
+    public void onInputEnded() {
+        hasInputEnded = true;
+        if (endWait != null) {
+            resume(endWait);
+        }
+    }
+
     /** Sets an observer that is called once: with the response, or with null if the request ends without one. */
     public void whenEnded(Consumer<@Nullable WireMessage> observer) {
         onEnded = observer;
@@ -262,6 +285,7 @@ public final class RequestContext {
 
     private void ended(@Nullable WireMessage message) {
         longPoll.end();
+        endWait = null;
         Consumer<@Nullable WireMessage> observer = onEnded;
         if (observer != null) {
             onEnded = null;

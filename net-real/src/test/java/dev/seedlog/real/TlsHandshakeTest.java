@@ -15,6 +15,7 @@ import dev.seedlog.env.contract.Script;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.WorldTest;
 import dev.seedlog.real.network.SocketSettings;
+import dev.seedlog.real.tls.TlsContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -26,6 +27,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,6 +175,22 @@ class TlsHandshakeTest extends WorldTest {
         connectToPausedServer();
         run(server, env -> serverEnd.connection().trySend(message(new byte[] {7})));
         world().runUntil("the message arrived", () -> clientEnd.receivedBytes() == 1);
+    }
+
+    /** The request and the end of the input usually arrive while the client's certificate is being verified. */
+    @RepeatedTest(5)
+    void aClientThatEndsItsOutputRightAfterTheHandshakeGetsAResponse() throws Exception {
+        HostPort at = listen(certificates.config(certificates.node(), "ssl.client.auth", "required"));
+        serverEnd.outliveInput();
+        try (Socket socket = TlsContext.socketFactory(certificates.config(certificates.client()))
+                .createSocket(at.host(), at.port())) {
+            socket.getOutputStream().write(1);
+            socket.shutdownOutput();
+            world().runUntil("the input has ended", () -> serverEnd.inputEnds() > 0 || serverEnd.closed());
+            assertEquals(1, serverEnd.receivedBytes());
+            run(server, env -> serverEnd.connection().trySend(message(new byte[] {7})));
+            assertEquals(7, socket.getInputStream().read());
+        }
     }
 
     @Test

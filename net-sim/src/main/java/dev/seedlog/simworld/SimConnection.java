@@ -97,6 +97,8 @@ final class SimConnection implements Connection, Endpoint {
     private boolean awaitsWritable;
     /** While set, arriving bytes accumulate in {@link #unread}. */
     private boolean readsPaused;
+    /** Set if the handler has kept the connection open after the peer's FIN. */
+    private boolean hasInputEnded;
     /** Set when bytes have reached a host that lost this connection in a power failure, until the reset is sent. */
     private boolean awaitsReset;
     /** The limit of one read, apart from the bytes for {@link #target}. */
@@ -428,6 +430,9 @@ final class SimConnection implements Connection, Endpoint {
             if (!readsPaused) {
                 io.addInput(this::deliverNext);
             }
+        } else if (inbound == Inbound.DELIVERED && bytes != END && requirePeer().hasInputEnded) {
+            // Only this reset tells the peer that the FIN was not a half-close.
+            carry(0, () -> requirePeer().closedByOthers(CloseReason.RESET));
         }
     }
 
@@ -437,7 +442,7 @@ final class SimConnection implements Connection, Endpoint {
         }
         byte[] bytes = unread.poll();
         if (bytes == END) {
-            notifyClosed(CloseReason.PEER_CLOSED);
+            endInput();
             return;
         }
         if (bytes.length - targetLeft > maxReadBytes) {
@@ -462,6 +467,15 @@ final class SimConnection implements Connection, Endpoint {
         }
         if (peer != null) {
             peer.acknowledged(bytes.length);
+        }
+    }
+
+    private void endInput() {
+        hasInputEnded = handler != null && handler.onInputEnded();
+        if (hasInputEnded) {
+            trace.note(Trace.Kind.INPUT_ENDED, id, 0);
+        } else {
+            notifyClosed(CloseReason.PEER_CLOSED);
         }
     }
 

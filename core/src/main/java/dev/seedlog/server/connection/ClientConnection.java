@@ -22,6 +22,7 @@ import dev.seedlog.wire.frame.FrameAssembler;
 import dev.seedlog.wire.frame.FrameHandler;
 import dev.seedlog.wire.frame.FrameSizeException;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     /** Prevents {@link #drain} from being reentered. */
     private boolean draining;
     private @Nullable Timer muted;
+    /** Null until the client ends its input. */
+    private @Nullable HalfClose halfClose;
     /** Whether the latest request was a Produce request. */
     private boolean isProducing;
     private long mutedUntilNanos;
@@ -302,6 +305,23 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void onRejected(String reason) {
         identity.onTlsRejected(reason);
+    }
+
+    /** All complete requests have started, because reads are paused while a request waits. */
+    @Override
+    public boolean onInputEnded() {
+        if (closed() || !owesResponses()) {
+            return false;
+        }
+        halfClose = new HalfClose(this, host);
+        frames.close();
+        List.copyOf(inFlight).forEach(RequestContext::onInputEnded);
+        return true;
+    }
+
+    /** Whether a request is unfinished, or a response was not passed to the operating system yet. */
+    boolean owesResponses() {
+        return !inFlight.isEmpty() || connection.queuedBytes() > 0;
     }
 
     @Override
@@ -533,6 +553,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         admission.close();
         if (muted != null) {
             muted.stop();
+        }
+        if (halfClose != null) {
+            halfClose.stop();
         }
         identity.close();
         frames.close();

@@ -111,6 +111,7 @@ public final class FetchHandler {
                     @Override
                     public void onWaiting(Runnable expireEarly) {
                         poll.beginWait(expireEarly);
+                        context.whenInputEnds(expireEarly);
                     }
 
                     @Override

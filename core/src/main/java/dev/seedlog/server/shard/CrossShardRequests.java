@@ -147,11 +147,18 @@ public final class CrossShardRequests {
         if (self() == shard) {
             ForwardedRequest source = localOrigin(context, sender);
             context.whenAbandoned(source::abandon);
+            context.whenInputEnds(source::onInputEnded);
             own.serve(source, header, request);
         } else {
             long number = sendPart(shard, context, header, request, List.of(), sender);
             context.whenAbandoned(() -> abandon(shard, number));
+            context.whenInputEnds(() -> endInput(shard, number));
         }
+    }
+
+    /** Tells the shard that handles a request that the client sends nothing more. */
+    void endInput(int shard, long number) {
+        mailbox.send(shard, new RequestMessage.InputEnded(number));
     }
 
     /** Cancels a request, because the client has disconnected. */

@@ -60,5 +60,6 @@ final class ForwardHandler<Q extends WireMessage> implements RequestHandler<Q> {
             }
         });
         context.whenAbandoned(() -> requests.abandon(shard, number));
+        context.whenInputEnds(() -> requests.endInput(shard, number));
     }
 }

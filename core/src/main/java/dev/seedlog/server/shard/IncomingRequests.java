@@ -110,6 +110,8 @@ public final class IncomingRequests {
             sources.get(from).accept(request);
         } else if (message instanceof RequestMessage.Abandon abandon) {
             sources.get(from).abandon(abandon);
+        } else if (message instanceof RequestMessage.InputEnded ended) {
+            sources.get(from).endInput(ended.number());
         } else if (message instanceof RequestMessage.Returned returned) {
             returned.memory().forEach(Retainable::release);
         } else if (message instanceof RequestMessage.Parked parked) {
@@ -166,6 +168,13 @@ public final class IncomingRequests {
 
         UserQueue queueOf(ClientInfo client) {
             return users.computeIfAbsent(client.user(), user -> new UserQueue(this, user));
+        }
+
+        void endInput(long number) {
+            Call call = calls.get(number);
+            if (call != null) {
+                call.origin.onInputEnded();
+            }
         }
 
         void abandon(RequestMessage.Abandon message) {

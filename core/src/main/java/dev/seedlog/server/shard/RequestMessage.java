@@ -66,6 +66,10 @@ sealed interface RequestMessage extends ShardMessage {
     record Disconnect(long number, CloseReason why) implements RequestMessage {
     }
 
+    /** The client sends nothing more, so a long poll must complete early. */
+    record InputEnded(long number) implements RequestMessage {
+    }
+
     /** The client has disconnected. The receiver returns the request's memory after dropping the request. */
     record Abandon(long number, Retainable memory) implements RequestMessage {
     }

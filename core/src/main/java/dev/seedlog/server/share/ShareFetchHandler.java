@@ -134,6 +134,7 @@ final class ShareFetchHandler {
                     context.guardTask(() -> reject(context, Rejection.of(ErrorCode.SHARE_SESSION_LIMIT_REACHED))));
             wait.startIn(Nanos.ofMillis(maxWaitMs));
             context.whenAbandoned(wait::stop);
+            context.whenInputEnds(() -> wait.startIn(0));
         }
         return session;
     }
@@ -208,6 +209,8 @@ final class ShareFetchHandler {
             response.addPart();
             context.whenAbandoned(fetch::stop);
             fetch.begin(sent.maxWaitMs());
+            // The client could not acknowledge any additional records.
+            context.whenInputEnds(fetch::stop);
         }
     }
 

@@ -227,6 +227,33 @@ public abstract class NetworkContract extends WorldTest {
     }
 
     @Test
+    void aConnectionMayOutliveItsInputUntilASendIsRejectedByThePeer() {
+        serverEnd.outliveInput();
+        Connection connection = connected();
+        byte[] bytes = pattern(LARGE, 9);
+        run(client, env -> {
+            assertTrue(connection.trySend(message(bytes)));
+            connection.closeAfterSends(CloseReason.DONE);
+        });
+        world().runUntil("the input has ended", () -> serverEnd.inputEnds() > 0);
+        assertArrayEquals(bytes, serverEnd.received());
+        run(client, env -> connection.close(CloseReason.DONE));
+        run(server, env -> {
+            serverEnd.connection().pauseReads();
+            serverEnd.connection().resumeReads();
+        });
+        world().runFor(20_000_000);
+        assertEquals(1, serverEnd.inputEnds());
+        assertEquals(List.of(), serverEnd.closings());
+
+        for (int i = 0; i < 500 && !serverEnd.closed(); i++) {
+            run(server, env -> serverEnd.connection().trySend(message(new byte[1])));
+            world().runFor(10_000_000);
+        }
+        assertEquals(1, serverEnd.closings().size());
+    }
+
+    @Test
     void noEventFollowsALocalClose() {
         Connection connection = connected();
         serverEnd.afterBytesDo(peer -> peer.connection().close(CloseReason.PROTOCOL_ERROR));

@@ -17,6 +17,8 @@ public class Peer implements ConnectionHandler {
     private Consumer<Peer> afterBytes = peer -> {};
     private Connection connection;
     private boolean connected;
+    private boolean outlivesInput;
+    private int inputEnds;
     private int arrivals;
     private int writableCalls;
 
@@ -61,6 +63,24 @@ public class Peer implements ConnectionHandler {
         synchronized (this) {
             writableCalls++;
         }
+    }
+
+    /** Keeps the connection open at the end of its input. */
+    public final synchronized void outliveInput() {
+        outlivesInput = true;
+    }
+
+    @Override
+    public boolean onInputEnded() {
+        synchronized (this) {
+            inputEnds++;
+            return outlivesInput;
+        }
+    }
+
+    /** The number of notifications that the input has ended: at most one. */
+    public final synchronized int inputEnds() {
+        return inputEnds;
     }
 
     @Override

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.admission.ListenerLimits;
+import dev.seedlog.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -182,5 +184,51 @@ class ClientConnectionTest {
         reader.handler.onWritable();
         assertTrue(reader.connection.readsPaused, "its frame still waits for memory");
         assertNull(reader.connection.closedWhy);
+    }
+
+    @Test
+    void anIdleConnectionIsClosedAtTheEndOfItsInput() {
+        assertFalse(client.handler.onInputEnded());
+    }
+
+    @Test
+    void aHalfClosedConnectionIsClosedOnceItsResponsesAreSent() {
+        client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
+        assertTrue(client.handler.onInputEnded());
+        fixture.passMillis(10);
+        client.connection.queuedBytes = 100;
+        fixture.asked.forEach(context -> context.respond(ConnectionFixture.response()));
+        fixture.passMillis(10);
+        assertEquals(List.of(1, 2), client.responded());
+        assertNull(client.connection.closedWhy);
+
+        client.connection.queuedBytes = 0;
+        fixture.passMillis(20);
+        assertTrue(client.connection.closedAfterSends);
+        assertEquals(0, fixture.host.connectionCount());
+    }
+
+    @Test
+    void aHalfClosedConnectionAbandonsItsRequestsWithinFiveSeconds() {
+        client.send(ConnectionFixture.ask(1));
+        client.handler.onInputEnded();
+        for (int i = 0; i < 49; i++) {
+            fixture.passMillis(100);
+        }
+        assertEquals(CloseReason.PEER_CLOSED, client.connection.closedWhy);
+        assertTrue(fixture.asked.get(0).abandoned());
+        assertEquals(0, fixture.budget.usedBytes());
+    }
+
+    @Test
+    void theEndOfTheInputEndsCurrentAndLaterWaits() {
+        client.send(ConnectionFixture.askFetch(4, 1), ConnectionFixture.askFetch(4, 2));
+        RequestContext waiting = fixture.asked.get(0);
+        RequestContext reading = fixture.asked.get(1);
+        waiting.whenInputEnds(() -> waiting.respond(FetchResponse.builder().build()));
+        client.handler.onInputEnded();
+        assertEquals(List.of(1), client.responded());
+        reading.whenInputEnds(() -> reading.respond(FetchResponse.builder().build()));
+        assertEquals(List.of(1, 2), client.responded());
     }
 }

@@ -53,6 +53,8 @@ class RealConnection implements Connection, SelectableConnection {
     /** No more callbacks. */
     private boolean silent;
     private boolean readsPaused;
+    /** The peer sends nothing more, so the socket would always be readable. */
+    private boolean hasInputEnded;
     private int maxReadBytes = Integer.MAX_VALUE;
     private boolean starved;
     private long lastReadTurn;
@@ -278,11 +280,21 @@ class RealConnection implements Connection, SelectableConnection {
             return;
         }
         if (read < 0) {
-            fail(CloseReason.PEER_CLOSED);
+            endInput();
         } else if (read > 0 && toTarget) {
             deliverTarget(read);
         } else if (read > 0) {
             requireHandler().onBytes(buffers.slab().buffer(), from, read);
+        }
+    }
+
+    /** Closes the connection at the end of its input, unless the handler has more to send. */
+    final void endInput() {
+        hasInputEnded = true;
+        if (requireHandler().onInputEnded()) {
+            updateInterest();
+        } else {
+            fail(CloseReason.PEER_CLOSED);
         }
     }
 
@@ -468,11 +480,7 @@ class RealConnection implements Connection, SelectableConnection {
 
     /** Whether bytes are read from the socket. */
     boolean wantsInput() {
-        return state == ConnectionState.OPEN && !readsPaused;
-    }
-
-    final boolean areReadsPaused() {
-        return state == ConnectionState.OPEN && readsPaused;
+        return state == ConnectionState.OPEN && !readsPaused && !hasInputEnded;
     }
 
     /**

@@ -62,6 +62,11 @@ final class TlsConnection extends RealConnection {
     }
 
     @Override
+    public long queuedBytes() {
+        return super.queuedBytes() + (tls == null ? 0 : tls.unsentBytes());
+    }
+
+    @Override
     public long memoryBytes() {
         return super.memoryBytes() + SESSION_BYTES + (tls == null ? 0 : tls.bufferedBytes());
     }
@@ -153,12 +158,14 @@ final class TlsConnection extends RealConnection {
             deliverTarget(inTarget);
         }
         deliver(slabFrom, slab.used() - slabFrom);
-        // The handler may have paused reads to handle what it has received. It must do that before the end.
-        if (requireTls().isEnded() && (isHandshaking() || !areReadsPaused())) {
-            if (isHandshaking() && !accepted) {
+        if (requireTls().isEnded() && isHandshaking()) {
+            if (!accepted) {
                 sockets.logTlsFailure(remote() + " closed the connection during the TLS handshake");
             }
             fail(CloseReason.PEER_CLOSED);
+        } else if (requireTls().isEnded() && super.wantsInput()) {
+            // A handler that has paused reads first handles what it has received.
+            endInput();
         }
         flushLater();
         updateInterest();

@@ -105,6 +105,11 @@ final class TlsSession implements SocketOutput {
         return kept != null;
     }
 
+    /** The encrypted bytes that the socket did not take. */
+    long unsentBytes() {
+        return unsent.queuedBytes();
+    }
+
     /** The memory of encrypted bytes that the socket did not take. */
     long bufferedBytes() {
         return unsent.memoryBytes();
@@ -148,7 +153,7 @@ final class TlsSession implements SocketOutput {
             buffers.free(kept);
             kept = null;
         }
-        ended |= !buffers.read(channel);
+        boolean isAtEnd = !buffers.read(channel);
         in.flip();
         if (engine == null && in.hasRemaining()) {
             engine = context.serverEngine();
@@ -161,6 +166,8 @@ final class TlsSession implements SocketOutput {
             // The shard's array must not keep the frame of a connection that is closed later.
             buffers.decrypted()[0] = null;
         }
+        // Requests may follow an unfinished handshake step. The socket reports its end again after them.
+        ended |= isAtEnd && !working && (wanted || !open);
         if (in.hasRemaining() && !ended) {
             kept = buffers.record().put(in);
         }

@@ -29,6 +29,10 @@ final class SimulatedClientLoop implements ClientLoop {
         this.machine = cluster.startClient("client", Program::new);
     }
 
+    SimNode machine() {
+        return machine;
+    }
+
     @Override
     public void execute(Consumer<ShardEnv> task) {
         tasks.add(task);

@@ -70,7 +70,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     private final List<TopicSpec> initialTopics;
     private final @Nullable SaslCredentials authentication;
     private @Nullable SimNode adminMachine;
-    private @Nullable ClientLoop clientLoop;
+    private @Nullable SimulatedClientLoop clientLoop;
     private boolean hasFailed;
     private boolean isClosed;
 
@@ -339,6 +339,16 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             clientLoop = new SimulatedClientLoop(this);
         }
         return new WireClient(clientLoop, address, user);
+    }
+
+    /**
+     * Resets the connections of all {@link WireClient}s to a node. The node then abandons their requests immediately,
+     * whereas it cannot distinguish {@link WireClient#close} from a half-close.
+     */
+    public void resetClientsOf(SimulatedNode node) {
+        if (clientLoop != null) {
+            world.network().reset(clientLoop.machine(), node.machine());
+        }
     }
 
     /** Sends one request to any listener on a connection of its own, as {@link WireClient#call} does. */

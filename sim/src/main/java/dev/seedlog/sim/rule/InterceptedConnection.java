@@ -312,6 +312,11 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
     }
 
     @Override
+    public boolean onInputEnded() {
+        return arrived.isEmpty() && broker != null && broker.onInputEnded();
+    }
+
+    @Override
     public void onClosed(CloseReason why) {
         if (Stream.concat(arrived.stream(), forwarded.stream()).anyMatch(each -> each.holder != null)) {
             state = State.DRAINING;

@@ -117,7 +117,7 @@ class PolicyPluginsTest extends SingleNodeTest {
     void theRequestsOfDisconnectedClientsAreDropped() {
         WireClient gone = node.connect();
         withSlowPolicy(2, () -> sendCreate(gone, false, "abandoned"));
-        gone.close();
+        cluster.resetClientsOf(node);
         cluster.runFor(Duration.ofSeconds(5));
         assertNull(cluster.metadata().topics().topic("abandoned"));
     }

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.sim.workload.hostile.ZstdBomb;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.UsedHeap;
@@ -114,5 +118,19 @@ class DepartedClientsTest extends SingleNodeTest {
         cluster.runFor(Duration.ofSeconds(1));
         long keptBytes = UsedHeap.bytes() - before;
         assertTrue(keptBytes < MAX_KEPT_BYTES, keptBytes + " bytes are kept");
+    }
+
+    @Test
+    void aProducerWithoutAcknowledgementsMayDisconnectWhileItsBatchIsValidated() {
+        createTopic("t", 1);
+        WireClient producer = node.connect();
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
+            producer.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, 0, (short) 0,
+                    ZstdBomb.batch(codecs, DataPath.NOW, 21, 30)));
+        }
+        cluster.world().faults().force("turn.slow", 1_000);
+        producer.close();
+        cluster.runFor(Duration.ofSeconds(5));
+        assertEquals(1, DataPath.listOffset(client, 7, "t", -1).offset());
     }
 }

@@ -20,7 +20,6 @@ import dev.seedlog.specs.broker.RetainedMemory;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
-import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
@@ -108,9 +107,11 @@ class TurnBudgetTest extends SingleNodeTest {
         String name = "a".repeat(32_000);
         for (int i = 0; i < 50; i++) {
             WireClient leaving = node.connect();
-            leaving.call(Api.API_VERSIONS, 3,
-                    ApiVersionsRequest.builder().clientSoftwareName(name).clientSoftwareVersion(name).build(),
-                    ApiVersionsResponse::read);
+            // Closing with an unread response resets the connection, which the broker cannot mistake for a half-close.
+            leaving.pauseReads();
+            leaving.send(Api.API_VERSIONS, 3,
+                    ApiVersionsRequest.builder().clientSoftwareName(name).clientSoftwareVersion(name).build());
+            cluster.runFor(Duration.ofMillis(2));
             send(leaving, DataPath.ALL, DataPath.batch(1));
             cluster.runFor(Duration.ofMillis(2));
             leaving.close();

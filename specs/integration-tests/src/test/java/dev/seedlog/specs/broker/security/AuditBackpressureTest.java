@@ -205,7 +205,8 @@ class AuditBackpressureTest extends SingleNodeTest {
         alice.send(Api.DELETE_RECORDS, 2, deletion(0, 1));
         cluster.runFor(A_WHILE);
         alice.close();
-        cluster.runFor(A_WHILE);
+        // Until then, the client might have closed only its sending side.
+        cluster.runFor(Duration.ofSeconds(5));
         catchUp();
         assertEquals(0, deletions());
     }

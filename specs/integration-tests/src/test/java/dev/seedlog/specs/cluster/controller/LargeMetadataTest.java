@@ -112,7 +112,7 @@ class LargeMetadataTest {
         double abandoned = node.metric(waiting);
         long slicesBefore = cluster.world().probes().count("turn.slice");
 
-        clients.forEach(WireClient::close);
+        cluster.resetClientsOf(node);
         cluster.awaitUntil(() -> node.metric(waiting) == 0);
 
         long slices = cluster.world().probes().count("turn.slice") - slicesBefore;

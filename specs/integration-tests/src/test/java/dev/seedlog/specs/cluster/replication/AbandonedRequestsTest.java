@@ -120,10 +120,9 @@ class AbandonedRequestsTest {
     private void assertKeepsLittle(int broker, Api api, int version, WireMessage request) {
         long before = UsedHeap.bytes();
         for (int i = 0; i < CLIENTS; i++) {
-            try (WireClient client = cluster.node(broker).connect()) {
-                client.send(api, version, request);
-                cluster.runFor(Duration.ofMillis(100));
-            }
+            cluster.node(broker).connect().send(api, version, request);
+            cluster.runFor(Duration.ofMillis(100));
+            cluster.resetClientsOf(cluster.node(broker));
         }
         cluster.runFor(Duration.ofMillis(100));
         long keptBytes = UsedHeap.bytes() - before;

@@ -212,7 +212,7 @@ class ForwardedAclsTest {
             client.send(Api.DELETE_TOPICS, 5,
                     DeleteTopicsRequest.builder().topicNames(List.of("t")).timeoutMs(30_000).build());
             cluster.runFor(Duration.ofMillis(100));
-            client.close();
+            cluster.resetClientsOf(broker);
             cluster.runFor(Duration.ofMillis(100));
             cluster.node(1).resume();
             cluster.runFor(Duration.ofSeconds(1));
