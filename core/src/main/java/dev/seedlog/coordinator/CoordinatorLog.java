@@ -38,7 +38,7 @@ final class CoordinatorLog<T> implements StateMachineLog<T> {
     /**
      * The log is bound to the current leader epoch.
      *
-     * @param compression {@code offsets.topic.compression.codec} for groups
+     * @param compression {@code offsets.topic.compression.codec} for groups; ignored if it is unavailable
      * @param commitTimes receives the time from the append to the commit
      */
     CoordinatorLog(PartitionLeader leader, RecordCodec<T> codec, Clock clock, Codecs codecs, Compression compression,
@@ -46,7 +46,7 @@ final class CoordinatorLog<T> implements StateMachineLog<T> {
         this.leader = leader;
         this.codec = codec;
         this.clock = clock;
-        this.compression = compression;
+        this.compression = codecs.isAvailable(compression) ? compression : Compression.NONE;
         this.codecs = codecs;
         this.commits = new CommitTimes(clock::nanoTime, commitTimes);
     }

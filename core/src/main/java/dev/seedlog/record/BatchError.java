@@ -15,6 +15,8 @@ public enum BatchError {
     EXCEEDS_HEAP(ErrorCode.MESSAGE_TOO_LARGE),
     /** Other large batches have the memory that this one needs. The client may retry. */
     MEMORY_SHORT(ErrorCode.REQUEST_TIMED_OUT),
+    /** This node cannot load the library of the batch's compression type, or of the topic's compression type. */
+    CODEC_UNAVAILABLE(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE),
     /** Malformed although the checksum is right. A retry is useless. */
     INVALID(ErrorCode.INVALID_RECORD),
     /** A timestamp out of the allowed range, or LogAppendTime from a producer. */
@@ -33,8 +35,8 @@ public enum BatchError {
         return errorCode;
     }
 
-    /** Whether the batch was rejected only because the node has too little memory, and so may be valid. */
-    public boolean isOfMemory() {
-        return this == EXCEEDS_HEAP || this == MEMORY_SHORT;
+    /** Whether the batch was rejected only because of this node's memory or libraries, and so may be valid. */
+    public boolean isOfNode() {
+        return this == EXCEEDS_HEAP || this == MEMORY_SHORT || this == CODEC_UNAVAILABLE;
     }
 }

@@ -74,6 +74,18 @@ public final class Codecs implements AutoCloseable {
         return keptBytes;
     }
 
+    /** Whether this host can load a codec. Reading or building a batch without it throws {@link BadBatchException}. */
+    public boolean isAvailable(Compression compression) {
+        return instances.tryLoad(compression) == null;
+    }
+
+    private void requireAvailable(Compression compression) {
+        if (!isAvailable(compression)) {
+            throw new BadBatchException(BatchError.CODEC_UNAVAILABLE, "the " + compression.configName()
+                    + " library cannot be loaded on this host; java.io.tmpdir must be writable and allow execution");
+        }
+    }
+
     Decompressor decompressor(Compression compression) {
         Decompressor decompressor = decompressors.get(compression);
         if (decompressor == null) {
@@ -85,7 +97,10 @@ public final class Codecs implements AutoCloseable {
 
     Compressor compressor(Compression compression, int level) {
         if (compression == Compression.ZSTD) {
-            zstd = zstd == null ? new ZstdCompressor() : zstd;
+            if (zstd == null) {
+                requireAvailable(compression);
+                zstd = new ZstdCompressor();
+            }
             return zstd.level(level);
         }
         Map<Integer, Compressor> byLevel = compressors.get(compression);
@@ -106,6 +121,7 @@ public final class Codecs implements AutoCloseable {
     }
 
     private Decompressor newDecompressor(Compression compression) {
+        requireAvailable(compression);
         return switch (compression) {
             case GZIP -> new GzipDecompressor();
             case SNAPPY -> new SnappyDecompressor(memory);
@@ -116,6 +132,7 @@ public final class Codecs implements AutoCloseable {
     }
 
     private Compressor newCompressor(Compression compression, int level) {
+        requireAvailable(compression);
         return switch (compression) {
             case GZIP -> new GzipCompressor(level);
             case SNAPPY -> new SnappyCompressor();

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 import org.xerial.snappy.Snappy;
+import org.xerial.snappy.SnappyError;
 
 /** Compresses with Snappy, using 32 KiB blocks in the xerial (snappy-java) framing. */
 final class SnappyCompressor extends Compressor {
@@ -13,6 +14,15 @@ final class SnappyCompressor extends Compressor {
     private static final int VERSION = 1;
 
     private byte[] compressed = {};
+
+    /** Loads the library, or throws a {@link LinkageError} as the other codecs do. */
+    static void loadLibrary() {
+        try {
+            Snappy.maxCompressedLength(BLOCK_BYTES);
+        } catch (SnappyError e) {
+            throw new LinkageError(e.getMessage(), e);
+        }
+    }
 
     @Override
     int begin(MutableDirectBuffer target, int targetOffset) {

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class BatchPreparation {
     private static final Logger LOG = LoggerFactory.getLogger(BatchPreparation.class);
 
-    private final RepeatedEvents withoutMemory = new RepeatedEvents(LOG::warn);
+    private final RepeatedEvents nodeRejections = new RepeatedEvents(LOG::warn);
     private final Codecs codecs;
     private final Clock clock;
     private final ProduceMetrics metrics;
@@ -85,7 +85,7 @@ final class BatchPreparation {
                 rewrite(untilWork - validator.work());
             }
         } catch (BadBatchException e) {
-            logIfOutOfMemory(e.error(), e.getMessage());
+            logIfOfNode(e.error(), e.getMessage());
             rejection = AppendOutcome.rejected(e.error().errorCode(), e.getMessage());
         }
         long work = validator.work() + (rewriter == null ? 0 : rewriter.work());
@@ -100,7 +100,7 @@ final class BatchPreparation {
             return;
         }
         if (!validation.isValid()) {
-            logIfOutOfMemory(validation.error(), validation.message());
+            logIfOfNode(validation.error(), validation.message());
             rejection = AppendOutcome.rejected(validation.error().errorCode(), validation.message(),
                     validation.defects());
         } else if (validation.rewriteNeeded()) {
@@ -112,9 +112,9 @@ final class BatchPreparation {
         }
     }
 
-    private void logIfOutOfMemory(BatchError error, @Nullable String message) {
-        if (error.isOfMemory()) {
-            withoutMemory.add(clock.nanoTime(), "Rejected a batch with " + error.errorCode(),
+    private void logIfOfNode(BatchError error, @Nullable String message) {
+        if (error.isOfNode()) {
+            nodeRejections.add(clock.nanoTime(), "Rejected a batch with " + error.errorCode(),
                     " for topic " + topic + ": " + message);
         }
     }

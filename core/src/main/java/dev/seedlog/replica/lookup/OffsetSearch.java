@@ -166,7 +166,7 @@ public final class OffsetSearch {
                 }
             }
         } catch (BadBatchException e) {
-            if (e.error().isOfMemory()) {
+            if (e.error().isOfNode()) {
                 throw e;
             }
             LOG.error("The batch at offset {} of {} is corrupt: {} ({})", requirePosition().baseOffset(),

@@ -12,7 +12,6 @@ import dev.seedlog.quorum.storage.QuorumObserver;
 import dev.seedlog.real.NodeListener;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
-import dev.seedlog.record.CodecInstances;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +75,7 @@ final class RealNodeRunner implements NodeRunner {
                 clusterId.set(id);
             }
         };
-        RealNode node = RealNode.start(options, new BrokerProgram(config, CodecInstances.fastest(), observer), ending);
+        RealNode node = RealNode.start(options, new BrokerProgram(config, NativeCodecs.load(config), observer), ending);
         ending.node(node);
         try (MonitorServer monitor = NodeMonitor.start(config.config(), node);
                 DiagnosticsSocket diagnostics = new DiagnosticsSocket(config.nodeId(),

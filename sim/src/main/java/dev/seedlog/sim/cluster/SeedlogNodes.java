@@ -15,9 +15,20 @@ import java.util.Map;
 /** Creates simulated nodes that run the current Seedlog build. */
 public final class SeedlogNodes implements NodeFactory {
 
+    private final CodecInstances codecs;
+
+    /** Nodes with all codecs. */
+    public SeedlogNodes() {
+        this(CodecInstances.pureJava());
+    }
+
+    public SeedlogNodes(CodecInstances codecs) {
+        this.codecs = codecs;
+    }
+
     @Override
     public NodeProgram create(Map<String, String> settings, QuorumObserver observer) {
-        return new BrokerProgram(config(settings), CodecInstances.pureJava(), observer);
+        return new BrokerProgram(config(settings), codecs, observer);
     }
 
     /** The validated configuration. */

@@ -80,6 +80,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         private final long seed;
         private final List<Fault> faults = new ArrayList<>();
         private SimOptions options = SimOptions.calm();
+        private NodeFactory factory = new SeedlogNodes();
         private @Nullable SaslCredentials authentication;
 
         Builder(long seed) {
@@ -89,6 +90,12 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         /** Sets the latencies and sizes of links, disks and event loops. By default they are fast and steady. */
         public Builder options(SimOptions conditions) {
             options = conditions;
+            return this;
+        }
+
+        /** Sets the factory that creates a node's program at each start. */
+        public Builder nodeFactory(NodeFactory programs) {
+            factory = programs;
             return this;
         }
 
@@ -157,7 +164,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
                 Plan.idle(topology, settings.withFeatures(builder.features()).withWorld(builder.options), builder.seed)
                         .withFaults(builder.faults);
         boolean hasLinkConditions = builder.faults.stream().anyMatch(Fault.LinkCondition.class::isInstance);
-        return new ClusterRun(plan, hasLinkConditions ? plan.worldOptions() : builder.options, new SeedlogNodes());
+        return new ClusterRun(plan, hasLinkConditions ? plan.worldOptions() : builder.options, builder.factory);
     }
 
     /** A setting with its value if the test gives all nodes the same one; otherwise empty. */
