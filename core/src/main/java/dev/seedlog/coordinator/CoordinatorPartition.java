@@ -198,7 +198,7 @@ final class CoordinatorPartition<T, M extends CoordinatorStateMachine<T>> {
         }
         try {
             machine.transactionEnded(marker.producerId(), marker.isCommit());
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             throw InvariantViolation.interrupted("the end of a transaction in " + leader.log().partition(), e);
         }
         submit(deciding -> at -> Decision.read(ErrorCode.NONE), reply);

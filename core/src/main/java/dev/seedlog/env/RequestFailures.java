@@ -13,11 +13,12 @@ import org.slf4j.LoggerFactory;
  * whether the code has started to change durable or replicated state.
  *
  * <ul>
- *   <li><b>The request fails</b> if a {@link RuntimeException} or a {@link StackOverflowError} is thrown while the
- *       request is decoded, handled, forwarded, evaluated by a state machine or completed asynchronously, or while the
- *       response is encoded. The client gets UNKNOWN_SERVER_ERROR, or is disconnected if the response has no error
- *       code. An exception while a state machine handles an expired timer does not stop the node either, because
- *       client-supplied state may have caused it. The timer is then retried.
+ *   <li><b>The request fails</b> if a {@link RuntimeException}, a {@link StackOverflowError} or a {@link LinkageError}
+ *       (from a library or JDK service that fails to load on first use) is thrown while the request is decoded,
+ *       handled, forwarded, evaluated by a state machine or completed asynchronously, or while the response is encoded.
+ *       The client gets UNKNOWN_SERVER_ERROR, or is disconnected if the response has no error code. An exception while
+ *       a state machine handles an expired timer does not stop the node either, because client-supplied state may have
+ *       caused it. The timer is then retried.
  *   <li><b>The node stops</b> on an {@link InvariantViolation}. Code that changes a log, the Raft state or a replicated
  *       state machine converts every exception to an invariant violation ({@link InvariantViolation#interrupted}),
  *       because the change may be only partly applied. The node also stops on any other {@link Error}, and on an

@@ -166,7 +166,7 @@ public final class StateMachineRunner<T> {
             queue.holdRejection(log.endOffset(), deadlineNanos, e.rejection(), reply);
             releaseCommitted();
             return;
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             failures.contain("A command", machine.getClass().getSimpleName(), e);
             reply.reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
             return;
@@ -174,7 +174,7 @@ public final class StateMachineRunner<T> {
         try {
             carryOut(request, decided, deadlineNanos, reply);
             releaseCommitted();
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             throw InvariantViolation.interrupted("a command of " + machine.getClass().getSimpleName(), e);
         }
     }
@@ -349,7 +349,7 @@ public final class StateMachineRunner<T> {
     private @Nullable Batched<T, ?> decideDeadline() {
         try {
             return batched(machine.onDeadline(point(DecisionPoint.NO_REQUEST)));
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             failures.contain("A timer's decision", machine.getClass().getSimpleName(), e);
             return null;
         }

@@ -120,7 +120,7 @@ public final class DirectoryMoves {
         }
         try {
             return move(replica, target);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             throw InvariantViolation.interrupted("the start of a move of " + partition, e);
         }
     }

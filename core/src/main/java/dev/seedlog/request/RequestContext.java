@@ -345,7 +345,7 @@ public final class RequestContext {
     public void resume(Runnable work) {
         try {
             work.run();
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             fail(e);
         }
     }
@@ -374,7 +374,7 @@ public final class RequestContext {
             }
             try {
                 work.run();
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException | StackOverflowError | LinkageError e) {
                 failures.contain(api.apiName(), client, e);
             }
         };

@@ -275,7 +275,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             try {
                 guarded(this::step);
                 runCallbacks();
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException | StackOverflowError | LinkageError e) {
                 throw InvariantViolation.interrupted("a step of the metadata quorum", e);
             }
         }

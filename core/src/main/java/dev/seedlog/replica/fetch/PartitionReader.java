@@ -295,7 +295,7 @@ public final class PartitionReader {
                     leader.diskSpace().onFetch(reader.brokerId(), LowDiskSpaceSignal.directoryIn(wanted));
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
-                } catch (RuntimeException | StackOverflowError e) {
+                } catch (RuntimeException | StackOverflowError | LinkageError e) {
                     throw InvariantViolation.interrupted("a follower's progress in " + leader.log().partition(), e);
                 }
             }

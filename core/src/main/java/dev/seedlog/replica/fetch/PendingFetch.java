@@ -227,7 +227,7 @@ public final class PendingFetch implements Waiter {
             } else {
                 onOwnResult(readAgain());
             }
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             receiver.onFailure(e);
         }
     }

@@ -76,7 +76,7 @@ public final class ShardFetch implements Waiter {
         PartitionReads reads = new PartitionReads(part.active(), order, reader, limits.maxBytes(), copies::hasSpace);
         try {
             return isFirst ? partitions.readFirst(reads) : partitions.readAgain(reads);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             failures.contain("A fetch for another shard", reader.client().address(), e);
             ShardFetchResult result = new ShardFetchResult(reads.partitions().size());
             for (SessionPartition partition : reads.partitions()) {

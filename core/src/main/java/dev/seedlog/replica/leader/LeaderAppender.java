@@ -268,7 +268,7 @@ public final class LeaderAppender {
                     stamped ? result.timestampMs() : -1);
         } catch (LogDirectoryOffline e) {
             return AppendOutcome.rejected(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             throw InvariantViolation.interrupted("an append to " + leader.log().partition(), e);
         }
     }

@@ -215,7 +215,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         try {
             identity.onBytes();
             frames.onBytes(buffer, offset, length);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             failRead(e);
         }
         measure();
@@ -505,7 +505,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         host.requests().received(frame.lengthBytes());
         try {
             host.pipeline().serve(this, frame.buffer(), frame.offset(), frame.lengthBytes());
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             failRead(e);
         }
         host.requests().handled();

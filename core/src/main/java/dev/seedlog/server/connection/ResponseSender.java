@@ -122,7 +122,7 @@ final class ResponseSender {
                 discard(context);
                 context.connection().reject("its response is too large: " + e.getMessage());
                 return false;
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException | StackOverflowError | LinkageError e) {
                 writer.addTo(outbound.clear());
                 outbound.releaseRegions();
                 if (!context.replaceResponse(e)) {

@@ -74,7 +74,7 @@ public final class DeleteRecordsHandler {
             return pending.add(leader, offset);
         } catch (LogDirectoryOffline e) {
             return pending.addRejected(ErrorCode.KAFKA_STORAGE_ERROR);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
             throw InvariantViolation.interrupted("a deletion of records in " + leader.log().partition(), e);
         }
     }

@@ -160,6 +160,15 @@ class RequestPipelineTest {
     }
 
     @Test
+    void aLibraryThatFailsToLoadFailsOnlyItsRequest() {
+        fixture.onApiVersions = (context, request) -> {
+            throw new ExceptionInInitializerError("no cryptographic policy");
+        };
+        client.send(ConnectionFixture.ask(1));
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
+    }
+
+    @Test
     void anExceptionInALaterTurnFailsItsRequestAndDropsItsWaitingWork() {
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
         RequestContext first = fixture.asked.get(0);
