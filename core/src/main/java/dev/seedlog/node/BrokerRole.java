@@ -235,6 +235,8 @@ final class BrokerRole {
             storage.onUsage(measured.usage());
         } else if (message instanceof ShardControlMessage.Unreachable unreachable) {
             requireLifecycle().reachability().onUnreachable(from, unreachable.brokerIds());
+        } else if (message instanceof ShardControlMessage.FlushRequired required) {
+            requireNonNull(stalls).onFlushRequired(required.path());
         } else if (message instanceof ShardControlMessage.Reached reached) {
             requireLifecycle().reachability().onReached(reached.brokerId(), reached.brokerEpoch());
         } else {

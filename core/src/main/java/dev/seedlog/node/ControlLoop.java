@@ -263,6 +263,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
                 && !(message instanceof ShardControlMessage.LogsMeasured)
                 && !(message instanceof ShardControlMessage.Unreachable)
                 && !(message instanceof ShardControlMessage.Reached)
+                && !(message instanceof ShardControlMessage.FlushRequired)
                 && !(message instanceof ShardControlMessage.DiskUsage)) {
             others.onMail(from, mail);
         } else {

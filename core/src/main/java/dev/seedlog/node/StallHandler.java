@@ -3,20 +3,17 @@ package dev.seedlog.node;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Timer;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.storage.DirectoryIds;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.shard.FlushWatchdog;
 import dev.seedlog.node.shard.ShardControlMessage;
 import dev.seedlog.node.shard.ShardWatchdog;
-import dev.seedlog.server.config.EffectiveTopicConfigs;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,7 +36,6 @@ final class StallHandler {
     private final BrokerLifecycle lifecycle;
     private final ShardWatchdog watchdog;
     private final FlushWatchdog flushes;
-    private final EffectiveTopicConfigs topicConfigs;
     /** Armed from the first leadership loss during a stall until the stall ends. */
     private final Timer disconnect;
     private MetadataImage image;
@@ -51,7 +47,6 @@ final class StallHandler {
         this.image = image;
         this.node = node;
         this.lifecycle = lifecycle;
-        this.topicConfigs = new EffectiveTopicConfigs(node.config());
         this.watchdog =
                 new ShardWatchdog(node.env(), BrokerTiming.of(node.config().config()).sessionTimeoutMs(), this::update);
         this.flushes = new FlushWatchdog(node.env(), node.directories().data(),
@@ -65,13 +60,18 @@ final class StallHandler {
     }
 
     private void onFlushStall() {
-        node.mailbox().send(0, new ShardControlMessage.DirectoriesStalled(flushes.stalledDirectories()));
+        node.mailbox().sendToOthers(new ShardControlMessage.DirectoriesStalled(flushes.stalledDirectories()));
         update();
+    }
+
+    /** Called when a log in a stalled directory has reached {@code flush.messages}. */
+    void onFlushRequired(String path) {
+        flushes.onFlushRequired(path);
     }
 
     private void update() {
         boolean wasStalled = isStalled();
-        stalledMs = Math.max(watchdog.stalledMs(), flushes.stalledMs(this::delaysAcknowledgements));
+        stalledMs = Math.max(watchdog.stalledMs(), flushes.stalledMs(this::delaysAllAcknowledgements));
         if (!wasStalled && !isStalled()) {
             return;
         }
@@ -83,23 +83,13 @@ final class StallHandler {
         lifecycle.shardStalled(stalledMs);
     }
 
-    private boolean delaysAcknowledgements(Uuid directoryId) {
-        return image.topics().byId().values().stream()
-                .anyMatch(topic -> hasReplicaIn(topic, directoryId) && waitsForFlushes(topic));
-    }
-
     /** A replica with a reserved directory id may be in any directory. */
-    private boolean hasReplicaIn(TopicImage topic, Uuid directoryId) {
+    private boolean delaysAllAcknowledgements(Uuid directoryId) {
         int self = node.config().nodeId();
-        return topic.partitions().values().stream().filter(partition -> partition.replicas().contains(self))
-                .map(partition -> partition.directoryOf(self))
-                .anyMatch(id -> id.equals(directoryId) || DirectoryIds.isReserved(id));
-    }
-
-    private boolean waitsForFlushes(TopicImage topic) {
         return node.config().config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS)
-                || topicConfigs.of(image.configs(), topic.name())
-                        .getLong(TopicConfigKeys.FLUSH_MESSAGES) < Long.MAX_VALUE;
+                && partitions().filter(partition -> partition.replicas().contains(self))
+                        .map(partition -> partition.directoryOf(self))
+                        .anyMatch(id -> id.equals(directoryId) || DirectoryIds.isReserved(id));
     }
 
     private Stream<PartitionImage> partitions() {

@@ -72,8 +72,8 @@ final class IncompleteReplicas {
     /** Called after an empty log has been created, because the broker has no log of the partition. */
     void onEmptyLogCreated(Replica replica, PartitionImage partition, PartitionLog log) {
         if (replica.isOlderThanProcess() && partition.replicas().size() == 1) {
-            log.corruption().onRecordsLost("the partition's directory was missing at startup, so any earlier records"
-                    + " are lost");
+            log.corruption().onRecordsLost("the partition's directory was missing at startup. Unless a crash had"
+                    + " interrupted the partition's creation, its records are lost");
         }
     }
 

@@ -54,13 +54,21 @@ public final class FlushWatchdog {
     }
 
     /**
-     * The longest time by which a selected directory has exceeded the timeout, or 0. The timeout itself is excluded,
-     * because the controller uses the first seconds of a stall to see whether the other brokers stall too.
+     * The longest time for which a stalled directory has been delaying acknowledgements, or 0. The timeout itself is
+     * excluded, because the controller uses the first seconds of a stall to see whether the other brokers stall too.
+     *
+     * @param delaysAll selects the directories in which every acknowledgement needs a flush. Any other directory counts
+     *     only since {@link #onFlushRequired}
      */
-    public long stalledMs(Predicate<Uuid> directoryIds) {
-        return observations.stream()
-                .filter(each -> each.isStalled() && directoryIds.test(each.directory.requireDirectoryId()))
-                .mapToLong(each -> each.waitedMs - timeoutMs).max().orElse(0);
+    public long stalledMs(Predicate<Uuid> delaysAll) {
+        return observations.stream().filter(Observation::isStalled)
+                .mapToLong(each -> each.delayedMs(delaysAll.test(each.directory.requireDirectoryId()))).max().orElse(0);
+    }
+
+    /** Notes that acknowledgements are waiting for a stalled directory. */
+    public void onFlushRequired(String path) {
+        observations.stream().filter(each -> each.isStalled() && each.directory.path().equals(path))
+                .forEach(each -> each.requiredSinceMs = Math.min(each.requiredSinceMs, each.waitedMs));
     }
 
     /** The paths of the stalled directories. */
@@ -81,6 +89,8 @@ public final class FlushWatchdog {
         private final LogDirectory directory;
         private Disk.FlushCounts last = Disk.FlushCounts.NONE;
         private long waitedMs;
+        /** The value of {@link #waitedMs} when an acknowledgement first waited during this stall. */
+        private long requiredSinceMs = Long.MAX_VALUE;
 
         private Observation(LogDirectory directory) {
             this.directory = directory;
@@ -88,6 +98,10 @@ public final class FlushWatchdog {
 
         private boolean isStalled() {
             return waitedMs > timeoutMs;
+        }
+
+        private long delayedMs(boolean delaysAll) {
+            return Math.max(0, waitedMs - (delaysAll ? timeoutMs : requiredSinceMs));
         }
 
         private void sample() {
@@ -106,6 +120,9 @@ public final class FlushWatchdog {
                     env.probes().report(LOG, new NodeEvent.FlushesResumed(directory.path(), waitedMs));
                 }
                 waitedMs = 0;
+            }
+            if (!isStalled()) {
+                requiredSinceMs = Long.MAX_VALUE;
             }
             last = now;
         }

@@ -25,7 +25,7 @@ final class ShardConditions {
     private final int brokerId;
     private final ReplicaManager replicas;
     private final BackgroundTasks tasks;
-    /** The log directories that complete no flush. Only the first shard is told. */
+    /** The log directories that complete no flush. */
     private List<String> stalledDirectories = List.of();
 
     ShardConditions(ShardEnv env, int brokerId, ReplicaManager replicas, BackgroundTasks tasks) {
@@ -37,6 +37,12 @@ final class ShardConditions {
 
     void setStalledDirectories(List<String> paths) {
         stalledDirectories = paths;
+    }
+
+    /** Whether acknowledgements of a log in this log directory are waiting for a flush. */
+    boolean isFlushRequiredIn(String path) {
+        return replicas.all().stream().map(Replica::log).anyMatch(
+                log -> log != null && log.isFlushRequired() && replicas.directories().of(log).path().equals(path));
     }
 
     /** The problems, each as a phrase that can follow "broker 1". Several shards may return the same problem. */

@@ -110,8 +110,12 @@ public sealed interface ShardControlMessage extends ShardMessage {
     record DiskUsage(DiskUsageField usage) implements ShardControlMessage {
     }
 
-    /** To shard 0, for the broker's status: the paths of the log directories that complete no flush. */
+    /** To all shards, repeatedly during a stall: the paths of the log directories that complete no flush. */
     record DirectoriesStalled(List<String> paths) implements ShardControlMessage {
+    }
+
+    /** To the control loop: a log in this stalled directory cannot be acknowledged until a flush completes. */
+    record FlushRequired(String path) implements ShardControlMessage {
     }
 
     /** To shard 0, for the broker's status: why authenticating with a controller failed, or null after a success. */

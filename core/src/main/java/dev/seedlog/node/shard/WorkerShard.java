@@ -135,6 +135,8 @@ public final class WorkerShard implements ShardProgram {
             authenticationFailures.record(result.address(), result.failure());
         } else if (mail instanceof ShardControlMessage.DirectoriesStalled stalled) {
             requireData().conditions().setStalledDirectories(stalled.paths());
+            stalled.paths().stream().filter(requireData().conditions()::isFlushRequiredIn)
+                    .forEach(path -> sendToControlLoop(new ShardControlMessage.FlushRequired(path)));
         } else if (directories != null) {
             directories.onMail(mail);
         }

@@ -259,10 +259,10 @@ final class ReplicaFetcher {
             return;
         }
         if (partition.state() == PartitionFetchState.FETCHING && partition.isFlushing()) {
-            flushing.add(partition);
-            if (!flushWaitTimer.armed()) {
+            if (flushing.isEmpty()) {
                 flushWaitTimer.startIn(FLUSH_WAIT_NANOS);
             }
+            flushing.add(partition);
         }
     }
 

@@ -138,8 +138,10 @@ public final class TlsContext {
         }
     }
 
+    /** Whether every leaf certificate has expired. Clients may not need an expired CA certificate or another key. */
     boolean hasExpired(Instant now) {
-        return loaded.own().validities().stream().anyMatch(validity -> now.isAfter(validity.end()));
+        List<X509Certificate> leaves = loaded.own().certificates();
+        return !leaves.isEmpty() && leaves.stream().allMatch(leaf -> now.isAfter(leaf.getNotAfter().toInstant()));
     }
 
     void report(MetricReport report, Instant now) {

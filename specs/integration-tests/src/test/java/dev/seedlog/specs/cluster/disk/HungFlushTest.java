@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HungFlushTest {
     private static final String STALLED = "kafka.server:type=KafkaServer,name=StalledLogDirectoryCount";
 
-    /** The setting that causes flushes. Only {@code flush.ms} delays no acknowledgement. */
+    /** The setting that causes flushes. {@code flush.ms} comes with a {@code flush.messages} that is not reached. */
     enum FlushRule {
         FSYNC_ACKS, FLUSH_MESSAGES, FLUSH_MS
     }
@@ -40,7 +40,7 @@ class HungFlushTest {
                 .config("seedlog.fsync.acks", String.valueOf(rule == FlushRule.FSYNC_ACKS))
                 .config("seedlog.fsync.timeout.ms", "10000").start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2)
-                .config(rule == FlushRule.FLUSH_MESSAGES ? "flush.messages" : "flush.ms", "1"));
+                .config("flush.ms", "1").config("flush.messages", rule == FlushRule.FLUSH_MESSAGES ? "1" : "1000000"));
         topic.produceAll(1, 2);
         cluster.nodes().forEach(node -> topic.moveTo(node.id(), "/data"));
         cluster.runFor(Duration.ofSeconds(2));
@@ -80,6 +80,19 @@ class HungFlushTest {
         assertEquals(1, node.metric(STALLED));
         assertTrue(node.isReady());
         assertEquals(1, cluster.leaderOf("orders", 0).id());
+    }
+
+    /** The limit for waiting for a follower's flush must start again with each flush. */
+    @Test
+    void aSeriesOfSlowFlushesCausesNoLongPause() {
+        start(FlushRule.FLUSH_MESSAGES);
+        cluster.createTopic(TopicSpec.named("idle").partitions(8).replicas(1, 2, 3));
+        cluster.node(2).disk().faults().latency(Duration.ofMillis(7).toNanos());
+        for (int i = 0; i < 100; i++) {
+            long startNanos = cluster.nowNanos();
+            topic.produceAll(1, 1);
+            assertTrue(cluster.nowNanos() - startNanos < Duration.ofMillis(90).toNanos(), "write " + i);
+        }
     }
 
     @Test
