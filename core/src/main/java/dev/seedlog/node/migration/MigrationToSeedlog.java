@@ -70,6 +70,11 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
         DynamicReferences.find(node, effective)
                 .forEach(entry -> findings.attempt(Kind.OBSTACLE, () -> DynamicReferences.reject(entry)));
         checkSettings(image);
+        if (node.has(ProcessRole.BROKER) && node.logDirs().contains(node.metadataLogDir())) {
+            findings.add(Kind.NOT_CHECKED, "Whether the Kafka service is disabled. Starting Kafka while Seedlog is"
+                    + " running would corrupt the metadata log, because Kafka writes to that log before it locks"
+                    + " log.dirs. A metadata.log.dir outside log.dirs prevents this, because Kafka locks it first");
+        }
         if (image.features().metadataVersion() != null) {
             checkBudgets(env, node, image);
         }
