@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.metadata.feature.MetadataVersion;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import dev.seedlog.wire.metadata.ProducerIdsRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,8 @@ import java.util.List;
  * Builds the records that {@code seedlog recover} appends to a copy of the metadata, which may be older than the
  * brokers' logs. The records fence all brokers, leave each partition leaderless until its replicas' logs have been
  * compared, and advance epochs and producer ids past any values that the lost quorum may have issued
- * ({@link EpochJumps}).
+ * ({@link EpochJumps}). They also make the object store read-only, because the copy may belong to a cluster that still
+ * exists.
  *
  * <p>The records must depend only on the metadata copy, because each static voter writes them independently and all
  * voters must end up with identical logs.
@@ -39,6 +41,10 @@ public final class RecoveryRecords {
         for (BrokerImage broker : copy.cluster().brokers().values()) {
             records.add(new BrokerImage(broker.registration().toBuilder().brokerEpoch(brokerEpoch).fenced(true)
                     .inControlledShutdown(false).build()).toRecord(version));
+        }
+        StoreIdentity store = copy.storage().store().recovered();
+        if (store.awaitsAdoption()) {
+            records.add(StorageRecords.of(store));
         }
         return records;
     }

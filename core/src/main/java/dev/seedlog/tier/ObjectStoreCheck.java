@@ -1,6 +1,5 @@
 package dev.seedlog.tier;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
@@ -15,11 +14,9 @@ import dev.seedlog.tier.bucket.ClusterClaim;
 import dev.seedlog.tier.bucket.Listing;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -190,7 +187,7 @@ final class ObjectStoreCheck {
         access = switch (match) {
             case CURRENT -> isPassed() ? Access.WRITE : Access.READ;
             case UNCLAIMED -> access;
-            case CLUSTER_BEHIND -> Access.READ;
+            case CLUSTER_BEHIND, RECOVERED -> Access.READ;
             case OTHER_URL, STORE_BEHIND -> Access.DOUBTFUL;
         };
         if (isPassed() && context.nowNanos() - nextProbeNanos < 0) {
@@ -246,6 +243,8 @@ final class ObjectStoreCheck {
             case STORE_BEHIND -> mismatch("it is " + (tokens.isEmpty() ? "not" : "an earlier copy of")
                     + " the cluster's object store; mount the correct object store, copy its objects here, or continue"
                     + " without them by running " + ADOPT);
+            case RECOVERED -> mismatch("this cluster was recovered from a copy of the metadata; if no other cluster"
+                    + " uses the object store, run " + ADOPT);
             case CLUSTER_BEHIND -> mismatch("it is newer than the metadata, "
                     + (requireNonNull(unknownToken).isOfAnotherHistory(context.nowNanos())
                             ? "so this cluster is a clone or was restored; if no other cluster uses the object store"
@@ -272,14 +271,9 @@ final class ObjectStoreCheck {
         }, this::fail)).expectOwnUploads();
     }
 
-    /**
-     * Fails the check and computes an adoption code. The code depends on the current state of both the metadata and the
-     * object store, so a leftover setting cannot accidentally adopt an object store later.
-     */
+    /** Fails the check in a way that an operator can override. */
     private void mismatch(String reason) {
-        CRC32C code = new CRC32C();
-        code.update((context.storeIdentity().written() + " " + context.store.url() + " " + tokens).getBytes(UTF_8));
-        reject(access, HexFormat.of().toHexDigits((int) code.getValue()), reason);
+        reject(access, context.storeIdentity().adoptionCode(context.store.url(), tokens), reason);
     }
 
     private void probe(Runnable next) {

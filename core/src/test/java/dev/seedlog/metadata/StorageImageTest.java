@@ -39,6 +39,16 @@ class StorageImageTest {
     }
 
     @Test
+    void aRecoveredClusterDoesNotMatchUntilItHasReservedAnotherToken() {
+        StoreIdentity recovered = STAMPED.recovered();
+        assertEquals(StoreIdentity.Match.RECOVERED, recovered.compare(URL, List.of(SEVEN)));
+        assertEquals(StoreIdentity.Match.STORE_BEHIND, recovered.compare(URL, List.of()));
+        assertEquals(StoreIdentity.Match.CURRENT,
+                recovered.reserve(new FencingToken(9, 1)).compare(URL, List.of(SEVEN)));
+        assertEquals(StoreIdentity.NONE, StoreIdentity.NONE.recovered());
+    }
+
+    @Test
     void ofTwoProposalsOnlyTheFirstIsAccepted() {
         StoreIdentity first = STAMPED.reserve(EIGHT);
         StoreIdentity second = STAMPED.reserve(new FencingToken(8, 3));

@@ -1,11 +1,15 @@
 package dev.seedlog.metadata.storage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.StoreIdentityField;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +38,8 @@ public record StoreIdentity(String url, FencingToken written, FencingToken reser
     public static final StoreIdentity NONE = new StoreIdentity("", FencingToken.NONE, FencingToken.NONE);
 
     private static final int MAX_TEXT_LENGTH = 8_192;
+    /** The number in the token that a recovery reserves. Brokers choose random numbers. */
+    private static final long RECOVERED = 0;
 
     /** The result of comparing an object store's fencing tokens with the cluster metadata. */
     public enum Match {
@@ -46,7 +52,9 @@ public record StoreIdentity(String url, FencingToken written, FencingToken reser
         /** The written token is missing: this is an empty or different object store, or an older copy. */
         STORE_BEHIND,
         /** The object store has a token that the metadata does not know, written by a later state of this cluster. */
-        CLUSTER_BEHIND
+        CLUSTER_BEHIND,
+        /** The tokens match, but the metadata was recovered from a copy, so the original cluster may still exist. */
+        RECOVERED
     }
 
     /**
@@ -61,7 +69,35 @@ public record StoreIdentity(String url, FencingToken written, FencingToken reser
         } else if (!url.equals(storeUrl)) {
             return Match.OTHER_URL;
         }
-        return tokens.contains(written) ? Match.CURRENT : Match.STORE_BEHIND;
+        if (!tokens.contains(written)) {
+            return Match.STORE_BEHIND;
+        }
+        return awaitsAdoption() ? Match.RECOVERED : Match.CURRENT;
+    }
+
+    /**
+     * The identity of a cluster that was recovered from a copy of this metadata. It reserves a token that is never
+     * written, and only an adoption reserves the next token.
+     */
+    public StoreIdentity recovered() {
+        return written.equals(FencingToken.NONE) ? this : reserve(new FencingToken(reserved.epoch() + 1, RECOVERED));
+    }
+
+    /** Whether this is a {@link #recovered} identity. */
+    public boolean awaitsAdoption() {
+        return reserved.epoch() > 0 && reserved.token() == RECOVERED;
+    }
+
+    /**
+     * The {@code seedlog.remote.storage.adopt} value that accepts an object store. The code depends on the current
+     * state of both the metadata and the object store, so a leftover setting cannot adopt an object store later.
+     *
+     * @param tokens the fencing tokens in the object store, sorted
+     */
+    public String adoptionCode(String storeUrl, List<FencingToken> tokens) {
+        CRC32C code = new CRC32C();
+        code.update((written + " " + storeUrl + " " + tokens).getBytes(UTF_8));
+        return HexFormat.of().toHexDigits((int) code.getValue());
     }
 
     /** The identity after step 1. */

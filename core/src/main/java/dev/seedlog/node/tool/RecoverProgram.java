@@ -80,8 +80,8 @@ public final class RecoverProgram implements NodeProgram {
         Endpoints endpoints = NodeListeners.voterEndpoints(config, env.network(), recovery.needsEndpoints());
         print(recovery.plan());
         if (config.hasTieredStorage()) {
-            print(List.of("Tiered topics keep their objects. If the object store is newer than this copy, brokers treat"
-                    + " it as read-only until you run seedlog tier adopt."));
+            print(List.of("Tiered topics keep their objects. Brokers neither write to nor delete from the object store"
+                    + " until you run seedlog tier adopt. Never do that in a clone that shares the original's store."));
         }
         if (lock == null) {
             out.accept("Nothing was changed. Stop all nodes of the cluster, then repeat this command with --execute.");

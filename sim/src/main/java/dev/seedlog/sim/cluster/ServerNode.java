@@ -241,6 +241,11 @@ public final class ServerNode {
         directories = List.of(settings().getOrDefault(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR).split(","));
     }
 
+    /** Changes a setting in its configuration file, for the next start. */
+    public void set(String name, String value) {
+        settings.put(name, value);
+    }
+
     /** The settings of its configuration file. */
     public Map<String, String> settings() {
         return settingsWith(overrides);

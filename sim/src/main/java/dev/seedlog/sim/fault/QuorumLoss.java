@@ -5,6 +5,8 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.storage.FencingToken;
+import dev.seedlog.metadata.storage.StoreIdentity;
 import dev.seedlog.node.tool.RecoverOptions;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.ServerCluster;
@@ -14,6 +16,7 @@ import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.plan.Plan;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.RunSituation;
+import dev.seedlog.tier.bucket.BucketLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +41,8 @@ final class QuorumLoss {
     /** How many polls a backup variant waits for any partition change that the backup is missing. */
     private static final int MAX_BACKUP_POLLS = 120;
     private static final int MAX_START_DELAY_MS = 3_000;
+    private static final long ADOPTION_POLL_NANOS = 5_000 * FaultSite.MILLI;
+    private static final String ADOPT = "seedlog.remote.storage.adopt";
 
     private final OfflineTools tools;
     private final ServerCluster cluster;
@@ -87,6 +92,37 @@ final class QuorumLoss {
         Predicate<ServerNode> isEligible = server -> partition.isInSyncOrEligible(server.id());
         return cluster.nodes().stream().filter(ServerNode::isBroker).max(byEpoch.thenComparing(isEligible::test))
                 .filter(isEligible).isPresent();
+    }
+
+    /** Does what {@code seedlog tier adopt} does, through the brokers' files. Returns whether the code has changed. */
+    private boolean configureAdoption() {
+        StoreIdentity identity = cluster.metadata().newest().storage().store();
+        String prefix = identity.url() + "/" + BucketLayout.FENCING_TOKENS;
+        List<FencingToken> tokens = tools.site().world().objectStore().urls(prefix).stream()
+                .flatMap(url -> Stream.ofNullable(FencingToken.parse(url.substring(prefix.length())))).sorted()
+                .toList();
+        String code = identity.adoptionCode(identity.url(), tokens);
+        List<ServerNode> outdated = cluster.nodes().stream()
+                .filter(server -> server.isBroker() && !tokens.isEmpty() && !server.setting(ADOPT, "").equals(code))
+                .toList();
+        outdated.forEach(server -> server.set(ADOPT, code));
+        return !outdated.isEmpty();
+    }
+
+    /** A token that was in flight when the nodes stopped changes the code. */
+    private void superviseAdoption() {
+        tools.site().world().in(ADOPTION_POLL_NANOS, () -> {
+            if (!cluster.metadata().newest().storage().store().awaitsAdoption()) {
+                return;
+            }
+            if (!budget.isRecoveringFromDisaster() && configureAdoption()) {
+                cluster.nodes().stream().filter(ServerNode::isBroker).forEach(server -> {
+                    tools.stop(server);
+                    tools.start(server);
+                });
+            }
+            superviseAdoption();
+        });
     }
 
     /** One fault, from the search for a metadata copy until the restart of the nodes. */
@@ -187,6 +223,7 @@ final class QuorumLoss {
 
         private void startNodes() {
             MetadataImage before = cluster.metadata().newest();
+            configureAdoption();
             for (ServerNode server : cluster.nodes()) {
                 tools.site().world().in(FaultSite.duration(random, MAX_START_DELAY_MS), () -> tools.start(server));
             }
@@ -195,6 +232,7 @@ final class QuorumLoss {
                     && cluster.nodes().stream().noneMatch(ServerNode::isKeptStopped), () -> {
                         budget.setRecoveringFromDisaster(false);
                         recorder.reached(RunSituation.QUORUM_RECOVERED);
+                        superviseAdoption();
                     });
         }
     }

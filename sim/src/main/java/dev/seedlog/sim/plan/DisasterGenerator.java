@@ -67,7 +67,7 @@ public final class DisasterGenerator {
     }
 
     /**
-     * Whether the quorum may be recovered from a stale backup. An object store would have to be adopted, the balancer's
+     * Whether the quorum may be recovered from a stale backup. The object store would have later leader epochs, the balancer's
      * checks need the entire metadata log, and a restored log directory could bring back the lost metadata.
      */
     public static boolean mayRestoreBackup(Plan plan) {
