@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>not ELECTED</td><td>FOLLOWER</td></tr>
  * <tr><td>not LEADING, AHEAD_OF_METADATA</td><td>AHEAD_OF_METADATA</td></tr>
  * <tr><td>not LEADING, TRUNCATING</td><td>TRUNCATING</td></tr>
+ * <tr><td>not LEADING, END_UNVERIFIED</td><td>CHECKING_LOG_END</td></tr>
  * <tr><td>not LEADING, CORRUPT, CAN_RESIGN</td><td>RESIGNING</td></tr>
  * <tr><td>not LEADING, not OBJECT_STORE_CHECKED</td><td>CHECKING_OBJECT_STORE</td></tr>
  * <tr><td>CORRUPT</td><td>CORRUPT_LEADER</td></tr>
@@ -83,6 +84,8 @@ final class LeaderEligibility {
         AHEAD_OF_METADATA,
         /** A truncation is not durable yet ({@code PartitionLog}). */
         TRUNCATING,
+        /** Recovery has cut off a tail that other replicas may have ({@code LogEndChecks}). */
+        END_UNVERIFIED,
         /** The topic is not tiered, or the log has caught up with the object store ({@code LeaderCatchUp}). */
         OBJECT_STORE_CHECKED
     }
@@ -134,6 +137,8 @@ final class LeaderEligibility {
                 return ReplicaState.AHEAD_OF_METADATA;
             } else if (facts.contains(Fact.TRUNCATING)) {
                 return ReplicaState.TRUNCATING;
+            } else if (facts.contains(Fact.END_UNVERIFIED)) {
+                return ReplicaState.CHECKING_LOG_END;
             } else if (facts.contains(Fact.CORRUPT) && facts.contains(Fact.CAN_RESIGN)) {
                 return ReplicaState.RESIGNING;
             } else if (!facts.contains(Fact.OBJECT_STORE_CHECKED)) {

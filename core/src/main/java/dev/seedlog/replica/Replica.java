@@ -14,6 +14,7 @@ import dev.seedlog.replica.follower.FollowerReadView;
 import dev.seedlog.replica.leader.BrokerRegistrations;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +143,12 @@ public final class Replica {
     /** The partition in the newest metadata. */
     public PartitionImage metadata() {
         return metadata;
+    }
+
+    /** The ISR and ELR members other than this broker. Each had every acknowledged record. */
+    public List<Integer> otherEligibleReplicas(int brokerId) {
+        return metadata.replicas().stream()
+                .filter(id -> id != brokerId && metadata.isInSyncOrEligible(id) && !metadata.isIncomplete(id)).toList();
     }
 
     /** Whether this replica should leave the ISR, because its log is corrupt and another ISR member could lead. */

@@ -37,6 +37,7 @@ record ReplicaFacts(int brokerId, LogDirectories directories, IncompleteReplicas
         add(facts, Fact.CORRUPT, !log.corruption().isEmpty());
         add(facts, Fact.CAN_RESIGN, replica.awaitsResignation(brokerId, brokers));
         add(facts, Fact.LEADING, replica.leader() != null);
+        add(facts, Fact.END_UNVERIFIED, log.corruption().isEndUnverified());
         add(facts, Fact.TRUNCATING, !log.isAppendable());
         // This check can read the log, so it only runs for a replica that is about to lead.
         add(facts, Fact.AHEAD_OF_METADATA, LeaderEligibility.stateOf(facts).role() == ReplicaState.Role.ELECTED

@@ -37,6 +37,8 @@ public enum ReplicaState {
     AHEAD_OF_METADATA("ahead-of-metadata", Role.NONE),
     /** Elected, but a truncation must become durable before the log gets new records. */
     TRUNCATING("truncating", Role.ELECTED),
+    /** Elected, but recovery has cut off a tail that another ISR or ELR member may have. */
+    CHECKING_LOG_END("checking-log-end", Role.ELECTED),
     /** Elected, but the log is corrupt, so the replica asks the controller to elect another ISR member. */
     RESIGNING("resigning", Role.ELECTED),
     /** Elected, but the object store may have records that the log is missing. */

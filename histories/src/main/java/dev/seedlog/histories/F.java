@@ -88,6 +88,11 @@ public record F(String name) {
     public static final F BEYOND_BUDGET = new F("beyond-budget");
     /** An operator discards a range of corrupt records: {@link OpValue.Bounds}, with an exclusive end. */
     public static final F DISCARD_RECORDS = new F("discard-records");
+    /**
+     * The highest log start offset that any replica of a partition has had, as the start of an {@link OpValue.Bounds}.
+     * From the nemesis, at the end of a run.
+     */
+    public static final F HIGHEST_LOG_START = new F("highest-log-start");
     /** A violation that the simulator has found itself, from the nemesis: {@link Seen}. */
     public static final F VIOLATION = new F("violation");
     /** All faults have ended. From the nemesis. */
@@ -99,7 +104,8 @@ public record F(String name) {
         for (F f : new F[] {SEND, POLL, TXN, ASSIGN, SUBSCRIBE, CRASH, DEBUG_TOPIC_PARTITIONS, LIST_OFFSETS,
             DELETE_RECORDS, READ, WRITE, CAS, ADD, ENQUEUE, DEQUEUE, GROUP_JOIN, GROUP_HEARTBEAT, GROUP_ASSIGN,
             GROUP_REVOKE, COMMIT, FETCH_COMMITTED, RESET_OFFSETS, DELETE_GROUP, HISTORY_BEGIN, HISTORY_END,
-            KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, DISCARD_RECORDS, VIOLATION, HEAL, DRAIN, SHARE_FETCH,
+            KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, DISCARD_RECORDS, HIGHEST_LOG_START, VIOLATION, HEAL, DRAIN,
+            SHARE_FETCH,
             SHARE_ACK,
             SHARE_OFFSETS, SHARE_RESET, SHARE_RELOAD, SHARE_PROFILE}) {
             NAMED.put(f.name, f);

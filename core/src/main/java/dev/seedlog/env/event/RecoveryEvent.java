@@ -38,11 +38,13 @@ public sealed interface RecoveryEvent extends PartitionEvent {
     }
 
     /** A log ends in an invalid batch with no valid batch after it. Such a torn write is expected after a crash. */
-    record FoundTornTail(TopicPartition partition, String directory, long endOffset, String reason)
+    record FoundTornTail(TopicPartition partition, String directory, long endOffset, String reason,
+            long quarantinedBytes)
             implements RecoveryEvent {
         @Override
         public void log(Logger to) {
-            to.info("Log {} ends at offset {} ({}); no valid batch follows", directory, endOffset, reason);
+            to.info("Log {} ends at offset {} ({}); no valid batch follows. Quarantined {} invalid bytes", directory,
+                    endOffset, reason, quarantinedBytes);
         }
     }
 

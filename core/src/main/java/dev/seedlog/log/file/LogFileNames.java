@@ -55,6 +55,8 @@ public final class LogFileNames {
     public static final String METADATA_REPAIR = ".seedlog_metadata_repair";
     /** Exists while a log is being truncated; see {@link TruncationMarker}. */
     public static final String TRUNCATING = ".seedlog_truncating";
+    /** Exists from recovery's cut of a log's tail until the log has been compared with the other replicas. */
+    public static final String UNVERIFIED_END = ".seedlog_unverified_end";
     /** Exists after a replica has deleted records that stay readable in an object store. */
     public static final String TIERED = ".seedlog_tiered";
     /** The segments that a partition's log must have. Only Seedlog has this file. */

@@ -3,10 +3,12 @@ package dev.seedlog.log.integrity;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.CorruptionMarker;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
@@ -60,6 +62,7 @@ public final class CorruptRanges {
     /** A hole that must be repaired by truncation, because the batches around it could not be replayed; or null. */
     private @Nullable CorruptRange unfillableHole;
     private boolean endMissing;
+    private boolean endUnverified;
     private boolean outdated;
     /** The latest loss of records that no other replica has; null if there was none since the log was loaded. */
     private @Nullable String lostRecords;
@@ -182,6 +185,37 @@ public final class CorruptRanges {
         if (endMissing && context.health().isOnline()) {
             endMissing = false;
             refresh();
+        }
+    }
+
+    /**
+     * Whether recovery has cut off the log's tail, and no other replica has shown yet that the tail held no
+     * acknowledged records. Such a log is not known to be corrupt, so it has no range.
+     */
+    public boolean isEndUnverified() {
+        return endUnverified;
+    }
+
+    /** Sets {@link #isEndUnverified} for a repairable log. Returns whether a marker file must be flushed. */
+    public boolean markEndUnverified() {
+        if (endUnverified || !log.kind().isRepairable()) {
+            return false;
+        }
+        endUnverified = true;
+        context.disk().open(log.directory() + "/" + LogFileNames.UNVERIFIED_END, OpenMode.CREATE).close();
+        return true;
+    }
+
+    /** Clears {@link #isEndUnverified}. If a power failure restores the marker file, the check is only repeated. */
+    public void onEndVerified() {
+        if (!endUnverified) {
+            return;
+        }
+        endUnverified = false;
+        try {
+            SmallFiles.deleteIfExists(context.disk(), log.directory() + "/" + LogFileNames.UNVERIFIED_END);
+        } catch (DiskException e) {
+            context.health().fail("deleting a marker file in " + log.directory(), e);
         }
     }
 

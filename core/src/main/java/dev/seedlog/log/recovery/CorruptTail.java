@@ -8,18 +8,23 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentTailCopy;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Salvages valid batches from the tail of a log before recovery truncates it at an invalid batch or a missing segment.
- * The batches are quarantined under file names that both Kafka and Seedlog ignore ({@link LogFileNames#straySegment}).
+ * Saves whatever follows the last valid batch of a log, before recovery cuts it off. Recovery cannot tell a torn write
+ * from a corrupt batch that was acknowledged, so a partition's log loses nothing but trailing zeros. Other logs have
+ * another copy, and keep only the valid batches. The files have names that both Kafka and Seedlog ignore
+ * ({@link LogFileNames#straySegment}).
  *
- * <p>{@link #advance} searches the tail incrementally. Batches in the segment that will be truncated are copied to a
- * separate file. Once that copy is durable, {@link #remove} quarantines or deletes each later segment.
+ * <p>{@link #advance} examines the tail incrementally. From the segment that will be truncated, it copies the invalid
+ * bytes and any valid batches after them to separate files, so that Kafka's tools can read the batches. Once the copies
+ * are durable, {@link #remove} quarantines or deletes each later segment.
  */
 final class CorruptTail {
 
@@ -27,76 +32,125 @@ final class CorruptTail {
 
     private final RecoveringLog log;
     private final String ending;
-    private final List<Segment> searched = new ArrayList<>();
-    private final List<Segment> kept = new ArrayList<>();
-    private final List<DiskFile> copies = new ArrayList<>(1);
-    /**
-     * The segment that contains both the log end and the start of the tail; null if the tail starts at a segment
-     * boundary.
-     */
+    /** The segment that the log ends in; null if the tail starts with a whole segment. */
     private final @Nullable Segment shared;
     private final int sharedPosition;
+    private final long endOffset;
+    private final String problem;
+    /** The segments that have not been examined completely. */
+    private final ArrayDeque<Segment> left = new ArrayDeque<>();
+    private final ArrayDeque<SegmentTailCopy> unfinishedCopies = new ArrayDeque<>(2);
+    private final List<Segment> kept = new ArrayList<>();
+    private final List<DiskFile> copies = new ArrayList<>(2);
     private @Nullable BatchSearch search;
-    private @Nullable SegmentTailCopy copy;
+    /** Once the current segment has been searched, the end of its invalid bytes, which moves back over zeros. */
+    private long invalidEnd = -1;
+    private boolean hasValidBatch;
     private long quarantinedBytes;
 
     /**
-     * Prepares to search the tail of a log.
+     * Prepares to examine the tail of a log.
      *
      * @param firstWhole the index of the first segment that lies entirely beyond the log end
      * @param shared the segment that the log ends in
      * @param sharedPosition the position of the log's end in its file
+     * @param endOffset the offset after the last valid batch
+     * @param problem why the log ends there
      */
-    CorruptTail(RecoveringLog log, int firstWhole, @Nullable Segment shared, int sharedPosition) {
+    CorruptTail(RecoveringLog log, int firstWhole, @Nullable Segment shared, int sharedPosition, long endOffset,
+            String problem) {
         this.log = log;
         this.shared = shared;
         this.sharedPosition = sharedPosition;
+        this.endOffset = endOffset;
+        this.problem = problem;
         this.ending = log.context.newStrayEnding(log.directory, "after-corruption");
         if (shared != null) {
-            searched.add(shared);
+            left.add(shared);
         }
-        searched.addAll(log.segments.all().subList(firstWhole, log.segments.size()));
+        left.addAll(log.segments.all().subList(firstWhole, log.segments.size()));
     }
 
-    /** Performs the next step of the search or copy, and returns true when both are complete. */
+    /** Performs the next step, and returns true when the tail has been examined and copied. */
     boolean advance() {
-        if (copy != null) {
-            copyOn();
-            return false;
-        }
-        if (searched.isEmpty()) {
-            return true;
-        }
-        Segment segment = searched.get(0);
-        if (search == null) {
-            search = new BatchSearch(log.context.scan(), segment, segment == shared ? sharedPosition : 0);
-        }
-        if (search.advance()) {
-            if (search.found() != BatchSearch.NONE) {
-                keep(segment);
+        if (!unfinishedCopies.isEmpty()) {
+            if (unfinishedCopies.getFirst().advance()) {
+                quarantinedBytes += unfinishedCopies.removeFirst().sizeBytes();
             }
-            search = null;
-            searched.remove(0);
+        } else if (left.isEmpty()) {
+            return true;
+        } else if (invalidEnd < 0) {
+            searchBatch(left.getFirst());
+        } else {
+            skipZeros(left.getFirst());
         }
         return false;
     }
 
-    private void keep(Segment segment) {
-        if (segment != shared) {
-            kept.add(segment);
-            quarantinedBytes += segment.sizeBytes();
-            return;
-        }
-        String path = LogFileNames.file(log.directory, log.context.scan().batch().baseOffset(), LogFileNames.LOG);
-        copy = new SegmentTailCopy(log.context.disk(), shared, requireNonNull(search).found(), path + ending);
-        copies.add(copy.file());
+    private int startOf(Segment segment) {
+        return segment == shared ? sharedPosition : 0;
     }
 
-    private void copyOn() {
-        if (requireNonNull(copy).advance()) {
-            quarantinedBytes += copy.sizeBytes();
-            copy = null;
+    private void searchBatch(Segment segment) {
+        if (search == null) {
+            search = new BatchSearch(log.context.scan(), segment, startOf(segment));
         }
+        if (!search.advance()) {
+            return;
+        }
+        long found = search.found();
+        search = null;
+        if (found == BatchSearch.NONE) {
+            invalidEnd = segment.sizeBytes();
+            return;
+        }
+        long baseOffset = log.context.scan().batch().baseOffset();
+        if (log.context.scan().isInsideBatchAt(segment.file(), startOf(segment), found, segment.sizeBytes())) {
+            search = new BatchSearch(log.context.scan(), segment, (int) found + 1);
+            return;
+        }
+        hasValidBatch = true;
+        if (segment == shared) {
+            copy(found, segment.sizeBytes(), baseOffset, ending);
+            invalidEnd = found;
+        } else {
+            keep(left.removeFirst());
+        }
+    }
+
+    /** Reads one slice backwards, and quarantines the invalid bytes once their last nonzero byte is known. */
+    private void skipZeros(Segment segment) {
+        int length =
+                log.kind.isRepairable() ? (int) Math.min(BatchSearch.SLICE_BYTES, invalidEnd - startOf(segment)) : 0;
+        UnsafeBuffer slice = new UnsafeBuffer(new byte[length]);
+        segment.file().read(invalidEnd - length, slice, 0, length);
+        int nonzeroBytes = length;
+        while (nonzeroBytes > 0 && slice.getByte(nonzeroBytes - 1) == 0) {
+            nonzeroBytes--;
+        }
+        invalidEnd -= length - nonzeroBytes;
+        if (nonzeroBytes == 0 && length > 0) {
+            return;
+        }
+        if (nonzeroBytes > 0 && segment == shared) {
+            copy(sharedPosition, invalidEnd, endOffset, log.context.newStrayEnding(log.directory, "invalid"));
+        } else if (nonzeroBytes > 0) {
+            keep(segment);
+        }
+        invalidEnd = -1;
+        left.removeFirst();
+    }
+
+    private void keep(Segment segment) {
+        kept.add(segment);
+        quarantinedBytes += segment.sizeBytes();
+    }
+
+    private void copy(long fromPosition, long toPosition, long baseOffset, String suffix) {
+        SegmentTailCopy copy = new SegmentTailCopy(log.context.disk(), requireNonNull(shared), fromPosition, toPosition,
+                LogFileNames.file(log.directory, baseOffset, LogFileNames.LOG) + suffix);
+        unfinishedCopies.add(copy);
+        copies.add(copy.file());
     }
 
     /** Returns the copies that are not durable yet. The caller must flush and close them before anything is removed. */
@@ -106,7 +160,7 @@ final class CorruptTail {
         return taken;
     }
 
-    /** Removes a segment beyond the log end: quarantines it if it contains a valid batch, otherwise deletes it. */
+    /** Removes a segment beyond the log end: quarantines it if it has bytes to keep, otherwise deletes it. */
     void remove(Segment segment) {
         if (kept.contains(segment)) {
             segment.quarantine(ending);
@@ -120,21 +174,36 @@ final class CorruptTail {
         copies.forEach(DiskFile::close);
     }
 
-    /** The total size of the quarantined files, or 0 if the tail contains no valid batch. */
-    long quarantinedBytes() {
-        return quarantinedBytes;
+    /** The segment that the log ends in; null if the tail starts with a whole segment. */
+    @Nullable Segment shared() {
+        return shared;
+    }
+
+    /** The position of the log's end in the {@link #shared} segment. */
+    int sharedPosition() {
+        return sharedPosition;
+    }
+
+    /** The offset after the last valid batch. */
+    long endOffset() {
+        return endOffset;
+    }
+
+    /** Whether a valid batch follows the invalid bytes, so that the tail is more than one interrupted write. */
+    boolean hasValidBatch() {
+        return hasValidBatch;
     }
 
     /** Logs where and why the log is truncated, and what was quarantined. */
-    void announce(long endOffset, String problem) {
-        if (quarantinedBytes > 0) {
+    void announce() {
+        if (hasValidBatch) {
             log.context.probes().hit("log.recovery.quarantined");
-            log.context.probes().report(LOGGER,
-                    new RecoveryEvent.QuarantinedTail(log.partition, log.directory, endOffset,
-                            problem, quarantinedBytes, ending));
+            log.context.probes().report(LOGGER, new RecoveryEvent.QuarantinedTail(log.partition, log.directory,
+                    endOffset, problem, quarantinedBytes, ending));
         } else {
             log.context.probes().report(LOGGER,
-                    new RecoveryEvent.FoundTornTail(log.partition, log.directory, endOffset, problem));
+                    new RecoveryEvent.FoundTornTail(log.partition, log.directory, endOffset, problem,
+                            quarantinedBytes));
         }
     }
 }

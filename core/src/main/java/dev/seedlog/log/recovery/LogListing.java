@@ -49,6 +49,8 @@ final class LogListing {
             long offset = LogFileNames.offsetOf(entry.name());
             if (entry.name().equals(LogFileNames.TRUNCATING)) {
                 changes.onTruncationMarkerFound();
+            } else if (entry.name().equals(LogFileNames.UNVERIFIED_END)) {
+                log.corruption.markEndUnverified();
             }
             if (offset < 0 || entry.directory()) {
                 continue;

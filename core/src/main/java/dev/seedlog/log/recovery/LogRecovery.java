@@ -185,8 +185,8 @@ public final class LogRecovery {
         if (!tail.advance()) {
             return;
         }
-        missing.found(tail.quarantinedBytes() > 0 ? Loss.Finding.MISSING : Loss.Finding.END, segments.tailOffset());
-        if (waitsForDisk(tail.takeCopies())) {
+        missing.found(tail.hasValidBatch() ? Loss.Finding.MISSING : Loss.Finding.END, tail.endOffset());
+        if (waitsForDisk(tail.takeCopies(), log.isReplicated && log.corruption.markEndUnverified())) {
             return;
         }
         segments.truncateTail();
@@ -196,11 +196,12 @@ public final class LogRecovery {
     /**
      * Flushes the quarantine copies and durably records any data loss, before recovery removes the evidence.
      *
+     * @param hasNewMarker whether the caller has created a marker file
      * @return false if there is nothing to wait for; otherwise the current state resumes once everything is durable
      */
-    private boolean waitsForDisk(List<DiskFile> copies) {
+    private boolean waitsForDisk(List<DiskFile> copies, boolean hasNewMarker) {
         boolean notesLoss = missing.takeUnreportedLoss();
-        if (!missing.mark(log) && copies.isEmpty() && !notesLoss) {
+        if (!missing.mark(log) && copies.isEmpty() && !notesLoss && !hasNewMarker) {
             return false;
         }
         afterFlushing = state;
@@ -224,13 +225,12 @@ public final class LogRecovery {
 
     private void endChecking() {
         missingSegments.check();
-        segments.checkLastRecord();
         boolean below = log.logEndOffset < log.logStartOffset;
         missing.found(Loss.Finding.END, Math.max(log.logEndOffset, log.logStartOffset));
         if (log.segments.sizeBytes() > 0 && (below || log.topicId.isZero())) {
             missing.found(Loss.Finding.MISSING, log.segments.first().baseOffset());
         }
-        if (waitsForDisk(List.of())) {
+        if (waitsForDisk(List.of(), false)) {
             return;
         }
         segments.discardBelowStart(below || !hints.startKnown());
@@ -240,11 +240,6 @@ public final class LogRecovery {
         log.logStartOffset = Math.max(log.logStartOffset, missingSegments.startOffset());
         if (!hints.startKnown() && log.inventory != null) {
             log.logStartOffset = Math.max(log.logStartOffset, Math.min(log.inventory.startOffset(), log.logEndOffset));
-        }
-        boolean hasLostCommitted = log.logEndOffset < hints.highWatermark() && !missing.isTruncationPending();
-        if (hasLostCommitted && !log.isReplicated && location.kind().isRepairable()) {
-            log.corruption.onRecordsLost("offsets " + log.logEndOffset + " to " + (hints.highWatermark() - 1)
-                    + " are missing from the end of the log, and will be assigned to new records");
         }
         log.highWatermark = Math.max(log.logStartOffset, Math.min(hints.highWatermark(), log.logEndOffset));
         log.compactedBelow = hints.maybeCompactedBelow(log);
@@ -256,8 +251,26 @@ public final class LogRecovery {
         }
         log.snapshots.deleteStrays(log.segments, missingSegments.startOffset());
         corruption.addMarkedHoles();
+        if (!log.isReplicated && log.kind.isRepairable()) {
+            acceptLostEnd();
+        }
         replay = beginReplay(segments.checked());
         state = State.REPLAYING;
+    }
+
+    /**
+     * Reports records that the only replica has lost from its end. Their offsets are not reused if they were flushed,
+     * because consumers that have read the lost records would skip the new records.
+     */
+    private void acceptLostEnd() {
+        if (log.logEndOffset < hints.heldUpTo() && !missing.isTruncationPending()) {
+            log.corruption.onRecordsLost(
+                    "offsets " + log.logEndOffset + " to " + (hints.heldUpTo() - 1)
+                            + " are missing from the end of the log");
+        }
+        if (log.logEndOffset < hints.recoveryPoint()) {
+            segments.skipTo(hints.recoveryPoint());
+        }
     }
 
     /** Starts to rebuild the producer state, from the newest snapshot before the checked segments. */

@@ -45,11 +45,7 @@ enum Loss {
         VANISHED,
         /** The log has no segment or no topic id. Only the metadata shows whether it ever had records. */
         EMPTIED,
-        /**
-         * The log ends with corrupt records that may extend beyond the checkpointed high watermark, or whose leader
-         * epoch is unknown. If this replica led, followers that have more records would truncate them, and followers
-         * that have fewer records could neither catch up nor take over.
-         */
+        /** The log is cut at bytes that no crash can have left, so the records may have been acknowledged. */
         CORRUPT_END,
         /**
          * The flushed records have an offset gap, so the segments before the gap appear to be below the log start

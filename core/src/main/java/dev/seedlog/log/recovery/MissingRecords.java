@@ -15,6 +15,8 @@ final class MissingRecords {
     /** Whether a truncation was pending when the process died, which explains missing records. */
     private boolean truncating;
     private boolean isLossReported;
+    /** The offset from which corrupt bytes have been cut, which explains why the log ends early. */
+    private long corruptFromOffset = Long.MAX_VALUE;
 
     MissingRecords(RecoveryHints hints) {
         this.hints = hints;
@@ -34,12 +36,22 @@ final class MissingRecords {
 
     /** Classifies and records a finding that does not depend on an offset. */
     void found(Loss.Finding finding) {
-        found(finding, 0);
+        losses.add(Loss.of(finding, 0, hints, truncating));
     }
 
     /** Classifies and records a finding about the records starting at {@code offset}. */
     void found(Loss.Finding finding, long offset) {
-        losses.add(Loss.of(finding, offset, hints, truncating));
+        if (offset < corruptFromOffset) {
+            losses.add(Loss.of(finding, offset, hints, truncating));
+        }
+    }
+
+    /** Records that the log is cut at corrupt bytes. That concerns only this replica, not the entire broker. */
+    void foundCorruptEnd(long offset, boolean isReplicated) {
+        if (isReplicated) {
+            found(Loss.Finding.CORRUPT_END);
+        }
+        corruptFromOffset = offset;
     }
 
     /** Marks the log as incomplete if the findings require it. Returns whether a new marker file must be flushed. */

@@ -2,11 +2,12 @@ package dev.seedlog.log.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.file.CorruptFileException;
-import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.integrity.LogKind;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,9 @@ final class SegmentRecovery {
     private long checkedEndOffset;
     private @Nullable SegmentCheck check;
     private @Nullable CorruptTail tail;
+    /** The segment in which the {@link #tail} begins. */
+    @LateInit
+    private Segment firstCut;
 
     SegmentRecovery(RecoveringLog log, RecoveryHints hints, LogListing listing, MissingRecords missing,
             MissingSegments missingSegments, CorruptRangeLoader corruption, RecoveryChanges changes) {
@@ -115,7 +119,7 @@ final class SegmentRecovery {
         }
         if (check == null) {
             if (checking == distrusted.size()) {
-                return Step.DONE;
+                return beginCutOfCorruptEnd() ? Step.CORRUPT_TAIL : Step.DONE;
             }
             if (followsDeleted(distrusted.get(checking))) {
                 deleteBefore(distrusted.get(checking));
@@ -136,9 +140,6 @@ final class SegmentRecovery {
         }
         checkedEndOffset = check.endOffset();
         if (segment == log.segments.active()) {
-            if (segment.corruption().skip(segment.sizeBytes() - 1) == segment.sizeBytes()) {
-                onCorruptEnd(segment);
-            }
             endChecksAt(checkedEndOffset);
             return Step.MORE;
         }
@@ -253,35 +254,41 @@ final class SegmentRecovery {
             missing.found(Loss.Finding.CORRUPT_END);
         }
         int number = log.segments.floor(segment.baseOffset());
-        tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0)
-                : new CorruptTail(log, number + 1, segment, requireCheck().position());
+        long endOffset = requireCheck().endOffset();
+        String problem = requireNonNull(requireCheck().problem());
+        tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0, endOffset, problem)
+                : new CorruptTail(log, number + 1, segment, requireCheck().position(), endOffset, problem);
+        firstCut = segment;
     }
 
     /**
-     * Handles a corrupt range that reaches the end of the active segment. The range is assumed to end at the recovery
-     * point, but after a crash, any number of acknowledged records may have followed that checkpoint.
+     * Prepares to cut a corrupt range that no valid batch follows. After a crash, nothing shows how many records such
+     * a range hides, and a replica cannot compare its log with the leader's log without its last leader epoch. Only the
+     * sole copy of a log that was closed cleanly keeps the range, because its end is known.
+     *
+     * @return false if the log does not end in corrupt bytes, or keeps them
      */
-    private void onCorruptEnd(Segment active) {
+    private boolean beginCutOfCorruptEnd() {
+        int number = log.segments.size() - 1;
+        while (number >= 0 && log.segments.get(number).sizeBytes() == 0) {
+            number--;
+        }
+        if (number < 0 || hints.clean() && !log.isReplicated) {
+            return false;
+        }
+        Segment segment = log.segments.get(number);
+        CorruptRange range = segment.corruption().ranges().stream()
+                .filter(each -> !each.isHole() && each.endPosition() == segment.sizeBytes()).findFirst().orElse(null);
+        if (range == null) {
+            return false;
+        }
         if (!hints.clean()) {
-            checkUnreadableEnd(active);
+            checkUnreadableEnd(segment);
         }
-        if (log.isReplicated && (!hints.clean() || checkedEndOffset > hints.highWatermark())) {
-            missing.found(Loss.Finding.CORRUPT_END);
-        }
-    }
-
-    /**
-     * Checks the last record, once the log end offset is known. If that record is corrupt, the checkpoints must show
-     * its leader epoch and that it was committed. Otherwise, replication cannot tell where the logs diverge.
-     */
-    void checkLastRecord() {
-        long endOffset = log.logEndOffset;
-        int number = log.segments.floor(endOffset - 1);
-        boolean isCheckpointed = endOffset <= hints.highWatermark() && log.epochsChecksum != Inventory.NO_CHECKSUM;
-        if (log.isReplicated && !isCheckpointed && number >= 0 && endOffset > log.logStartOffset
-                && log.segments.get(number).corruption().overlaps(endOffset - 1, endOffset)) {
-            missing.found(Loss.Finding.CORRUPT_END);
-        }
+        missing.foundCorruptEnd(range.startOffset(), log.isReplicated);
+        tail = new CorruptTail(log, number + 1, segment, range.startPosition(), range.startOffset(), range.problem());
+        firstCut = segment;
+        return true;
     }
 
     /** Handles bad sectors in the tail. A crash cannot cause them, so they may hide acknowledged records. */
@@ -300,38 +307,45 @@ final class SegmentRecovery {
         return requireTail();
     }
 
-    /** The offset where the {@link #tail} begins. */
-    long tailOffset() {
-        return requireCheck().endOffset();
-    }
-
     /** Truncates the log at the {@link #tail}, whose copies must be durable. This ends the checks. */
     void truncateTail() {
-        long end = requireCheck().endOffset();
-        truncateInSegment(distrusted.get(checking));
-        endChecksAt(end);
-    }
-
-    private void truncateInSegment(Segment segment) {
-        requireTail().announce(requireCheck().endOffset(), requireNonNull(requireCheck().problem()));
+        CorruptTail cut = requireTail();
+        cut.announce();
         log.context.probes().hit("log.recovery.cut");
         changes.beforeTruncation();
-        while (log.segments.active() != segment) {
+        while (log.segments.active() != firstCut) {
             removeLast();
         }
-        if (requireCheck().isMisplaced()) {
+        if (cut.shared() == null) {
             log.context.probes().hit("log.recovery.segment-removed");
             removeLast();
         } else {
-            segment.truncateAtPosition(requireCheck().position(), requireCheck().endOffset());
-            changes.add(segment.file());
+            firstCut.truncateAtPosition(cut.sharedPosition(), cut.endOffset());
+            changes.add(firstCut.file());
         }
+        endChecksAt(cut.endOffset());
+    }
+
+    /** Continues the log in a new segment after a range of missing records. */
+    void skipTo(long offset) {
+        Segment last = log.segments.active();
+        last.seal();
+        changes.addIndexes(last);
+        Segment next = Segment.create(log.context, log.directory, offset, log.config);
+        log.segments.add(next);
+        distrusted.add(next);
+        changes.onDirectoryChanged();
+        log.corruption.addMissing(log.logEndOffset, offset, "the log ended before its recovery point");
+        log.logEndOffset = offset;
     }
 
     private void removeLast() {
         Segment last = log.segments.removeLast();
         distrusted.remove(last);
         changes.remove(last.file());
+        if (temporarilyIndexed.remove(last)) {
+            changes.removeIndexes(last);
+        }
         requireTail().remove(last);
     }
 

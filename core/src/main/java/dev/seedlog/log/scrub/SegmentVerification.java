@@ -57,11 +57,8 @@ public final class SegmentVerification {
     @LateInit
     private String problem;
     private @Nullable BatchSearch search;
-    /** The start and the declared end of the last batch whose checksum was wrong. */
-    private long corruptPosition;
-    private long corruptEndPosition;
-    /** Whether the invalid bytes at {@link #valid} are a torn tail, unless the log continues after them. */
-    private boolean mayBeTornTail;
+    /** The position of the invalid bytes that the {@link #search} started from. */
+    private long invalidPosition;
 
     /** A file position between two batches, with the end offset and leader epoch of the preceding batch. */
     private record Boundary(int position, long offset, int epoch) {
@@ -107,7 +104,7 @@ public final class SegmentVerification {
      *
      * @param flushedEndOffset the log has at least the records below this offset
      * @param tornFromOffset invalid bytes from this offset on may be a torn write. The verification ends at them,
-     *     unless a valid batch with the expected offset follows
+     *     and a search accepts no batch from this offset on
      */
     public static SegmentVerification inRecovery(LogContext context, LogView log, LogContents contents,
             Segment segment, long flushedEndOffset, long tornFromOffset) {
@@ -117,31 +114,14 @@ public final class SegmentVerification {
     /** Performs the next step, and returns true when the verification is complete. */
     public boolean advance() {
         if (search == null) {
-            return mayBeTornTail || verifySlice();
+            return verifySlice();
         }
         if (search.advance()) {
             long found = search.found();
             search = null;
-            if (found == BatchSearch.NONE && isTornBatchNext()) {
-                endRange((int) corruptEndPosition, tornFromOffset);
-            } else {
-                resumeAt(found == BatchSearch.NONE ? sizeBytes : Math.min(found, sizeBytes));
-            }
+            resumeAt(found == BatchSearch.NONE ? sizeBytes : Math.min(found, sizeBytes));
         }
         return false;
-    }
-
-    /**
-     * Whether the header of the first unflushed batch directly follows the corrupt batch. Recovery must truncate that
-     * torn write, or it would end up in the middle of the log.
-     */
-    private boolean isTornBatchNext() {
-        if (corruptEndPosition <= valid.position || sizeBytes - corruptEndPosition < RecordBatch.HEADER_SIZE_BYTES) {
-            return false;
-        }
-        BatchScan scan = context.scan().start(segment.file(), corruptEndPosition, sizeBytes, BatchScan.SCAN_BYTES);
-        scan.next();
-        return valid.offset < tornFromOffset && scan.batch().baseOffset() == tornFromOffset;
     }
 
     private boolean verifySlice() {
@@ -238,10 +218,7 @@ public final class SegmentVerification {
         if (contradictsLast && offsetAfterGap != UNKNOWN) {
             offsetAfterGap = UNKNOWN;
         } else if (valid.offset >= tornFromOffset && offsetAfterGap == UNKNOWN) {
-            if (position > valid.position || step == BatchScan.Step.BATCH && scan.isCrcValid()) {
-                return true;
-            }
-            mayBeTornTail = true;
+            return true;
         }
         confirmGap();
         if (position > valid.position) {
@@ -249,6 +226,7 @@ public final class SegmentVerification {
                     valid.epoch);
             validBeforeLast = null;
         }
+        invalidPosition = position;
         if (step == BatchScan.Step.INVALID) {
             problem = scan.problem();
             search = new BatchSearch(scan, segment, position + 1);
@@ -260,36 +238,27 @@ public final class SegmentVerification {
                     + " is out of order";
             valid = contradictsLast ? requireNonNull(validBeforeLast) : valid;
         }
-        corruptPosition = position;
-        corruptEndPosition = scan.nextPosition();
-        if (!tryResumeAt(corruptEndPosition)) {
+        if (!tryResumeAt(scan.nextPosition(), tornFromOffset)) {
             search = new BatchSearch(scan, segment, position + 1);
         }
         return false;
     }
 
+    /** Continues at a position that the search has found, or else continues the search. */
     private void resumeAt(long position) {
-        if (isInsideCorruptBatch(position) || !tryResumeAt(position)) {
+        boolean isInsideRecord = position < sizeBytes
+                && context.scan().isInsideBatchAt(segment.file(), invalidPosition, position, sizeBytes);
+        if (isInsideRecord || !tryResumeAt(position, tornFromOffset - 1)) {
             search = new BatchSearch(context.scan(), segment, (int) position + 1);
         }
     }
 
     /**
-     * Whether a batch found by the search actually lies inside the corrupt batch, as a record value or a misdirected
-     * write. Resuming there would make the rest of the file look like a torn write. The corrupt batch can be shorter
-     * than its declared length only if the length field itself is corrupt, in which case the CRC matches the shorter
-     * batch.
+     * Ends the corrupt range at a position if a valid batch, a known corrupt range or the segment end is there.
+     *
+     * @param maxBaseOffset the largest base offset that the batch may have
      */
-    private boolean isInsideCorruptBatch(long position) {
-        if (position >= corruptEndPosition) {
-            return false;
-        }
-        BatchScan scan = context.scan().start(segment.file(), corruptPosition, sizeBytes, BatchScan.SCAN_BYTES);
-        return scan.next() == BatchScan.Step.BATCH && !scan.isCrcValidUpTo(position);
-    }
-
-    /** Ends the corrupt range at a position if a valid batch, a known corrupt range or the segment end is there. */
-    private boolean tryResumeAt(long position) {
+    private boolean tryResumeAt(long position, long maxBaseOffset) {
         for (CorruptRange known : segment.corruption().ranges()) {
             if (valid.position < known.startPosition() && known.startPosition() <= position) {
                 return endRange(known.startPosition(), known.startOffset());
@@ -300,15 +269,11 @@ public final class SegmentVerification {
         if (step == BatchScan.Step.END) {
             return endRange(sizeBytes, Math.max(valid.offset, endOffset));
         }
-        return step == BatchScan.Step.BATCH && isValid(scan) && endRange((int) position, scan.batch().baseOffset());
+        return step == BatchScan.Step.BATCH && scan.batch().baseOffset() <= maxBaseOffset && isValid(scan)
+                && endRange((int) position, scan.batch().baseOffset());
     }
 
     private boolean endRange(int position, long offset) {
-        if (mayBeTornTail && (position == sizeBytes || offset != valid.offset)) {
-            return true;
-        }
-        // An earlier recovery may have included a torn write in a corrupt range, and the log then grew after it.
-        mayBeTornTail = false;
         corruption.add(segment, new CorruptRange(valid.offset, offset, valid.position, position, problem));
         valid = new Boundary(position, offset, valid.epoch);
         validBeforeLast = null;

@@ -194,6 +194,26 @@ public final class BatchScan {
                 && batch.batchLength() > remaining - RecordBatch.LENGTH_PREFIX_BYTES && !isCrcValidUpTo(end);
     }
 
+    /**
+     * Whether a position lies inside the corrupt or partly written batch at {@code batchPosition}, according to that
+     * batch's header. A record's value can contain anything, so valid bytes there are not a batch of the log. The batch
+     * can be shorter than its declared length only if the length field itself is corrupt, in which case the CRC matches
+     * the shorter batch. Restarts the scan.
+     *
+     * @param sizeBytes the size of the file
+     */
+    public boolean isInsideBatchAt(DiskFile scanned, long batchPosition, long innerPosition, long sizeBytes) {
+        if (innerPosition <= batchPosition || sizeBytes - batchPosition < RecordBatch.HEADER_SIZE_BYTES) {
+            return false;
+        }
+        start(scanned, batchPosition, sizeBytes, SCAN_BYTES).next();
+        long declaredEnd = batchPosition + RecordBatch.LENGTH_PREFIX_BYTES + batch.batchLength();
+        // The CRC does not cover the magic byte, so it can confirm a header whose magic byte is wrong.
+        boolean hasHeader =
+                batch.magic() == RecordBatch.MAGIC || declaredEnd <= sizeBytes && isCrcValidUpTo(declaredEnd);
+        return hasHeader && innerPosition < declaredEnd && !isCrcValidUpTo(innerPosition);
+    }
+
     /** The reason why the last step was INVALID. */
     public String problem() {
         return problem;

@@ -5,6 +5,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.LogFileNames;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -19,12 +20,24 @@ public final class SegmentTailCopy {
     private final Disk disk;
     private final Segment segment;
     private final long fromPosition;
+    /** The end of the copied range, which may grow with the segment. */
+    private final LongSupplier toPosition;
     private final String path;
     private final DiskFile file;
     private long copiedBytes;
 
-    /** Creates the empty file. */
+    /** Creates the empty file for a copy up to the end of the segment. */
     public SegmentTailCopy(Disk disk, Segment segment, long fromPosition, String path) {
+        this(disk, segment, fromPosition, segment::sizeBytes, path);
+    }
+
+    /** Creates the empty file for a copy up to {@code toPosition}, exclusive. */
+    public SegmentTailCopy(Disk disk, Segment segment, long fromPosition, long toPosition, String path) {
+        this(disk, segment, fromPosition, () -> toPosition, path);
+    }
+
+    private SegmentTailCopy(Disk disk, Segment segment, long fromPosition, LongSupplier toPosition, String path) {
+        this.toPosition = toPosition;
         this.disk = disk;
         this.segment = segment;
         this.fromPosition = fromPosition;
@@ -48,7 +61,7 @@ public final class SegmentTailCopy {
 
     /** The size of the complete copy. */
     public long sizeBytes() {
-        return segment.sizeBytes() - fromPosition;
+        return toPosition.getAsLong() - fromPosition;
     }
 
     /** The copy, which the caller must flush and close. */

@@ -29,6 +29,7 @@ import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.repair.BrokerSideRecovery;
+import dev.seedlog.replica.repair.LogEndChecks;
 import dev.seedlog.replica.repair.PeerLogs;
 import dev.seedlog.replica.storage.LogDirectories;
 import dev.seedlog.replica.storage.PartitionOwners;
@@ -71,6 +72,7 @@ public final class DataPlane {
     private final LogReclaimer reclaimer;
     private final KafkaLogEnds kafkaLogEnds;
     private final BrokerSideRecovery brokerSideRecovery;
+    private final LogEndChecks logEndChecks;
     /** Null until {@link #start}. */
     private @Nullable String clusterId;
 
@@ -114,6 +116,8 @@ public final class DataPlane {
         kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, peers, controller);
         brokerSideRecovery =
                 new BrokerSideRecovery(env, config.nodeId(), metadata, replicas, replication.directories(), peers);
+        logEndChecks = new LogEndChecks(env, config.nodeId(), metadata, replicas, peers,
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_LOG_COMPARISON_TIMEOUT_MS));
     }
 
     StateLimit producerLimit() {
@@ -175,6 +179,7 @@ public final class DataPlane {
         throttles.start(image);
         replicas.start(image);
         tasks.start(reclaimer);
+        logEndChecks.schedule();
         brokerSideRecovery.schedule();
         kafkaLogEnds.schedule();
     }
@@ -190,6 +195,7 @@ public final class DataPlane {
         if (!delta.partitions().isEmpty() || delta.before().cluster() != image.cluster()) {
             kafkaLogEnds.schedule();
             brokerSideRecovery.schedule();
+            logEndChecks.schedule();
         }
     }
 
@@ -253,6 +259,7 @@ public final class DataPlane {
         replicas.stop();
         kafkaLogEnds.stop();
         brokerSideRecovery.stop();
+        logEndChecks.stop();
         brokers.close();
     }
 

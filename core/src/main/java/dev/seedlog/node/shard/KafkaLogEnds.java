@@ -10,7 +10,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import dev.seedlog.replica.repair.PeerLogs;
-import dev.seedlog.replica.repair.PeerLogs.Leaderless;
+import dev.seedlog.replica.repair.PeerLogs.PartitionInEpoch;
 import dev.seedlog.replica.report.ReplicaRequests;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.KafkaLogEndsField;
@@ -75,12 +75,12 @@ final class KafkaLogEnds {
     }
 
     private void askAll() {
-        Map<Integer, List<Leaderless>> byBroker = new TreeMap<>();
+        Map<Integer, List<PartitionInEpoch>> byBroker = new TreeMap<>();
         for (TopicImage topic : metadata.image().topics().byId().values()) {
             topic.partitions().forEach((number, partition) -> {
                 if (partition.needsLogEnds()) {
                     var awaited =
-                            new Leaderless(new TopicPartition(topic.name(), number), topic.id(),
+                            new PartitionInEpoch(new TopicPartition(topic.name(), number), topic.id(),
                                     partition.leaderEpoch());
                     partition.replicas()
                             .forEach(id -> byBroker.computeIfAbsent(id, any -> new ArrayList<>()).add(awaited));
@@ -90,7 +90,7 @@ final class KafkaLogEnds {
         kafkaBrokers().forEach(broker -> ask(broker, byBroker.getOrDefault(broker.id(), List.of())));
     }
 
-    private void ask(BrokerImage broker, List<Leaderless> all) {
+    private void ask(BrokerImage broker, List<PartitionInEpoch> all) {
         if (all.isEmpty()) {
             return;
         }
@@ -101,7 +101,7 @@ final class KafkaLogEnds {
         }
     }
 
-    private void report(BrokerImage broker, Map<Leaderless, ReplicaLogEnd> ends) {
+    private void report(BrokerImage broker, Map<PartitionInEpoch, ReplicaLogEnd> ends) {
         if (ends.isEmpty()) {
             askedBrokers.remove(broker.id());
             return;

@@ -8,7 +8,7 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import dev.seedlog.replica.fetch.FetchReader;
 import dev.seedlog.replica.repair.PeerLogs;
-import dev.seedlog.replica.repair.PeerLogs.Leaderless;
+import dev.seedlog.replica.repair.PeerLogs.PartitionInEpoch;
 import dev.seedlog.server.partition.ListOffsetsHandler;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -48,12 +48,12 @@ final class LogEndQuery {
 
     private final BrokerRequests brokers;
     private final int brokerId;
-    private final Consumer<Map<Leaderless, ReplicaLogEnd>> done;
-    private final Map<Leaderless, ReplicaLogEnd> found = new LinkedHashMap<>();
+    private final Consumer<Map<PartitionInEpoch, ReplicaLogEnd>> done;
+    private final Map<PartitionInEpoch, ReplicaLogEnd> found = new LinkedHashMap<>();
     private Map<TopicPartition, Search> open = new TreeMap<>();
 
     /** The binary search state for one log. The last record's epoch lies between the two bounds, inclusive. */
-    private record Search(Leaderless partition, int minEpoch, int maxEpoch, long endOffset, long highWatermark) {
+    private record Search(PartitionInEpoch partition, int minEpoch, int maxEpoch, long endOffset, long highWatermark) {
         int middleEpoch() {
             return minEpoch + (maxEpoch - minEpoch) / 2;
         }
@@ -80,7 +80,7 @@ final class LogEndQuery {
         }
     }
 
-    private LogEndQuery(BrokerRequests brokers, int brokerId, Consumer<Map<Leaderless, ReplicaLogEnd>> done) {
+    private LogEndQuery(BrokerRequests brokers, int brokerId, Consumer<Map<PartitionInEpoch, ReplicaLogEnd>> done) {
         this.brokers = brokers;
         this.brokerId = brokerId;
         this.done = done;
@@ -91,7 +91,7 @@ final class LogEndQuery {
         return (brokerId, partitions, done) -> new LogEndQuery(brokers, brokerId, done).start(partitions);
     }
 
-    private void start(List<Leaderless> partitions) {
+    private void start(List<PartitionInEpoch> partitions) {
         partitions.forEach(each -> open.put(each.name(), new Search(each, -1, each.leaderEpoch(), 0, 0)));
         list(ListOffsetsHandler.MAX_TIMESTAMP,
                 (search, newest) -> search.between(newest.leaderEpoch(),

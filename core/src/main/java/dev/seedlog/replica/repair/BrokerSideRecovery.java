@@ -11,7 +11,7 @@ import dev.seedlog.metadata.storage.LogRanking;
 import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaManager;
-import dev.seedlog.replica.repair.PeerLogs.Leaderless;
+import dev.seedlog.replica.repair.PeerLogs.PartitionInEpoch;
 import dev.seedlog.replica.report.DirectoryReports;
 import dev.seedlog.replica.report.LogEndReports;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class BrokerSideRecovery {
     private final Timer timer;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
     /** The log ends that other brokers have returned since the last round. */
-    private final Map<Leaderless, Map<Integer, ReplicaLogEnd>> revealed = new LinkedHashMap<>();
+    private final Map<PartitionInEpoch, Map<Integer, ReplicaLogEnd>> revealed = new LinkedHashMap<>();
     private final Set<Integer> askedBrokers = new TreeSet<>();
 
     /** Recovers the partitions of a shard's replicas. */
@@ -82,7 +82,7 @@ public final class BrokerSideRecovery {
     }
 
     private void runRound() {
-        Map<Integer, List<Leaderless>> questions = new TreeMap<>();
+        Map<Integer, List<PartitionInEpoch>> questions = new TreeMap<>();
         for (Replica replica : replicas.all()) {
             PartitionImage partition = replica.metadata();
             if (partition.hasLeader() || !partition.nextLeaders().containsInt(brokerId)) {
@@ -94,7 +94,7 @@ public final class BrokerSideRecovery {
                 continue;
             }
             if (partition.needsUncleanRecovery()) {
-                var key = new Leaderless(replica.name(), replica.topicId(), partition.leaderEpoch());
+                var key = new PartitionInEpoch(replica.name(), replica.topicId(), partition.leaderEpoch());
                 List<Integer> others = partition.replicas().stream()
                         .filter(id -> id != brokerId && metadata.image().cluster().broker(id) != null).toList();
                 compare(replica, others, revealed.getOrDefault(key, Collections.emptyMap()));
@@ -111,7 +111,7 @@ public final class BrokerSideRecovery {
         questions.forEach(this::ask);
     }
 
-    private void ask(int peer, List<Leaderless> partitions) {
+    private void ask(int peer, List<PartitionInEpoch> partitions) {
         if (askedBrokers.add(peer)) {
             peers.findEnds(peer, partitions, ends -> {
                 askedBrokers.remove(peer);

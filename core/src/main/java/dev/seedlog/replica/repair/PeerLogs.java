@@ -10,17 +10,18 @@ import java.util.function.Consumer;
 
 /**
  * Queries other brokers for the log end offset and last leader epoch of their replicas, so that the replicas of a
- * leaderless partition can be compared.
+ * partition can be compared.
  */
 @FunctionalInterface
 public interface PeerLogs {
-    /** A partition that has no leader in an epoch, so that its logs do not change. */
-    record Leaderless(TopicPartition name, Uuid topicId, int leaderEpoch) implements Comparable<Leaderless> {
-        private static final Comparator<Leaderless> ORDER = Comparator.comparing(Leaderless::name)
-                .thenComparing(Leaderless::topicId).thenComparingInt(Leaderless::leaderEpoch);
+    /** A partition in a leader epoch. Its logs do not change in that epoch until a leader serves it. */
+    record PartitionInEpoch(TopicPartition name, Uuid topicId, int leaderEpoch)
+            implements Comparable<PartitionInEpoch> {
+        private static final Comparator<PartitionInEpoch> ORDER = Comparator.comparing(PartitionInEpoch::name)
+                .thenComparing(PartitionInEpoch::topicId).thenComparingInt(PartitionInEpoch::leaderEpoch);
 
         @Override
-        public int compareTo(Leaderless other) {
+        public int compareTo(PartitionInEpoch other) {
             return ORDER.compare(this, other);
         }
     }
@@ -31,5 +32,5 @@ public interface PeerLogs {
      * @param done called once, possibly before this method returns; omits partitions for which the broker returned no
      *     log end
      */
-    void findEnds(int brokerId, List<Leaderless> partitions, Consumer<Map<Leaderless, ReplicaLogEnd>> done);
+    void findEnds(int brokerId, List<PartitionInEpoch> partitions, Consumer<Map<PartitionInEpoch, ReplicaLogEnd>> done);
 }

@@ -1,6 +1,5 @@
 package dev.seedlog.log.directory;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -311,8 +310,9 @@ class LogDirectoryTest {
         System.arraycopy(corrupted, second, corrupted, 100, corrupted.length - second);
         Arrays.fill(corrupted, second, corrupted.length, (byte) 0);
         disk.put(LOG, corrupted);
-        assertEquals(4, world.start().load().logEndOffset());
-        assertArrayEquals(corrupted, disk.content(LOG));
+        PartitionLog loaded = world.start().load();
+        assertEquals(4, loaded.logEndOffset());
+        assertEquals(0, loaded.sizeBytes(), "both batches are cut off");
     }
 
     @Test

@@ -38,8 +38,9 @@ class SidecarFileTest {
 
     @Test
     void markerNamesNeverChange() {
-        assertEquals(List.of(".seedlog_truncating", ".seedlog_tiered", ".seedlog_replaced"),
-                List.of(LogFileNames.TRUNCATING, LogFileNames.TIERED, LogFileNames.REPLACED));
+        assertEquals(List.of(".seedlog_truncating", ".seedlog_tiered", ".seedlog_replaced", ".seedlog_unverified_end"),
+                List.of(LogFileNames.TRUNCATING, LogFileNames.TIERED, LogFileNames.REPLACED,
+                        LogFileNames.UNVERIFIED_END));
         assertEquals(List.of(CorruptionMarker.Kind.values()),
                 Stream.of("7.seedlog_corrupt", "7.seedlog_unreplayed", "7.seedlog_missing", ".seedlog_incomplete")
                         .map(name -> CorruptionMarker.of(name).kind()).toList());

@@ -10,15 +10,15 @@ import dev.seedlog.log.file.LogFileNames;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Recovery quarantines a torn tail only if the tail contains a valid batch. */
+/** Recovery quarantines the invalid bytes of a tail, and any valid batches after them in a separate file. */
 class CorruptTailTest {
 
     private final MemoryDisk disk = new MemoryDisk();
     private final LogWorld world = LogWorld.on(disk).start();
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "2, 0"})
-    void onlyValidBatchesAreQuarantined(int tornBatch, int quarantinedFiles) {
+    @CsvSource({"1, 2", "2, 1"})
+    void theTailIsQuarantined(int tornBatch, int quarantinedFiles) {
         PartitionLog log = world.create();
         for (int i = 0; i < 3; i++) {
             LogWorld.append(log, Batches.at(world.nowMs).records(1, 20), 0);

@@ -60,7 +60,7 @@ final class ValueDecoder {
             case "key-profile" -> keyProfile(value);
             case "producer-profile" -> producerProfile(value);
             case "share-profile" -> ShareValues.profile(value);
-            case "discard-records" -> bounds(value);
+            case "discard-records", "highest-log-start" -> bounds(value);
             case "violation" -> seen(value);
             default -> free(value);
         };

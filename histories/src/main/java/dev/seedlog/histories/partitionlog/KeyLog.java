@@ -23,6 +23,8 @@ final class KeyLog {
     boolean isShared;
     /** The highest log start offset that ListOffsets has returned, and the invocation of the last such request. */
     long highestListedStart = -1;
+    /** The highest log start offset of any replica during the run, if the history's author could see that. */
+    long highestObservedStart = Long.MAX_VALUE;
     long startListedFrom = -1;
     /** The index of the latest send whose record was polled, or -1. */
     long lastPolledSendAt = -1;

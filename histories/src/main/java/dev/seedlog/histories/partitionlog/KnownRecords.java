@@ -63,7 +63,7 @@ public final class KnownRecords {
 
     /** Whether retention or DeleteRecords may have removed an offset before an entry, even if it reappeared later. */
     public boolean isDeletable(long offset, long index) {
-        return offset < log.highestStart(index);
+        return offset < Math.min(log.highestStart(index), log.highestObservedStart);
     }
 
     /** Whether compaction may have removed the record at an offset before an entry. */

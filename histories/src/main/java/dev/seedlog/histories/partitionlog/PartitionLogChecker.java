@@ -98,6 +98,8 @@ public final class PartitionLogChecker implements OpSink {
             producers.put((long) profile.producer(), profile);
         } else if (op.value() instanceof OpValue.Bounds range && op.f().equals(F.DISCARD_RECORDS)) {
             log(range.key()).discards.add(new KeyLog.Discard(range.start(), range.end(), op.index()));
+        } else if (op.value() instanceof OpValue.Bounds observed && op.f().equals(F.HIGHEST_LOG_START)) {
+            log(observed.key()).highestObservedStart = observed.start();
         } else if (op.f().equals(F.BEYOND_BUDGET)) {
             beyondBudget = true;
             for (KeyLog log : logs.values()) {

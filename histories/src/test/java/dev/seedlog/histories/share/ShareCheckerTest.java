@@ -306,6 +306,8 @@ class ShareCheckerTest {
         finds("share-lost", RELOAD, start(1, 1), listed);
         cleanup = "delete";
         finds("", RELOAD, start(2, 0), listed);
+        finds("", RELOAD, start(2, 0), listed, "n info highest-log-start {:key 0, :start 2}");
+        finds("share-lost", RELOAD, start(2, 0), listed, "n info highest-log-start {:key 0, :start 1}");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.fault.file.FileFault;
 import dev.seedlog.sim.plan.FaultKind;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.RunSituation;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * broker must repair lasting corruption itself, even after fault injection has ended. The operator restores the bytes
  * only if no intact replica is left or the batch is below the log start offset.
  *
- * <p>Log recovery could mistake corruption for a torn write. The bytes are therefore restored before a restart if the
- * corruption is at or above the recovery point, and before a power failure unless the corruption is lasting. Until
- * then, the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not
- * crash.
+ * <p>Recovery cuts the log at corruption that is at or above the recovery point, or in the last batch below that point.
+ * Before a restart, such corruption becomes lasting if the fault budget allows the broker to lose records. Otherwise
+ * the bytes are restored. They are also restored before a power failure, unless the corruption is lasting. Until then,
+ * the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not crash.
  *
  * <p>The files in a log other than its segments, such as indexes, can be rebuilt from the segments, so a
  * {@link FileFault} may be injected into them at any time.
@@ -67,19 +68,19 @@ public final class LogCorruption {
     private @Nullable Corruption corruption;
 
     /** The position of a batch in its file. */
-    private record Batch(long baseOffset, int position, int sizeBytes) {
+    private record Batch(long baseOffset, long nextOffset, int position, int sizeBytes) {
     }
 
     /** A segment with at least one batch that may be corrupted. */
     private record Segment(TopicPartition partition, String directory, String path, List<Batch> batches) {
 
         private Place place(Batch batch) {
-            return new Place(partition, directory, batch.baseOffset);
+            return new Place(partition, directory, batch.baseOffset, batch.nextOffset);
         }
     }
 
     /** The location of a corrupt batch. */
-    private record Place(TopicPartition partition, String directory, long baseOffset) {
+    private record Place(TopicPartition partition, String directory, long baseOffset, long nextOffset) {
     }
 
     /** The corrupt batches, and the action that restores them. */
@@ -269,13 +270,13 @@ public final class LogCorruption {
 
     private @Nullable Segment generateSegment(TopicPartition partition, String directory, RandomSource random) {
         // The node may still be recovering its logs, even long after its start.
-        boolean mayRecover = site.nodes().size() > 1 || server.node().incarnation() > 1;
+        boolean mayRecover = loadedIncarnation() == 0;
         long limit = mayRecover ? recoveryPoint(partition, directory) : Long.MAX_VALUE;
         List<String> names = disk().names(directory, false).stream()
                 .filter(name -> name.endsWith(SEGMENT_SUFFIX) && LogFileNames.offsetOf(name) < limit).toList();
         for (String name : FaultSite.rotated(names, random)) {
             List<Batch> batches = batches(directory + "/" + name);
-            batches.removeIf(batch -> batch.baseOffset >= limit);
+            batches.removeIf(batch -> batch.nextOffset >= limit);
             if (!batches.isEmpty()) {
                 return new Segment(partition, directory, directory + "/" + name, batches);
             }
@@ -289,7 +290,7 @@ public final class LogCorruption {
         BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(content), 0, content.length);
         while (cursor.next() == BatchCursor.Step.BATCH) {
             RecordBatch batch = cursor.batch();
-            batches.add(new Batch(batch.baseOffset(), batch.bufferOffset(), batch.sizeBytes()));
+            batches.add(new Batch(batch.baseOffset(), batch.nextOffset(), batch.bufferOffset(), batch.sizeBytes()));
         }
         return batches;
     }
@@ -305,7 +306,7 @@ public final class LogCorruption {
             budget.logCorrupt(server);
         }
         corruption = new Corruption(batches, loadedIncarnation(), lasting, site.episodes().begin(kind, () -> {
-            if (corruption != null && !lasting) {
+            if (corruption != null && !lasting && !corruption.lasting) {
                 end(true);
             }
         }));
@@ -340,16 +341,24 @@ public final class LogCorruption {
         }
     }
 
-    /** Restores the bytes before startup if log recovery would read the corrupt batches. */
+    /** Restores the bytes before startup if recovery would cut the log at them, unless the records may be lost. */
     public void beforeStart() {
-        if (corruption != null && corruption.batches.places.stream().anyMatch(this::isRecovered)) {
-            end(true);
+        if (corruption == null || corruption.batches.places.stream().noneMatch(this::mayBeCut)) {
+            return;
         }
+        if (!budget.allowsLostDisk(server) || !isReplicated(corruption.batches)) {
+            end(true);
+            return;
+        }
+        budget.diskLost(server);
+        recorder.reached(RunSituation.CORRUPT_END_RECOVERED);
+        corruption = new Corruption(corruption.batches, corruption.loadedIncarnation, true, corruption.episode);
+        watch(corruption);
     }
 
-    /** Whether the next start checks this batch for a torn end. */
-    private boolean isRecovered(Place place) {
-        return place.baseOffset >= recoveryPoint(place.partition, place.directory);
+    /** Whether no flushed batch follows this batch. */
+    private boolean mayBeCut(Place place) {
+        return place.nextOffset >= recoveryPoint(place.partition, place.directory);
     }
 
     /** After a crash, a broker ignores a checkpoint that may belong to a deleted topic with the same name. */

@@ -150,7 +150,7 @@ public final class ClusterOracle {
 
     /** Checks a node's event. Called during the node's event loop iteration. */
     public void onEvent(String node, Event event) {
-        mayHaveGaps |= event instanceof RepairEvent.DiscardedRange;
+        mayHaveGaps |= event instanceof RepairEvent.DiscardedRange || event instanceof RepairEvent.SkipsRange;
         cluster.named(node).ifPresent(server -> {
             deadlines.onEvent(server, event);
             flushes.onEvent(server, event);
@@ -164,8 +164,6 @@ public final class ClusterOracle {
         } else if (event instanceof LogEvent.Compacted compacted) {
             rate.onCompacted(node, compacted);
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
-        } else if (event instanceof RepairEvent.FoundCorruption corruption) {
-            cluster.named(node).ifPresent(server -> replicas.onCorruption(server, corruption));
         } else if (event instanceof RepairEvent.DeletedExpiredFile deleted) {
             cluster.named(node).ifPresent(server -> replicas.onExpired(server, deleted));
         } else if (event instanceof NodeEvent.ReclaimsLog reclaimed) {
@@ -302,6 +300,7 @@ public final class ClusterOracle {
         recovery.compareReplicas(members, new QuietReplicas(cluster, replicas, readEnds, recorder));
         if (obstacle == null) {
             replicas.checkMarkers();
+            replicas.recordLogStarts();
             if (!readEnds.isEmpty() && !recorder.isBeyondBudget()) {
                 replicas.shares().checkDeadLetters();
             }

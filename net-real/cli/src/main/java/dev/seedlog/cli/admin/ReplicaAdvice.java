@@ -58,6 +58,9 @@ final class ReplicaAdvice {
                             + " and the replication throttles.";
             case AHEAD_OF_METADATA -> "The log is newer than the cluster metadata, which was probably restored from a"
                     + " backup. Stop all nodes and run 'seedlog recover'; " + see("Recover a lost quorum");
+            case CHECKING_LOG_END -> "A crash left an invalid tail in the new leader's log, so the leader is asking the"
+                    + " other replicas whether they have more records. Start all brokers that are down. The wait ends"
+                    + " after seedlog.log.comparison.timeout.ms.";
             case CHECKING_OBJECT_STORE -> "The new leader is comparing its log with the object store. If this state"
                     + " persists, check that the broker can reach the object store.";
             case CORRUPT_LEADER -> "The leader's log in " + path + " has corrupt records, which consumers cannot read."

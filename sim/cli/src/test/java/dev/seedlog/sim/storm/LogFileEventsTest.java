@@ -36,7 +36,7 @@ class LogFileEventsTest {
 
     @Test
     void otherLinesKeepTheirSubjectAndTheirTime(@TempDir Path dir) throws IOException {
-        String torn = LogLines.of(new RecoveryEvent.FoundTornTail(ORDERS, "/tmp/node-1/orders-3", 9, "it is torn"));
+        String torn = LogLines.of(new RecoveryEvent.FoundTornTail(ORDERS, "/tmp/node-1/orders-3", 9, "it is torn", 0));
         Path file = Files.write(dir.resolve("log"), List.of("1970-01-01T00:00:01.500Z INFO  [1] CorruptTail: " + torn,
                 "\tat a.Frame", "1970-01-01T00:00:02.000Z INFO  [1] ControlLoop: Stopped cleanly"));
 

@@ -13,6 +13,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.CorruptFiles;
@@ -32,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -62,7 +62,6 @@ public final class ReplicaWatch implements LogObserver {
     private final TierWatch tiers;
     private final ShareWatch shares;
     private final Set<Leader> leaders = new HashSet<>();
-    private final Map<LoadedLog, TreeMap<Long, Long>> corruptRanges = new HashMap<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
     private final List<HighWatermarkObserver> highWatermarks = new ArrayList<>();
@@ -82,9 +81,6 @@ public final class ReplicaWatch implements LogObserver {
     }
 
     private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
-    }
-
-    private record LoadedLog(SimNode node, int incarnation, TopicPartition partition) {
     }
 
     private record Replica(SimNode node, int incarnation, Uuid topicId, String directory) {
@@ -244,33 +240,6 @@ public final class ReplicaWatch implements LogObserver {
         });
     }
 
-    /** Records a corrupt range that a broker has detected. */
-    public void onCorruption(ServerNode server, RepairEvent.FoundCorruption event) {
-        corruptRangesOf(server.node(), event.partition()).put(event.startOffset(), event.endOffset());
-    }
-
-    /** The corrupt ranges that a node's current process has detected, as end offsets by start offset. */
-    private TreeMap<Long, Long> corruptRangesOf(SimNode node, TopicPartition partition) {
-        return corruptRanges.computeIfAbsent(new LoadedLog(node, node.incarnation(), partition),
-                unseen -> new TreeMap<>());
-    }
-
-    /**
-     * A broker treats a last segment that was cut within a batch like other corruption: it keeps its log end offset and
-     * repairs the range later. {@link ReplicaLog} cannot restore those bytes, so only the final check requires them.
-     * The range starts below the readable end if the preceding batches have bit rot, which {@code ReplicaLog} undoes.
-     */
-    private Differences exceptCorruptTail(Replica replica, TopicPartition partition, long readableEndOffset,
-            Differences wrong) {
-        Map.Entry<Long, Long> range = corruptRangesOf(replica.node, partition).floorEntry(readableEndOffset);
-        long endOffset = range == null ? 0 : range.getValue();
-        return (offset, what) -> {
-            if (offset < readableEndOffset || offset >= endOffset) {
-                wrong.add(offset, what);
-            }
-        };
-    }
-
     /** Compares a copy with the log that it has just replaced. */
     public void onMoved(ServerNode server, ReplicaEvent.Moved moved) {
         TopicPartition partition = moved.partition();
@@ -387,6 +356,19 @@ public final class ReplicaWatch implements LogObserver {
         }
     }
 
+    /** Tells the history's checkers how far deletions have really gone. Call at the end of a run. */
+    public void recordLogStarts() {
+        for (TopicPartition partition : recorder.partitions()) {
+            TopicImage topic = cluster.metadata().newest().topics().topic(partition.topic());
+            if (topic != null && recorder.presentKey(partition) != null) {
+                UploadedPartition uploaded = tiers.partition(topic.id(), partition.partition());
+                long offset = Math.max(log(topic.id(), partition).startOffset,
+                        Math.max(uploaded.expiredBelow, uploaded.deletedBelow));
+                recorder.highestLogStart(partition, offset);
+            }
+        }
+    }
+
     /** Checks the markers of all transactions at the end of a run, when the last batches have been read. */
     public void checkMarkers() {
         world.runUntil(changes::isEmpty, Nanos.ofSeconds(10));
@@ -412,9 +394,12 @@ public final class ReplicaWatch implements LogObserver {
             ServerNode server = cluster.broker(broker).orElseThrow();
             // A restarted broker is not the one that caught up; its registration removes it from the ISR.
             String directory = server.isRegistered() ? server.directoryOf(partition.partition()) : null;
-            // The election may overtake the broker's report of a loss. That replica is compared if it starts to lead.
-            if (directory != null && !(broker == partition.is().leader()
-                    && CorruptFiles.isMarkedIncomplete(server.node().disk(), directory))) {
+            // The election may overtake the broker's report of a loss, or its check of a cut log. That replica is
+            // compared if it starts to lead.
+            boolean mayDeclineToLead = directory != null && broker == partition.is().leader()
+                    && (CorruptFiles.isMarkedIncomplete(server.node().disk(), directory)
+                            || server.node().disk().isFile(directory + "/" + LogFileNames.UNVERIFIED_END));
+            if (directory != null && !mayDeclineToLead) {
                 change(server.node(), partition.topic().id(), directory).joinedIsr = true;
             }
         }
@@ -463,8 +448,8 @@ public final class ReplicaWatch implements LogObserver {
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
 
-            log.checkComplete(content, ruleOf(replica.topicId, partition), exceptCorruptTail(replica, partition,
-                    content.endOffset(), differences(partition, subject + role + ",")));
+            log.checkComplete(content, ruleOf(replica.topicId, partition),
+                    differences(partition, subject + role + ","));
         }
         log.commit(content, change.highWatermark, recorder.isBeyondBudget(),
                 differences(partition, subject + "shows records of " + partition + " as committed,"));

@@ -2,8 +2,18 @@ package dev.seedlog.sim.workload.history;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.Compression;
+import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.record.ControlRecordType;
+import dev.seedlog.record.EndTransactionMarker;
+import dev.seedlog.record.MutableRecordBatch;
+import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -11,7 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Encodes a number as a record value. The number is followed by padding derived from it, so that readers can detect
- * corruption.
+ * corruption. The padding of some values is a series of valid batches and commit markers, as in a backup of a Kafka
+ * log. A broker that searches a corrupt segment must not take them for batches of its own log.
  */
 public final class RecordBytes {
 
@@ -19,6 +30,12 @@ public final class RecordBytes {
     public static final int MIN_BYTES = Long.BYTES;
     /** The value of a corrupt record. */
     public static final long CORRUPT = -1;
+
+    private static final int NESTING_ONE_IN = 8;
+    /** The nested batches have small offsets and leader epochs, so that some are plausible at their position. */
+    private static final int NESTED_OFFSETS = 256;
+    private static final int NESTED_EPOCHS = 3;
+    private static final int MAX_NESTED_BATCHES = 16;
 
     private RecordBytes() {
     }
@@ -30,7 +47,42 @@ public final class RecordBytes {
         for (int i = Long.BYTES; i < sizeBytes; i++) {
             buffer.putByte(i, filler(value, i));
         }
+        if (hasNestedBatches(value, sizeBytes)) {
+            nestBatches(value, buffer);
+        }
         return new BufferSlice(buffer, 0, sizeBytes);
+    }
+
+    private static boolean hasNestedBatches(long value, int sizeBytes) {
+        return value % NESTING_ONE_IN == 0 && sizeBytes > MIN_BYTES + RecordBatch.HEADER_SIZE_BYTES;
+    }
+
+    private static void nestBatches(long value, UnsafeBuffer target) {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
+            BatchBuilder builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
+            int position = MIN_BYTES;
+            for (int i = 0; i < MAX_NESTED_BATCHES; i++) {
+                byte[] batch = nestedBatch(builder, value / NESTING_ONE_IN + i).toByteArray();
+                if (position + batch.length > target.capacity()) {
+                    return;
+                }
+                target.putBytes(position, batch);
+                new MutableRecordBatch().wrap(target, position)
+                        .partitionLeaderEpoch(Math.floorMod(value, NESTED_EPOCHS));
+                position += batch.length;
+            }
+        }
+    }
+
+    private static BufferSlice nestedBatch(BatchBuilder builder, long number) {
+        builder.begin(Math.floorMod(number, NESTED_OFFSETS), Compression.NONE);
+        if (number % 2 == 0) {
+            builder.append(0, null, BufferSlice.EMPTY);
+        } else {
+            builder.producer(0, (short) 0, RecordBatch.NO_SEQUENCE).transactional(true);
+            builder.appendControl(0, ControlRecordType.COMMIT, new EndTransactionMarker(0).toSlice());
+        }
+        return builder.build();
     }
 
     /** Decodes a value without checking the filler. */
@@ -59,6 +111,11 @@ public final class RecordBytes {
             return CORRUPT;
         }
         long value = buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
+        if (hasNestedBatches(value, length)) {
+            boolean isIntact = Arrays.equals(encode(value, length).toByteArray(),
+                    new BufferSlice(buffer, offset, length).toByteArray());
+            return isIntact ? value : CORRUPT;
+        }
         for (int i = Long.BYTES; i < length; i++) {
             if (buffer.getByte(offset + i) != filler(value, i)) {
                 return CORRUPT;

@@ -310,6 +310,11 @@ public final class Recorder {
         history.nemesis(F.DISCARD_RECORDS, range);
     }
 
+    /** Records the highest log start offset that any replica of a partition has had. */
+    public void highestLogStart(TopicPartition partition, long offset) {
+        history.nemesis(F.HIGHEST_LOG_START, new OpValue.Bounds(requireNonNull(presentKey(partition)), offset, -1));
+    }
+
     /** Whether a record may have been {@linkplain #discards discarded}. */
     public boolean isDiscarded(TopicPartition partition, long offset) {
         return discarded.stream().anyMatch(range -> Objects.equals(presentKey(partition), range.key())

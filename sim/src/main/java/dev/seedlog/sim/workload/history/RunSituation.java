@@ -18,6 +18,7 @@ public enum RunSituation implements Situation {
     LOG_RECLAIMED("a broker deleted a log to reclaim its disk space", "deleted-too-early"),
     QUARANTINE_REFETCHED("a replica treated a quarantined file as refetched", "deleted-too-early"),
     QUARANTINE_EXPIRED("a replica deleted a quarantined file because of its age", "deleted-too-early"),
+    CORRUPT_END_RECOVERED("a broker started with a corrupt batch at or above its recovery point", "replicas-differ"),
     CORRUPT_BATCH_DISCARDED("an operator discarded a corrupt batch", "deleted-too-early", "replicas-differ"),
     DISCARD_REPLICATED("corrupt replicas fetched a log with a discarded batch", "divergent-replica", "no-progress"),
     LOG_MOVED("a log with records was moved to another log directory", "wrong-copy", "replica-twice"),

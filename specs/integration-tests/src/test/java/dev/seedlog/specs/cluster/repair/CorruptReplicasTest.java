@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
-import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.disk.SimDisk;
+import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.cluster.TopicClient;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
@@ -292,13 +291,11 @@ class CorruptReplicasTest {
         awaitRepaired(1, 2, 3);
     }
 
-    /**
-     * Seed 928524884584. A torn write follows the only replica's corrupt last batch, and the log grows before the batch
-     * is restored. A torn write without a complete header cannot be told from the corrupt batch, and stays in the file.
-     */
+    /** Seed 928524884584. A torn write follows the only replica's corrupt last batch, and the log then grows. */
     @ParameterizedTest
-    @CsvSource({IN_RECORD + ", 0", IN_MAGIC + ", 1"})
-    void aTornWriteAfterACorruptBatchDoesNotCutOffLaterRecords(int writtenBytes, int corruptPartitions) {
+    @ValueSource(ints = {IN_RECORD, IN_MAGIC})
+    void theOnlyReplicaQuarantinesACorruptEndAndDoesNotReuseItsOffsets(int writtenBytes) {
+        cluster.allowDataLoss();
         cluster.config("log.roll.ms", "3600000").config("log.flush.offset.checkpoint.interval.ms", "5000").start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(new int[] {1}).minInsyncReplicas(1));
         topic.produceAll(1, 1);
@@ -308,22 +305,16 @@ class CorruptReplicasTest {
         byte[] batch = disk(1).content(segment);
         disk(1).overwrite(segment, ByteBuffer.allocate(batch.length + writtenBytes).put(batch)
                 .put(batch, 0, writtenBytes).putLong(batch.length, 1).array());
-        Runnable restore = flip(1, 0, IN_RECORD);
+        flip(1, 0, IN_RECORD);
         startAgain(1);
         cluster.awaitLeader("orders", 0, 1);
+        assertTrue(quarantinedBytes(1) > batch.length);
         topic.produceAll(1, 3);
 
         cluster.node(1).kill();
-        restore.run();
         startAgain(1);
-
-        assertEquals(topic.acknowledged(), topic.awaitAllRead());
-        assertEquals(corruptPartitions, cluster.node(1).metric(CORRUPT));
-
-        SimulatedNode broker = cluster.node(1).stop();
-        broker.run(broker.server().discardCorruptProgram(new TopicPartition("orders", 0), true));
-        startAgain(1);
-        assertEquals(topic.acknowledged(), topic.awaitAllRead());
+        assertEquals(List.of(1L, 2L, 3L), DataPath.baseOffsets(fetch(1, 1)));
+        assertEquals(0, cluster.node(1).metric(CORRUPT));
     }
 
     /** The hole is known from its marker at the second start, because the inventory of the segments has changed. */
@@ -423,12 +414,16 @@ class CorruptReplicasTest {
         assertEquals(2 * batchBytes, fetch(1, 8).records().sizeBytes());
     }
 
-    /** The last batch of the log is among them: its offset is not used again. */
+    /** The last batch stays in the log only after a clean shutdown, when the log's end is known. */
     @ParameterizedTest
-    @ValueSource(ints = {7, BATCHES - 1})
-    void theOnlyReplicaIsIntactOnceItsFileIsRestored(int offset) {
+    @CsvSource({"7, false", BATCHES - 1 + ", true"})
+    void theOnlyReplicaIsIntactOnceItsFileIsRestored(int offset, boolean stopsCleanly) {
         start("delete", 1);
-        cluster.node(1).kill();
+        if (stopsCleanly) {
+            cluster.node(1).stop().disk().lose(file(offset, LogFileNames.INDEX));
+        } else {
+            cluster.node(1).kill();
+        }
         Runnable restore = flipForTheStart(1, offset);
         startAgain(1);
         cluster.awaitLeader("orders", 0, 1);
