@@ -91,13 +91,25 @@ final class LogEndQuery {
         return (brokerId, partitions, done) -> new LogEndQuery(brokers, brokerId, done).start(partitions);
     }
 
+    /** Like {@link #through}, but leaves the last epochs unknown. Unlike a fetch, this needs no topic permission. */
+    static PeerLogs endOffsetsThrough(BrokerRequests brokers) {
+        return (brokerId, partitions, done) -> {
+            LogEndQuery query = new LogEndQuery(brokers, brokerId, done);
+            partitions.forEach(each -> query.open.put(each.name(), new Search(each, -1, -1, 0, 0)));
+            query.listEndOffsets();
+        };
+    }
+
+    private void listEndOffsets() {
+        list(ListOffsetsHandler.LATEST, (search, end) -> search.withOffsets(end.offset(), 0), this::narrow);
+    }
+
     private void start(List<PartitionInEpoch> partitions) {
         partitions.forEach(each -> open.put(each.name(), new Search(each, -1, each.leaderEpoch(), 0, 0)));
         list(ListOffsetsHandler.MAX_TIMESTAMP,
                 (search, newest) -> search.between(newest.leaderEpoch(),
                         newest.leaderEpoch() < 0 ? -1 : search.maxEpoch),
-                () -> list(ListOffsetsHandler.LATEST, (search, end) -> search.withOffsets(end.offset(), 0),
-                        this::narrow));
+                this::listEndOffsets);
     }
 
     /** Sends ListOffsets. Including the current leader epoch ensures that the replica has stopped fetching. */

@@ -11,7 +11,6 @@ import dev.seedlog.metadata.storage.ReplicaLogEnd;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.repair.PeerLogs.PartitionInEpoch;
-import dev.seedlog.replica.report.LogEndReports;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +31,9 @@ import org.slf4j.LoggerFactory;
  * asks the other ISR and ELR members for their log ends:
  *
  * <ul>
- *   <li>If a member has a more recent log, the replica reports itself as incomplete, and the controller elects another
- *       member.
+ *   <li>If a member has a longer log, the replica reports itself as incomplete, and the controller elects another
+ *       member. Leader epochs do not matter: every member had all acknowledged records, so a longer log has at least
+ *       as many of them.
  *   <li>If all members have responded, or {@code seedlog.log.comparison.timeout.ms} has passed, the replica leads. Torn
  *       writes are normal, so the partition must not depend on an absent broker.
  * </ul>
@@ -127,15 +127,14 @@ public final class LogEndChecks {
 
     private List<Integer> advanceElected(Replica replica, Check check) {
         PartitionLog log = replica.requireLog();
-        ReplicaLogEnd own = LogEndReports.endOf(log, replica.metadata(), brokerId);
         List<Integer> awaited = new ArrayList<>();
         for (int member : replica.otherEligibleReplicas(brokerId)) {
             ReplicaLogEnd end = check.ends.get(member);
             if (end == null) {
                 awaited.add(member);
-            } else if (end.isAfter(own)) {
+            } else if (end.endOffset() > log.logEndOffset()) {
                 LOG.warn("Partition {}: recovery cut the log at offset {}, but the log of broker {} ends at offset {}",
-                        replica, own.endOffset(), member, end.endOffset());
+                        replica, log.logEndOffset(), member, end.endOffset());
                 log.probes().hit("replica.log-end.other-log-is-longer");
                 log.corruption().addMissingEnd();
                 replicas.roles().update(replica);
@@ -148,7 +147,7 @@ public final class LogEndChecks {
             LOG.warn(
                     "Partition {}: leading with a log that recovery cut at offset {}, because brokers {} did not report"
                             + " their logs within seedlog.log.comparison.timeout.ms",
-                    replica, own.endOffset(), awaited);
+                    replica, log.logEndOffset(), awaited);
         }
         onVerified(replica);
         return List.of();
