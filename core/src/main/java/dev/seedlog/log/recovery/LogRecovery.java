@@ -251,7 +251,8 @@ public final class LogRecovery {
         }
         log.snapshots.deleteStrays(log.segments, missingSegments.startOffset());
         corruption.addMarkedHoles();
-        if (!log.isReplicated && log.kind.isRepairable()) {
+        // Kafka's checkpoints may belong to an earlier log with the same name.
+        if (!log.isReplicated && log.kind.isRepairable() && !hints.lastRun().wasKafka()) {
             acceptLostEnd();
         }
         replay = beginReplay(segments.checked());

@@ -309,7 +309,11 @@ final class SegmentRecovery {
 
     /** Truncates the log at the {@link #tail}, whose copies must be durable. This ends the checks. */
     void truncateTail() {
-        CorruptTail cut = requireTail();
+        truncateInSegment(requireTail());
+        endChecksAt(requireTail().endOffset());
+    }
+
+    private void truncateInSegment(CorruptTail cut) {
         cut.announce();
         log.context.probes().hit("log.recovery.cut");
         changes.beforeTruncation();
@@ -323,7 +327,6 @@ final class SegmentRecovery {
             firstCut.truncateAtPosition(cut.sharedPosition(), cut.endOffset());
             changes.add(firstCut.file());
         }
-        endChecksAt(cut.endOffset());
     }
 
     /** Continues the log in a new segment after a range of missing records. */
