@@ -116,8 +116,9 @@ public final class DataPlane {
         kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, peers, controller);
         brokerSideRecovery =
                 new BrokerSideRecovery(env, config.nodeId(), metadata, replicas, replication.directories(), peers);
-        logEndChecks = new LogEndChecks(env, config.nodeId(), metadata, replicas, LogEndQuery.endOffsetsThrough(brokers),
-                config.config().getLong(BrokerConfigKeys.SEEDLOG_LOG_COMPARISON_TIMEOUT_MS));
+        logEndChecks =
+                new LogEndChecks(env, config.nodeId(), metadata, replicas, LogEndQuery.endOffsetsThrough(brokers),
+                        config.config().getLong(BrokerConfigKeys.SEEDLOG_LOG_COMPARISON_TIMEOUT_MS));
     }
 
     StateLimit producerLimit() {

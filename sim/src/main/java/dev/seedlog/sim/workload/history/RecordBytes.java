@@ -36,6 +36,8 @@ public final class RecordBytes {
     private static final int NESTED_OFFSETS = 256;
     private static final int NESTED_EPOCHS = 3;
     private static final int MAX_NESTED_BATCHES = 16;
+    private static final byte[] NESTED_BATCH = template(false);
+    private static final byte[] NESTED_MARKER = template(true);
 
     private RecordBytes() {
     }
@@ -57,32 +59,35 @@ public final class RecordBytes {
         return value % NESTING_ONE_IN == 0 && sizeBytes > MIN_BYTES + RecordBatch.HEADER_SIZE_BYTES;
     }
 
+    /** The checksum covers neither the base offset nor the leader epoch, so the templates stay valid. */
     private static void nestBatches(long value, UnsafeBuffer target) {
-        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
-            BatchBuilder builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
-            int position = MIN_BYTES;
-            for (int i = 0; i < MAX_NESTED_BATCHES; i++) {
-                byte[] batch = nestedBatch(builder, value / NESTING_ONE_IN + i).toByteArray();
-                if (position + batch.length > target.capacity()) {
-                    return;
-                }
-                target.putBytes(position, batch);
-                new MutableRecordBatch().wrap(target, position)
-                        .partitionLeaderEpoch(Math.floorMod(value, NESTED_EPOCHS));
-                position += batch.length;
+        MutableRecordBatch nested = new MutableRecordBatch();
+        int position = MIN_BYTES;
+        for (int i = 0; i < MAX_NESTED_BATCHES; i++) {
+            long number = value / NESTING_ONE_IN + i;
+            byte[] template = number % 2 == 0 ? NESTED_BATCH : NESTED_MARKER;
+            if (position + template.length > target.capacity()) {
+                return;
             }
+            target.putBytes(position, template);
+            nested.wrap(target, position).baseOffset(Math.floorMod(number, NESTED_OFFSETS));
+            nested.partitionLeaderEpoch(Math.floorMod(value, NESTED_EPOCHS));
+            position += template.length;
         }
     }
 
-    private static BufferSlice nestedBatch(BatchBuilder builder, long number) {
-        builder.begin(Math.floorMod(number, NESTED_OFFSETS), Compression.NONE);
-        if (number % 2 == 0) {
-            builder.append(0, null, BufferSlice.EMPTY);
-        } else {
-            builder.producer(0, (short) 0, RecordBatch.NO_SEQUENCE).transactional(true);
-            builder.appendControl(0, ControlRecordType.COMMIT, new EndTransactionMarker(0).toSlice());
+    private static byte[] template(boolean isMarker) {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
+            BatchBuilder builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
+            builder.begin(0, Compression.NONE);
+            if (isMarker) {
+                builder.producer(0, (short) 0, RecordBatch.NO_SEQUENCE).transactional(true);
+                builder.appendControl(0, ControlRecordType.COMMIT, new EndTransactionMarker(0).toSlice());
+            } else {
+                builder.append(0, null, BufferSlice.EMPTY);
+            }
+            return builder.build().toByteArray();
         }
-        return builder.build();
     }
 
     /** Decodes a value without checking the filler. */
