@@ -46,7 +46,7 @@ final class TruncatedRecords {
     private String ending;
     /** The running copy and flush, or null. */
     private @Nullable Flush flush;
-    /** The number of committed offsets that have been quarantined since startup. */
+    /** The number of committed offsets that have been quarantined since startup, other than to repair this log. */
     private long committedCount;
 
     TruncatedRecords(LogState log) {
@@ -71,7 +71,6 @@ final class TruncatedRecords {
         fromOffset = Math.min(fromOffset, first);
         flushedEndOffset = Math.min(flushedEndOffset, log.offsets.flushedEnd());
         if (first < log.offsets.highWatermark()) {
-            committedCount += log.offsets.highWatermark() - first;
             reportCommitted(first);
         } else {
             log.context.probes().report(LOGGER,
@@ -81,6 +80,7 @@ final class TruncatedRecords {
 
     private void reportCommitted(long firstOffset) {
         if (log.corruption.isEmpty()) {
+            committedCount += log.offsets.highWatermark() - firstOffset;
             log.context.probes().report(LOGGER,
                     new LogEvent.QuarantinedCommitted(log.partition, firstOffset, log.offsets.highWatermark() - 1,
                             log.directory()));

@@ -253,7 +253,9 @@ public final class CorruptRanges {
             Segment segment = segmentOf(range);
             if (range.isHole() && segment != null) {
                 context.probes().report(LOGGER, new RepairEvent.SkipsRange(partition, range.toString()));
-                lostRecords = RepairEvent.LostRecords.describe("consumers skip " + range);
+                if (lostRecords == null) {
+                    lostRecords = RepairEvent.LostRecords.describe("consumers skip " + range);
+                }
                 segment.corruption().remove(range);
                 segment.forgetOffsets();
                 boolean isAtStart = range.startOffset() <= startOffset && segment.sizeBytes() == 0;

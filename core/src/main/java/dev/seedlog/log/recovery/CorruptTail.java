@@ -133,12 +133,19 @@ final class CorruptTail {
             return;
         }
         if (nonzeroBytes > 0 && segment == shared) {
-            copy(sharedPosition, invalidEnd, endOffset, log.context.newStrayEnding(log.directory, "invalid"));
+            copyInvalidBytes();
         } else if (nonzeroBytes > 0) {
             keep(segment);
         }
         invalidEnd = -1;
         left.removeFirst();
+    }
+
+    /** A full disk often tears the last write. The node must still start, so that retention can free disk space. */
+    private void copyInvalidBytes() {
+        if (log.context.disk().usableBytes(log.directory) > invalidEnd - sharedPosition) {
+            copy(sharedPosition, invalidEnd, endOffset, log.context.newStrayEnding(log.directory, "invalid"));
+        }
     }
 
     private void keep(Segment segment) {

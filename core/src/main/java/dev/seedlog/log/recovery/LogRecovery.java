@@ -265,9 +265,11 @@ public final class LogRecovery {
      */
     private void acceptLostEnd() {
         if (log.logEndOffset < hints.heldUpTo() && !missing.isTruncationPending()) {
-            log.corruption.onRecordsLost(
-                    "offsets " + log.logEndOffset + " to " + (hints.heldUpTo() - 1)
-                            + " are missing from the end of the log");
+            String remains = segments.hasQuarantinedBatch()
+                    ? ". Valid batches from this range are quarantined in " + log.directory
+                    : "";
+            log.corruption.onRecordsLost("offsets " + log.logEndOffset + " to " + (hints.heldUpTo() - 1)
+                    + " are missing from the end of the log" + remains);
         }
         if (log.logEndOffset < hints.recoveryPoint()) {
             segments.skipTo(hints.recoveryPoint());

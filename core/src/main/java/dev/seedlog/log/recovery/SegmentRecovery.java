@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
@@ -9,6 +10,8 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.record.MutableRecordBatch;
+import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -307,6 +310,11 @@ final class SegmentRecovery {
         return requireTail();
     }
 
+    /** Whether valid batches were quarantined with the {@link #tail}. */
+    boolean hasQuarantinedBatch() {
+        return tail != null && tail.hasValidBatch();
+    }
+
     /** Truncates the log at the {@link #tail}, whose copies must be durable. This ends the checks. */
     void truncateTail() {
         truncateInSegment(requireTail());
@@ -329,17 +337,30 @@ final class SegmentRecovery {
         }
     }
 
-    /** Continues the log in a new segment after a range of missing records. */
-    void skipTo(long offset) {
-        Segment last = log.segments.active();
-        last.seal();
-        changes.addIndexes(last);
-        Segment next = Segment.create(log.context, log.directory, offset, log.config);
-        log.segments.add(next);
-        distrusted.add(next);
-        changes.onDirectoryChanged();
-        log.corruption.addMissing(log.logEndOffset, offset, "the log ended before its recovery point");
-        log.logEndOffset = offset;
+    /**
+     * Extends the log to {@code endOffset} after it has lost its last records. The last offset gets an empty batch,
+     * which moves idle consumers and new followers past the missing offsets.
+     */
+    void skipTo(long endOffset) {
+        long lastOffset = endOffset - 1;
+        if (log.logEndOffset < lastOffset) {
+            Segment last = log.segments.active();
+            last.seal();
+            changes.addIndexes(last);
+            log.segments.add(Segment.create(log.context, log.directory, lastOffset, log.config));
+            distrusted.add(log.segments.active());
+            changes.onDirectoryChanged();
+            log.corruption.addMissing(log.logEndOffset, lastOffset, "the log ended before its recovery point");
+        }
+        int leaderEpoch = Math.max(0, log.epochs.latestEpoch());
+        BufferSlice empty = MutableRecordBatch.empty(lastOffset, leaderEpoch);
+        Segment active = log.segments.active();
+        int position = active.sizeBytes();
+        active.write(new BufferSlice[] {empty}, 1, empty.lengthBytes());
+        active.noteBatch(new RecordBatch().wrap(empty.buffer(), 0), position, log.config.indexIntervalBytes());
+        log.epochs.found(leaderEpoch, lastOffset, lastOffset);
+        changes.add(active.file());
+        log.logEndOffset = endOffset;
     }
 
     private void removeLast() {

@@ -312,7 +312,7 @@ class LogDirectoryTest {
         disk.put(LOG, corrupted);
         PartitionLog loaded = world.start().load();
         assertEquals(4, loaded.logEndOffset());
-        assertEquals(0, loaded.sizeBytes(), "both batches are cut off");
+        assertEquals(RecordBatch.HEADER_SIZE_BYTES, loaded.sizeBytes(), "an empty batch replaces both batches");
     }
 
     @Test

@@ -72,7 +72,7 @@ class BrokerConditionsTest {
         filled(orders(1));
         cluster.allowDataLoss().node(1).stop().disk().lose(SEGMENT);
         cluster.node(1).start().awaitServing();
-        assertOnlyWarning("Partition orders-0: consumers skip offsets from 0 to before 5");
+        assertOnlyWarning("Partition orders-0: offsets 0 to 4 are missing from the end of the log");
     }
 
     @Test

@@ -152,12 +152,12 @@ class LogEndRecoveryTest {
         disk(1).overwrite(SEGMENT, Arrays.copyOf(disk(1).content(SEGMENT), 3 * batchBytes));
         cluster.node(1).start().awaitServing();
         cluster.awaitLeader("orders", 0, 1);
-        topic.produceAll(1, 1);
 
         topic.moveTo(1, "/other");
         cluster.call(PlacementCalls.reassign(ORDERS, List.of(2)));
         cluster.awaitLeader("orders", 0, 2);
-        assertEquals(4, topic.read(2).size());
-        assertEquals(List.of((long) CHECKPOINTED), storedOffsets(2, 3));
+        topic.produceAll(2, 1);
+        assertEquals(5, topic.read(2).size(), "three old batches, the empty batch and the new batch");
+        assertEquals(List.of(CHECKPOINTED - 1L, (long) CHECKPOINTED), storedOffsets(2, 3));
     }
 }
