@@ -1,7 +1,5 @@
 package dev.seedlog.node;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
@@ -22,7 +20,6 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.liveness.BrokerFailureDetector;
 import dev.seedlog.node.shard.MemoryBudgets;
-import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.node.startup.NodeListeners;
 import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataQuorum;
@@ -33,16 +30,10 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.EnvelopeHandler;
-import dev.seedlog.server.admission.ConnectionCounts;
-import dev.seedlog.server.admission.ConnectionLimits;
-import dev.seedlog.server.admission.ConnectionRateLimits;
-import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.config.BrokerLoggers;
-import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
-import dev.seedlog.server.quota.QuotaWindows;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.AuditLog;
 import dev.seedlog.server.security.ListenerPrincipals;

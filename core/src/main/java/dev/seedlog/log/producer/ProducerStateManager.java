@@ -338,9 +338,9 @@ public final class ProducerStateManager {
 
     /**
      * Removes producers that have no open transaction and have been idle for {@code expirationNanos}. Idle time is
-     * measured from the first call to this method after the producer's last batch; see also {@link #restoreIdleTimes}. Record
-     * timestamps are not used, because a producer that writes old timestamps would expire early and its retries would
-     * be appended twice.
+     * measured from the first call to this method after the producer's last batch; see also {@link #restoreIdleTimes}.
+     * Record timestamps are not used, because a producer that writes old timestamps would expire early and its retries
+     * would be appended twice.
      */
     public void expire(long nowNanos, long expirationNanos) {
         List<ProducerEntry> expired = new ArrayList<>(0);

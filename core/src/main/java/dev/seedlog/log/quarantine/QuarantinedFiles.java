@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  *       another leader may have reused them. While the partition has no leader, an operator may still need the file.
  * </ul>
  *
- * <p>Invariant: a re-fetched file is deleted only in the event loop iteration in which its {@link RefetchCheck} succeeds. The
- * {@code refetched} name only makes a file count toward that size limit. It does not prove that deletion is safe,
- * because the log may have lost the records again.
+ * <p>Invariant: a re-fetched file is deleted only in the event loop iteration in which its {@link RefetchCheck}
+ * succeeds. The {@code refetched} name only makes a file count toward that size limit. It does not prove that deletion
+ * is safe, because the log may have lost the records again.
  */
 final class QuarantinedFiles {
 

@@ -78,6 +78,10 @@ final class PartitionApis {
                 .exemptsFromQuotasOn(interBrokerListener, request -> request.replicaId() >= 0)
                 .failsWith(OffsetForLeaderEpochHandler::failed)
                 .handledBy(new OffsetForLeaderEpochHandler(partitions)::handle);
+        registerAdminApis(apis, shard);
+    }
+
+    private static void registerAdminApis(ApiTable apis, BrokerShard shard) {
         apis.serve(Api.DESCRIBE_LOG_DIRS, DescribeLogDirsRequest::read)
                 .ownedByShards(new DescribeLogDirsSplitter())
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
@@ -94,7 +98,7 @@ final class PartitionApis {
                         DescribeProducersResponse.topicAccessors()))
                 .needs(AclOperation.READ, ResourceType.TOPIC)
                 .failsWith(DescribeProducersHandler::failed)
-                .handledBy(new DescribeProducersHandler(partitions)::handle);
+                .handledBy(new DescribeProducersHandler(shard.partitions())::handle);
     }
 
     /** The session id contains the shard. A new session starts on the shard that the client is connected to. */

@@ -67,8 +67,8 @@ public final class DisasterGenerator {
     }
 
     /**
-     * Whether the quorum may be recovered from a stale backup. The object store would have later leader epochs, the balancer's
-     * checks need the entire metadata log, and a restored log directory could bring back the lost metadata.
+     * Whether the quorum may be recovered from a stale backup. The object store would have later leader epochs, the
+     * balancer's checks need the entire metadata log, and a restored log directory could bring back the lost metadata.
      */
     public static boolean mayRestoreBackup(Plan plan) {
         return !isTiered(plan) && !BalancerGenerator.isIn(plan.topology()) && !plan.has(FaultKind.CARELESS_OPERATOR);

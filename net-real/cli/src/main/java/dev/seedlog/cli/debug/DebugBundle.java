@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,11 +71,11 @@ final class DebugBundle extends TerminalCommand {
 
     private void write(OutputStream out) {
         try (BundleArchive archive = new BundleArchive(out, this::warn)) {
-            AtomicReference<String> clusterId = new AtomicReference<>("");
+            StringBuilder clusterId = new StringBuilder();
             archive.collect("the cluster's state", () -> withSession(connection,
-                    session -> new ClusterFiles(session, archive, clusterId::set).addAll()));
+                    session -> new ClusterFiles(session, archive, clusterId::append).addAll()));
             // This comes last, so that the logs also cover the failures that occurred above.
-            LocalNodes.addTo(archive, clusterId.get());
+            LocalNodes.addTo(archive, clusterId.toString());
         } catch (UncheckedIOException e) {
             throw CommandFailure.failed("cannot write the archive: " + e.getMessage());
         }
