@@ -29,7 +29,7 @@ enum CheckBug {
             ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
     /** Records are acknowledged, and reported by followers, without the flush that flush.messages requires. */
     FLUSH_NOT_AWAITED("acknowledged-before-flush", VerdictOfSeed.ALL,
-            Bug.in("log.FlushTracker", "isFlushRequired/0", PlantedBugs.Nothing.class)),
+            Bug.in("log.config.LogConfig", "flushMessages/0", PlantedBugs.NoLimit.class)),
     /** A node does not name the peer that it expects. */
     PEER_NOT_VERIFIED("wrong-cluster", VerdictOfSeed.ALL,
             Bug.in("wire.frame.PeerIdentity", "canVerify/0", PlantedBugs.Nothing.class)),

@@ -32,6 +32,17 @@ final class PlantedBugs {
     private PlantedBugs() {
     }
 
+    /** The method returns a limit that is never reached. */
+    static final class NoLimit {
+        private NoLimit() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) long limit) {
+            limit = Long.MAX_VALUE;
+        }
+    }
+
     /** The method always returns true. */
     static final class Always {
         private Always() {
