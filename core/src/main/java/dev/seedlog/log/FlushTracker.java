@@ -222,6 +222,13 @@ public final class FlushTracker {
         } else {
             onEpochsLoaded();
         }
+    }
+
+    /**
+     * Applies {@code flush.ms} to the records that a crash left unflushed. Called once recovery's own writes are
+     * durable, because a flush replaces some of the same files.
+     */
+    public void onRecoveryFlushed() {
         if (log.offsets.flushedEnd() < log.offsets.end()) {
             startFlushTimer();
         }

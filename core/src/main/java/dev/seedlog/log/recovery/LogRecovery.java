@@ -369,6 +369,7 @@ public final class LogRecovery {
                     TruncationMarker.remove(log.context.disk(), log.directory);
                 }
                 corruption.removeOutdatedMarkers();
+                loaded.flushes().onRecoveryFlushed();
                 if (loaded.recoveryPoint() == LogOffsets.NOT_KNOWN || hasUnlistedCompactedSegment()) {
                     loaded.requestFlush();
                 }
