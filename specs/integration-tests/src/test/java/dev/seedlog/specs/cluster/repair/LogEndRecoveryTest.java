@@ -158,6 +158,6 @@ class LogEndRecoveryTest {
         cluster.awaitLeader("orders", 0, 2);
         topic.produceAll(2, 1);
         assertEquals(5, topic.read(2).size(), "three old batches, the empty batch and the new batch");
-        assertEquals(List.of(CHECKPOINTED - 1L, (long) CHECKPOINTED), storedOffsets(2, 3));
+        assertEquals(List.of((long) CHECKPOINTED), storedOffsets(2, 3));
     }
 }
