@@ -91,11 +91,18 @@ final class QuorumActions {
         int lost = voters.lost();
         Optional<Replica> voter = quorum.voters().stream().filter(each -> each.id() == lost).findFirst();
         if (voter.isEmpty()) {
-            voters.replaced(lost);
+            if (isCommitted(quorum)) {
+                voters.replaced(lost);
+            }
         } else if (!voters.isChanging()) {
             voters.gone(voter.get().directoryId());
             remove(voter.get());
         }
+    }
+
+    /** DescribeQuorum shows the latest voter set. An election can undo that set until it is committed. */
+    private static boolean isCommitted(Quorum quorum) {
+        return quorum.voters().stream().allMatch(voter -> voter.logEndOffset() <= quorum.highWatermark());
     }
 
     /** Removes a voter. The quorum may have changed since it was described. */
