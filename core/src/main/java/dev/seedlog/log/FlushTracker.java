@@ -540,7 +540,9 @@ public final class FlushTracker {
 
     /** The leader epochs of flushed records. Recovery has no use for an epoch without flushed records. */
     private List<EpochEntry> flushedEpochs() {
-        return log.epochs().below(log.offsets.flushedEnd());
+        LeaderEpochCache flushed = log.epochs().local();
+        flushed.truncateFromEnd(log.offsets.flushedEnd());
+        return flushed.entries();
     }
 
     /**

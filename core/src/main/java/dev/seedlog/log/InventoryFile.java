@@ -190,9 +190,9 @@ public final class InventoryFile {
                 listed.add(new Inventory.Listed(segment.baseOffset(), summary));
             }
         }
-        return new Inventory(log.offsets.start(), Math.max(log.offsets.gapsBelow(), requestedGapsBelow),
-                epochsChecksum,
-                listed);
+        long start = log.offsets.start();
+        return new Inventory(start, log.epochs().epochOf(start - 1),
+                Math.max(log.offsets.gapsBelow(), requestedGapsBelow), epochsChecksum, listed);
     }
 
     private byte[] encode() {

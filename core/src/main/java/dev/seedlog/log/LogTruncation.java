@@ -113,7 +113,8 @@ final class LogTruncation {
             return false;
         }
         if (mustDropAllToTruncateTo(offset)) {
-            truncateFullyAndStartAt(Math.min(offset, log.offsets.start()));
+            long start = Math.min(offset, log.offsets.start());
+            truncateFullyAndStartAt(start, log.epochs().epochOf(start - 1));
             return true;
         }
         try {
@@ -134,9 +135,10 @@ final class LogTruncation {
         return true;
     }
 
-    /** See {@link PartitionLog#truncateFullyAndStartAt}. */
-    void truncateFullyAndStartAt(long offset) {
+    /** See {@link PartitionLog#truncateFullyAndStartAt(long, int)}. */
+    void truncateFullyAndStartAt(long offset, int epochBefore) {
         log.epochs().clear();
+        log.epochs().startAt(offset, epochBefore);
         begin(offset, offset, true);
     }
 

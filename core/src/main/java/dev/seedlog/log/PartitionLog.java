@@ -281,10 +281,17 @@ public final class PartitionLog {
     /**
      * Removes all records and restarts the log at {@code offset}. Records below that offset are deleted without being
      * quarantined. In other respects, this behaves like {@link #truncateTo}.
+     *
+     * @param epochBefore the leader epoch of the record before the offset, or -1 if it is unknown
      */
-    public void truncateFullyAndStartAt(long offset) {
+    public void truncateFullyAndStartAt(long offset, int epochBefore) {
         checkWritten();
-        storage.truncation.truncateFullyAndStartAt(offset);
+        storage.truncation.truncateFullyAndStartAt(offset, epochBefore);
+    }
+
+    /** Restarts the log at an offset whose preceding records are unknown. */
+    public void truncateFullyAndStartAt(long offset) {
+        truncateFullyAndStartAt(offset, -1);
     }
 
     private void checkWritten() {

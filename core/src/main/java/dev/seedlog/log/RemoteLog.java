@@ -84,12 +84,12 @@ public interface RemoteLog {
      * An offset at which a follower can restart its local log.
      *
      * @param producers the producer state at that offset
-     * @param epochBefore the leader epoch of the record before the requested offset; -1 if that record is not in the
-     *     object store
+     * @param epochBefore the leader epoch of the record before that offset; -1 if the object store did not provide it
+     * @param epochBeforeRequested the same for the offset that the follower requested
      * @param isOnlyCopy whether the follower holds earlier records that are missing from the object store, and must
      *     therefore quarantine them
      */
-    record RestartPoint(ProducerSnapshot producers, int epochBefore, boolean isOnlyCopy) {
+    record RestartPoint(ProducerSnapshot producers, int epochBefore, int epochBeforeRequested, boolean isOnlyCopy) {
     }
 
     /** Called when local log data that a read was waiting for becomes readable. */

@@ -236,7 +236,7 @@ final class Retention {
                 checkpoint(start);
                 return;
             }
-            log.epochs().truncateFromStart(start);
+            log.epochs().startAt(start, log.epochs().epochOf(start - 1));
             for (int count = countBelow(start); count > 0; count--) {
                 remove(log.segments.removeFirst());
                 assert log.segments.first().baseOffset() <= start : "retention deleted readable records";

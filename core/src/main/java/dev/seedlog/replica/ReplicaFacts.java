@@ -56,7 +56,8 @@ record ReplicaFacts(int brokerId, LogDirectories directories, IncompleteReplicas
      * so a single such batch may just be a flipped bit.
      */
     private static boolean hasLaterBatches(PartitionLog log, int leaderEpoch) {
-        if (log.leaderEpochs().epochOf(log.logEndOffset() - 1) <= leaderEpoch) {
+        if (log.logEndOffset() == log.logStartOffset()
+                || log.leaderEpochs().epochOf(log.logEndOffset() - 1) <= leaderEpoch) {
             return false;
         }
         try {

@@ -70,6 +70,8 @@ final class LeaderCatchUp {
     private final Map<SegmentName, RemoteSegments> described = new TreeMap<>();
     private State state = State.SEARCHING;
     private long uploadedEndOffset;
+    /** The leader epoch of the record before {@link #uploadedEndOffset}, or -1. */
+    private int uploadedLastEpoch;
     /** The index of the last remote segment, if the local log continues directly after that segment. */
     private @Nullable SegmentIndex last;
 
@@ -141,9 +143,10 @@ final class LeaderCatchUp {
     }
 
     private void onFound(@Nullable PartitionManifest stored, SegmentSearch.Result found) {
-        RemoteSegments uploaded = found.chain().latest().startingAt(stored == null ? 0 : stored.deletedBelow());
         int writerEpoch = Math.max(found.maxLeaderEpoch(), stored == null ? -1 : stored.leaderEpoch());
+        RemoteSegments uploaded = chooseHistory(found.chain(), stored == null ? 0 : stored.deletedBelow(), writerEpoch);
         uploadedEndOffset = uploaded.endOffset();
+        uploadedLastEpoch = uploaded.epochOf(uploadedEndOffset - 1);
         if (uploadedEndOffset > log.logEndOffset() && writerEpoch >= leaderEpoch) {
             // Leading now would give new records offsets and leader epochs that uploaded records already use.
             steps.retryQuietly(stores.laterLeader(writerEpoch, leaderEpoch), this::search);
@@ -159,6 +162,16 @@ final class LeaderCatchUp {
         } else {
             readLast(uploaded, isVerified(uploaded, found.listing()) ? State.RESTARTING : State.QUARANTINING);
         }
+    }
+
+    /** Returns the latest uploaded history, unless only an earlier history continues the local log. */
+    private RemoteSegments chooseHistory(SegmentChain chain, long deletedBelow, int writerEpoch) {
+        RemoteSegments latest = chain.latest().startingAt(deletedBelow);
+        if (latest.endOffset() >= log.logEndOffset() && Lineage.precedes(log, latest, writerEpoch)) {
+            return latest;
+        }
+        return chain.endingAfter(log.logEndOffset()).map(history -> history.startingAt(deletedBelow))
+                .filter(history -> Lineage.isPrefix(log, history)).findFirst().orElse(latest);
     }
 
     /**
@@ -234,7 +247,7 @@ final class LeaderCatchUp {
         if (state == State.RESTARTING && log.isAppendable()) {
             state = State.INSTALLING;
             stores.setReliesOnStore(true);
-            log.truncateFullyAndStartAt(uploadedEndOffset);
+            log.truncateFullyAndStartAt(uploadedEndOffset, uploadedLastEpoch);
         } else if (state == State.INSTALLING) {
             state = State.FLUSHING;
             TieredLog.of(log).installProducers(producers(), () -> state = State.DONE);

@@ -1,6 +1,7 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.log.epoch.LeaderEpochCache;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
@@ -22,10 +23,15 @@ final class Lineage {
                 && log.leaderEpochs().epochOf(endOffset - 1) == epoch;
     }
 
+    /** Returns whether the remote log contains the local log's last record, which may have been deleted locally. */
+    static boolean isPrefix(PartitionLog log, RemoteSegments uploaded) {
+        int localEpoch = log.leaderEpochs().epochOf(log.logEndOffset() - 1);
+        return localEpoch >= 0 && localEpoch == uploaded.epochOf(log.logEndOffset() - 1);
+    }
+
     /**
-     * Returns whether the remote log is at least as recent as the local log: either the local log is a prefix of the
-     * remote log, or the remote log supersedes the last local records. The remote log must extend at least to the local
-     * log end offset.
+     * Returns whether a new leader should continue after the remote log, which must extend at least to the local log
+     * end offset. The remote log may replace uncommitted local records of an earlier epoch, but no committed records.
      *
      * @param writerEpoch the epoch of the last leader that wrote to the object store, used if all remote segments have
      *     expired
@@ -35,31 +41,39 @@ final class Lineage {
         int uploadedEpoch =
                 uploaded.all().isEmpty() ? writerEpoch : uploaded.epochOf(Math.max(lastOffset, uploaded.startOffset()));
         int localEpoch = log.leaderEpochs().epochOf(lastOffset);
-        return uploaded.endOffset() > log.logEndOffset() ? localEpoch <= uploadedEpoch
-                : localEpoch < 0 || localEpoch == uploadedEpoch;
+        if (uploaded.endOffset() <= log.logEndOffset()) {
+            return localEpoch < 0 || localEpoch == uploadedEpoch;
+        }
+        return localEpoch <= uploadedEpoch && !differsAt(log.highWatermark() - 1, log.leaderEpochs(), uploaded);
+    }
+
+    private static boolean differsAt(long offset, LeaderEpochCache epochs, RemoteSegments uploaded) {
+        int epoch = epochs.epochOf(offset);
+        int uploadedEpoch = uploaded.epochOf(offset);
+        return epoch >= 0 && uploadedEpoch >= 0 && epoch != uploadedEpoch;
     }
 
     /**
      * Returns the offset at which the manifest stops matching the leader's log. This is the manifest's end offset,
      * unless there was an unclean election or data loss.
+     *
+     * @param known the leader's epochs. If they differ from the manifest at their first offset, the histories may have
+     *     diverged earlier, and only a {@link SegmentChain} can tell where
      */
-    static long agreedEnd(PartitionLog log, PartitionManifest manifest) {
+    static long agreedEnd(PartitionLog log, LeaderEpochCache known, PartitionManifest manifest) {
         RemoteSegments uploaded = manifest.segments();
-        LeaderEpochCache local = log.leaderEpochs();
         // Nothing in the manifest, not even its start offset, applies to records written by later leaders.
         long writerEnd = log.endOffsetFor(manifest.leaderEpoch()).endOffset();
         long limit = Math.min(uploaded.endOffset(), writerEnd < 0 ? log.logEndOffset() : writerEnd);
-        long localStart = log.logStartOffset();
-        SortedSet<Long> changes = new TreeSet<>(List.of(uploaded.startOffset(), localStart));
+        EpochEntry earliest = known.earliest();
+        SortedSet<Long> changes = new TreeSet<>(List.of(uploaded.startOffset()));
         uploaded.epochs().forEach(entry -> changes.add(entry.startOffset()));
-        local.entries().forEach(entry -> changes.add(entry.startOffset()));
+        known.entries().forEach(entry -> changes.add(entry.startOffset()));
         for (long offset : changes.headSet(limit)) {
-            int uploadedEpoch = uploaded.epochOf(offset);
-            // For records below the local log start offset, we only know that their epoch cannot be higher than the
-            // epoch of the first local record.
-            int localEpoch = local.epochOf(Math.max(offset, localStart));
-            if (uploadedEpoch >= 0 && localEpoch >= 0
-                    && (offset < localStart ? uploadedEpoch > localEpoch : uploadedEpoch != localEpoch)) {
+            // Before the first known epoch, we only know that no epoch can be higher.
+            boolean isTooHigh = earliest != null && offset < earliest.startOffset()
+                    && uploaded.epochOf(offset) > earliest.epoch();
+            if (isTooHigh || differsAt(offset, known, uploaded)) {
                 return offset;
             }
         }

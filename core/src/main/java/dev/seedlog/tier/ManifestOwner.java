@@ -9,6 +9,7 @@ import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.PartitionObjects;
@@ -225,7 +226,7 @@ final class ManifestOwner {
         state = State.CLAIMING;
         PartitionManifest valid = stored.valid(stores.turnOffEpoch());
         PartitionManifest agreed = valid == null ? null
-                : valid.with(valid.segments().cutAt(Lineage.agreedEnd(log, valid)))
+                : valid.with(valid.segments().cutAt(Lineage.agreedEnd(log, log.leaderEpochs(), valid)))
                         .deleteBelow(startOffsets.deletedBelow());
         if (stored.leaderEpoch() > leaderEpoch) {
             onFenced(stored.leaderEpoch());
@@ -307,7 +308,8 @@ final class ManifestOwner {
 
     private void reportCut(@Nullable PartitionManifest stored) {
         if (stored != null && !stored.segments().all().isEmpty()) {
-            long agreedEnd = Math.max(Lineage.agreedEnd(log, stored), stored.segments().startOffset());
+            long agreedEnd = Math.max(Lineage.agreedEnd(log, TieredLog.of(log).epochs(), stored),
+                    stored.segments().startOffset());
             if (agreedEnd < stored.segments().endOffset()) {
                 probes.hit("tier.manifest.cut");
                 probes.report(LOG, new TierEvent.CutManifest(log.partition(), agreedEnd,

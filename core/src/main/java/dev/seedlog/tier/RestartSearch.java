@@ -39,6 +39,8 @@ final class RestartSearch {
      * The remote end offset. During an object store outage, the follower trusts that the leader verified the uploads.
      */
     private long uploadedEndOffset = Long.MAX_VALUE;
+    /** The segments in the current leader's manifest, once that manifest has been read. */
+    private RemoteSegments uploaded = RemoteSegments.emptyAt(0);
 
     /** Creates the search without starting it. See {@link RemoteLog#findRestartPoint} for the parameters. */
     RestartSearch(TierContext context, PartitionStores stores, CorruptReads restartReads, long minOffset,
@@ -85,46 +87,47 @@ final class RestartSearch {
             endWithoutStore();
             return;
         }
-        RemoteSegments uploaded = manifest.segments();
+        uploaded = manifest.segments();
         // A segment that was truncated or restored from another topic has no producer state for its end offset.
         Deque<RemoteSegment> candidates = new ArrayDeque<>(uploaded.between(minOffset - 1, Long.MAX_VALUE));
         candidates.removeIf(segment -> segment.isRestored() || segment.isCut());
         // Records beyond the manifest's end offset are not in remote storage, so the follower must not skip them.
         fallbackOffset = Math.min(minOffset, uploaded.endOffset());
-        tryNext(candidates, uploaded.epochOf(minOffset - 1));
+        tryNext(candidates);
     }
 
-    private void tryNext(Deque<RemoteSegment> candidates, int epochBefore) {
+    private void tryNext(Deque<RemoteSegment> candidates) {
         RemoteSegment segment = context.settings.skipsAllUploaded() ? candidates.pollLast() : candidates.poll();
         if (segment == null) {
-            succeed(ofLeader != null ? ofLeader : ProducerSnapshot.of(fallbackOffset, List.of()), epochBefore);
+            succeed(ofLeader != null ? ofLeader : ProducerSnapshot.of(fallbackOffset, List.of()));
             return;
         }
         objects.readIndex(segment, steps.then(index -> {
             ProducerSnapshot producers = new ProducerSnapshot(segment.endOffset(), index.producers().toByteArray());
             if (producers.isValid()) {
-                succeed(producers, epochBefore);
+                succeed(producers);
             } else {
-                tryNext(candidates, epochBefore);
+                tryNext(candidates);
             }
         }, error -> {
             boolean isLost = error.kind() == StoreError.Kind.CORRUPT || error.kind() == StoreError.Kind.NOT_FOUND;
             if (isLost && (!candidates.isEmpty() || restartReads.confirms(error))) {
                 steps.logFailure(error);
-                tryNext(candidates, epochBefore);
+                tryNext(candidates);
             } else {
                 fail(error);
             }
         }));
     }
 
-    private void succeed(ProducerSnapshot producers, int epochBefore) {
+    private void succeed(ProducerSnapshot producers) {
         restartReads.clear();
         if (local.isUsable()) {
             stores.setReliesOnStore(true);
         }
         boolean isOnlyCopy = hasRecords() && uploadedEndOffset < Math.min(log.logEndOffset(), producers.offset());
-        done.accept(new RemoteLog.RestartPoint(producers, epochBefore, isOnlyCopy));
+        done.accept(new RemoteLog.RestartPoint(producers, uploaded.epochOf(producers.offset() - 1),
+                uploaded.epochOf(minOffset - 1), isOnlyCopy));
     }
 
     private void fail(StoreError error) {
@@ -137,7 +140,8 @@ final class RestartSearch {
         if (ofLeader == null) {
             done.accept(null);
         } else {
-            succeed(ofLeader, -1);
+            uploaded = RemoteSegments.emptyAt(0);
+            succeed(ofLeader);
         }
     }
 }

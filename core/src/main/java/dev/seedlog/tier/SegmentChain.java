@@ -9,13 +9,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reconstructs a partition's remote log from the segments found in the object store. Segments uploaded by different
  * leaders may overlap or diverge, so this class uses leader epochs to select a sequence of segments that belong to a
  * single history and lead up to the local log.
+ *
+ * <p>The local log and each segment know the epoch of the record that precedes them, like an AppendEntries request in
+ * Raft. A chain is therefore built backward. Where that epoch is unknown, any epoch that is not higher is accepted.
  */
 public final class SegmentChain {
     private static final Comparator<Link> BY_UPLOAD =
@@ -30,14 +37,34 @@ public final class SegmentChain {
      * @param deletedBelow the offset below which records were deleted, as recorded with this segment
      */
     private record Link(RemoteSegment segment, LeaderEpochCache epochs, long deletedBelow, boolean isIntact) {
+        long endOffset() {
+            return segment.endOffset();
+        }
+
         int lastEpoch() {
             return epochs.epochOf(segment.endOffset() - 1);
         }
 
-        /** Returns whether the segment contains {@code offset - 1} with an epoch that can precede {@code epoch}. */
-        boolean canPrecede(long offset, int epoch) {
-            return segment.baseOffset() < offset && offset <= segment.endOffset()
-                    && (epoch < 0 || epochs.epochOf(offset - 1) <= epoch);
+        boolean contains(long offset) {
+            return segment.baseOffset() <= offset && offset < segment.endOffset();
+        }
+    }
+
+    /** The range of leader epochs that the record before a segment or log can have. */
+    private record Predecessor(int minEpoch, int maxEpoch) {
+
+        /** The record before {@code offset}, as far as these epochs describe it. */
+        static Predecessor of(LeaderEpochCache epochs, long offset) {
+            int exact = epochs.epochOf(offset - 1);
+            if (exact >= 0) {
+                return new Predecessor(exact, exact);
+            }
+            int next = epochs.epochOf(offset);
+            return new Predecessor(-1, next < 0 ? Integer.MAX_VALUE : next);
+        }
+
+        boolean accepts(int epoch) {
+            return minEpoch <= epoch && epoch <= maxEpoch;
         }
     }
 
@@ -72,43 +99,53 @@ public final class SegmentChain {
         for (Link last : inLog) {
             long endOffset = last.segment.endOffset();
             if (endOffset < maxEndOffset) {
-                RemoteSegments chain = endingAt(endOffset, last.lastEpoch(), minStartOffset, localStart);
+                RemoteSegments chain = endingAt(endOffset, last.epochs, minStartOffset, localStart);
                 maxEndOffset = chain.afterGapsBelow(0).startOffset();
                 if (maxEndOffset <= Math.max(localStart, minStartOffset)) {
                     return chain;
                 }
             }
         }
-        return endingAt(localStart, log.leaderEpochs().epochOf(localStart), minStartOffset, localStart);
+        return endingAt(localStart, log.leaderEpochs(), minStartOffset, localStart);
     }
 
     /** Returns the contiguous chain that ends in the highest leader epoch, for use when the local logs are lost. */
     public RemoteSegments latest() {
-        return candidates.stream()
-                .max(Comparator.comparingInt(Link::lastEpoch).thenComparingLong(link -> link.segment.endOffset()))
-                .map(last -> endingAt(last.segment.endOffset(), last.lastEpoch(), 0, Long.MAX_VALUE).afterGapsBelow(0))
-                .orElse(RemoteSegments.emptyAt(0));
+        return endingAfter(-1).findFirst().orElse(RemoteSegments.emptyAt(0));
+    }
+
+    /** Returns the longest contiguous chain for each last epoch, latest first, if it ends after the offset. */
+    Stream<RemoteSegments> endingAfter(long offset) {
+        NavigableMap<Integer, Link> lastLinks = new TreeMap<>(Comparator.reverseOrder());
+        candidates.stream().filter(link -> link.segment.endOffset() > offset).forEach(link -> lastLinks.merge(
+                link.lastEpoch(), link, BinaryOperator.maxBy(Comparator.comparingLong(Link::endOffset))));
+        return lastLinks.values().stream()
+                .map(last -> endingAt(last.endOffset(), last.epochs, 0, Long.MAX_VALUE).afterGapsBelow(0));
     }
 
     /**
      * Builds a chain backward from {@code endOffset}, because only the leader epochs that follow a segment show whether
      * the segment belongs to this history.
+     *
+     * @param known the leader epochs of this history at {@code endOffset}
      */
-    private RemoteSegments endingAt(long endOffset, int maxEpoch, long minStartOffset, long maxStartOffset) {
+    private RemoteSegments endingAt(long endOffset, LeaderEpochCache known, long minStartOffset, long maxStartOffset) {
         Deque<Link> links = new ArrayDeque<>();
         long startOffset = minStartOffset;
         long offset = endOffset;
-        int epoch = maxEpoch;
+        Predecessor wanted = Predecessor.of(known, endOffset);
         while (offset > startOffset) {
-            Link link = before(offset, epoch);
+            Link link = before(offset, wanted);
             if (link == null) {
-                offset = endBefore(offset);
+                // If another history has the missing offset, the earlier segments may belong to that history too.
+                offset = isUploaded(offset - 1) ? 0 : endBefore(offset);
+                wanted = new Predecessor(-1, wanted.maxEpoch);
                 continue;
             }
             links.addFirst(new Link(link.segment.cutAt(offset), link.epochs, link.deletedBelow, link.isIntact));
             startOffset = Math.max(startOffset, Math.min(link.deletedBelow, maxStartOffset));
             offset = link.segment.baseOffset();
-            epoch = link.epochs.epochOf(offset);
+            wanted = Predecessor.of(link.epochs, offset);
         }
         LeaderEpochCache epochs = new LeaderEpochCache();
         for (Link link : links) {
@@ -116,6 +153,10 @@ public final class SegmentChain {
         }
         return new RemoteSegments(0, links.stream().map(Link::segment).toList(), epochs.entries())
                 .startingAt(startOffset);
+    }
+
+    private boolean isUploaded(long offset) {
+        return candidates.stream().anyMatch(link -> link.contains(offset));
     }
 
     /** Returns the highest segment end offset below {@code offset}, or 0 if there is none. */
@@ -128,8 +169,9 @@ public final class SegmentChain {
      * Returns the best segment to precede {@code offset}, or null. Prefers the highest record epoch, then an intact
      * segment, then the most recent upload.
      */
-    private @Nullable Link before(long offset, int maxEpoch) {
-        return candidates.stream().filter(link -> link.canPrecede(offset, maxEpoch))
+    private @Nullable Link before(long offset, Predecessor wanted) {
+        return candidates.stream()
+                .filter(link -> link.contains(offset - 1) && wanted.accepts(link.epochs.epochOf(offset - 1)))
                 .max(Comparator.comparingInt((Link link) -> link.epochs.epochOf(offset - 1)).thenComparing(BY_UPLOAD))
                 .orElse(null);
     }

@@ -198,7 +198,7 @@ final class SegmentUpload {
             return;
         }
         SegmentIndex index = new SegmentIndex(name, startOffsets.deletedBelow(), context.env.clock().epochMillis(),
-                chunks.finish(), log.leaderEpochs().between(name.baseOffset(), name.endOffset()),
+                chunks.finish(), log.leaderEpochs().between(name.baseOffset() - 1, name.endOffset()),
                 log.lookup().abortedTransactions(name.baseOffset(), name.endOffset()),
                 producers == null ? BufferSlice.EMPTY : BufferSlice.of(producers.bytes()));
         object.complete(new BufferSlice(part, 0, filledBytes), steps.then(sent -> putIndex(index), this::fail));

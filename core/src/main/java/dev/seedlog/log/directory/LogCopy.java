@@ -71,7 +71,8 @@ public final class LogCopy {
 
     /** Restarts the copy at the log's first segment. */
     public void restart() {
-        copy.truncateFullyAndStartAt(log.state().segments.first().baseOffset());
+        long firstOffset = log.state().segments.first().baseOffset();
+        copy.truncateFullyAndStartAt(firstOffset, log.leaderEpochs().epochOf(firstOffset - 1));
         producersLoaded = false;
     }
 

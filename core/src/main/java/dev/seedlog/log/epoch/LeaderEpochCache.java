@@ -32,13 +32,20 @@ import org.slf4j.LoggerFactory;
  * {@link #endOf} returns the preceding epoch: epoch 1, which ends at offset 4 (KIP-279). In the follower's log, epoch 1
  * ends at offset 3. The follower truncates to the lower of the two end offsets and resumes fetching from offset 3.
  *
- * <p>The cache is stored in a checkpoint file. Every batch also carries its epoch, so recovery can rebuild the cache.
+ * <p>Like a Raft snapshot, the cache also keeps the epoch of the last deleted record, as an entry that starts one
+ * offset before the log start offset. That epoch identifies all deleted and tiered records, so that even a log without
+ * local records can be compared with another log. It is unknown after Kafka has used the log.
+ *
+ * <p>The {@linkplain #local local entries} are stored in Kafka's checkpoint file, and the epoch of the last deleted
+ * record in the segment inventory. Every batch also carries its epoch, so recovery can rebuild the local entries.
  */
 public final class LeaderEpochCache {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderEpochCache.class);
 
     private final List<EpochEntry> entries = new ArrayList<>(2);
+    /** The offset below which records have been deleted. At most one entry starts before this offset. */
+    private long deletedBelow;
 
     /** Creates a cache from entries in ascending order. */
     public static LeaderEpochCache of(List<EpochEntry> ascending) {
@@ -80,7 +87,7 @@ public final class LeaderEpochCache {
     /** Durably replaces the leader epoch checkpoint in a partition directory. */
     public void store(LogContext context, String directory, DiskDone done) {
         FileReplacement.start(context.flushQueue(), directory, LogFileNames.LEADER_EPOCHS,
-                encode(entries), done);
+                encode(local().entries), done);
     }
 
     /** Parses a leader epoch checkpoint. */
@@ -114,13 +121,11 @@ public final class LeaderEpochCache {
         return entries.stream().map(entry -> entry.epoch() + " " + entry.startOffset()).toList();
     }
 
-    /** The epochs that begin before an offset. */
-    public List<EpochEntry> below(long offset) {
-        int count = entries.size();
-        while (count > 0 && entries.get(count - 1).startOffset() >= offset) {
-            count--;
-        }
-        return List.copyOf(entries.subList(0, count));
+    /** Returns a copy without the epoch of the last deleted record. Kafka's cache would have the same entries. */
+    public LeaderEpochCache local() {
+        LeaderEpochCache local = of(entries);
+        local.truncateFromStart(deletedBelow);
+        return local;
     }
 
     /**
@@ -247,6 +252,23 @@ public final class LeaderEpochCache {
         while (!entries.isEmpty() && entries.get(entries.size() - 1).startOffset() >= endOffset) {
             entries.remove(entries.size() - 1);
         }
+        deletedBelow = Math.min(deletedBelow, endOffset);
+    }
+
+    /**
+     * Removes the epochs of deleted records, and keeps only the epoch of the last deleted record.
+     *
+     * @param epochBefore the epoch of the record before {@code startOffset}, or -1 if it is unknown
+     */
+    public void startAt(long startOffset, int epochBefore) {
+        truncateFromStart(startOffset);
+        deletedBelow = startOffset;
+        EpochEntry first = earliest();
+        boolean fits = first == null || (first.startOffset() == startOffset && first.epoch() >= epochBefore);
+        if (epochBefore >= 0 && startOffset > 0 && fits) {
+            entries.removeIf(entry -> entry.epoch() == epochBefore);
+            entries.add(0, new EpochEntry(epochBefore, startOffset - 1));
+        }
     }
 
     /** Removes the epochs that end before {@code startOffset}. The epoch containing that offset now starts there. */
@@ -275,6 +297,7 @@ public final class LeaderEpochCache {
     /** Removes all epochs. */
     public void clear() {
         entries.clear();
+        deletedBelow = 0;
     }
 
     /** All entries, ascending. */

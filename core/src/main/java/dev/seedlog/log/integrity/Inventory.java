@@ -14,6 +14,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,19 +27,25 @@ import org.slf4j.LoggerFactory;
  * detect missing or corrupt files. The body of this {@link SidecarFile} has one key and value per line.
  *
  * @param startOffset a lower bound on the log start offset, used if the log start offset checkpoint is lost
+ * @param epochBeforeStart the leader epoch of the record before {@code startOffset}, or -1 if it is unknown
  * @param gapsBelow see {@link LogView#gapsBelow}
  * @param epochsChecksum the checksum of the leader epoch checkpoint, or {@link #NO_CHECKSUM}
  * @param segments the flushed segments in offset order. The last segment has a summary only after a clean shutdown
  */
-public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, List<Listed> segments) {
+public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, long epochsChecksum,
+        List<Listed> segments) {
 
     /** Indicates that the leader epoch checkpoint is absent or cannot be trusted. */
     public static final long NO_CHECKSUM = -1;
     /** The inventory of a log that was never flushed. It needs no file. */
-    public static final Inventory EMPTY = new Inventory(0, 0, NO_CHECKSUM, List.of());
+    public static final Inventory EMPTY = new Inventory(0, -1, 0, NO_CHECKSUM, List.of());
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Inventory.class);
-    private static final List<String> HEAD = List.of("start.offset", "gaps.below", "leader.epochs");
+    private static final String START_OFFSET = "start.offset";
+    private static final String GAPS_BELOW = "gaps.below";
+    private static final String LEADER_EPOCHS = "leader.epochs";
+    /** Omitted if it is unknown. */
+    private static final String EPOCH_BEFORE_START = "epoch.before.start";
     private static final String NO_SUMMARY = "-";
     private static final int FIELDS = 2;
     private static final int SUMMARY_VALUES = 7;
@@ -58,18 +67,24 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
     }
 
     static Inventory decode(String path, byte[] bytes) {
-        List<String[]> entries =
-                SidecarFile.INVENTORY.decodeText(path, bytes).lines().map(line -> line.split(" ", -1)).toList();
-        if (entries.stream().anyMatch(fields -> fields.length != FIELDS)
-                || !entries.stream().limit(HEAD.size()).map(fields -> fields[0]).toList().equals(HEAD)) {
+        Map<String, String> named = new TreeMap<>();
+        List<Listed> segments = new ArrayList<>();
+        for (String line : SidecarFile.INVENTORY.decodeText(path, bytes).lines().toList()) {
+            String[] fields = line.split(" ", -1);
+            if (fields.length != FIELDS) {
+                throw new CorruptFileException(path, "it is incomplete");
+            } else if (fields[0].contains(".")) {
+                named.put(fields[0], fields[1]);
+            } else {
+                segments.add(new Listed(CheckpointText.number(path, fields[0]), decodeSummary(path, fields[1])));
+            }
+        }
+        if (!named.keySet().containsAll(List.of(START_OFFSET, GAPS_BELOW, LEADER_EPOCHS))) {
             throw new CorruptFileException(path, "it is incomplete");
         }
-        Iterator<Long> head = entries.stream().limit(HEAD.size()).map(fields -> CheckpointText.number(path, fields[1]))
-                .iterator();
-        List<Listed> segments = entries.stream().skip(HEAD.size())
-                .map(fields -> new Listed(CheckpointText.number(path, fields[0]), decodeSummary(path, fields[1])))
-                .toList();
-        return new Inventory(head.next(), head.next(), head.next(), segments);
+        ToLongFunction<String> value = name -> CheckpointText.number(path, named.getOrDefault(name, "-1"));
+        return new Inventory(value.applyAsLong(START_OFFSET), (int) value.applyAsLong(EPOCH_BEFORE_START),
+                value.applyAsLong(GAPS_BELOW), value.applyAsLong(LEADER_EPOCHS), List.copyOf(segments));
     }
 
     private static @Nullable SegmentSummary decodeSummary(String path, String text) {
@@ -87,9 +102,10 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
 
     /** Returns a copy that permits gaps below {@code belowOffset} and omits the summaries of the given segments. */
     public Inventory withGaps(long belowOffset, List<Long> baseOffsets) {
-        return new Inventory(startOffset, Math.max(gapsBelow, belowOffset), epochsChecksum, segments.stream()
+        List<Listed> listed = segments.stream()
                 .map(each -> baseOffsets.contains(each.baseOffset) ? new Listed(each.baseOffset, null) : each)
-                .toList());
+                .toList();
+        return new Inventory(startOffset, epochBeforeStart, Math.max(gapsBelow, belowOffset), epochsChecksum, listed);
     }
 
     /** Replaces the file in the directory of a log that is not loaded. */
@@ -98,9 +114,11 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
     }
 
     public byte[] encode() {
-        List<String> lines = new ArrayList<>();
-        Iterator<Long> head = List.of(startOffset, gapsBelow, epochsChecksum).iterator();
-        HEAD.forEach(name -> lines.add(name + " " + head.next()));
+        List<String> lines = new ArrayList<>(List.of(START_OFFSET + " " + startOffset, GAPS_BELOW + " " + gapsBelow,
+                LEADER_EPOCHS + " " + epochsChecksum));
+        if (epochBeforeStart >= 0) {
+            lines.add(EPOCH_BEFORE_START + " " + epochBeforeStart);
+        }
         segments.forEach(segment -> lines.add(segment.baseOffset + " " + encode(segment.summary)));
         return SidecarFile.INVENTORY.encodeText(String.join("\n", lines) + "\n");
     }

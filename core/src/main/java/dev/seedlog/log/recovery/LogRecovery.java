@@ -1,5 +1,7 @@
 package dev.seedlog.log.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
@@ -244,7 +246,7 @@ public final class LogRecovery {
         log.highWatermark = Math.max(log.logStartOffset, Math.min(hints.highWatermark(), log.logEndOffset));
         log.compactedBelow = hints.maybeCompactedBelow(log);
         log.epochs.truncateFromEnd(log.logEndOffset);
-        log.epochs.truncateFromStart(log.logStartOffset);
+        log.epochs.startAt(log.logStartOffset, epochBeforeStart());
         if (log.snapshots.latest(Long.MAX_VALUE) > log.logEndOffset) {
             changes.beforeTruncation();
             log.snapshots.deleteAbove(log.logEndOffset);
@@ -257,6 +259,19 @@ public final class LogRecovery {
         }
         replay = beginReplay(segments.checked());
         state = State.REPLAYING;
+    }
+
+    /**
+     * Returns the leader epoch of the record before the log start offset, or -1. The leader epoch checkpoint applies
+     * only if that record's segment still exists, because the checkpoint may describe a log that has been replaced.
+     */
+    private int epochBeforeStart() {
+        if (log.segments.first().baseOffset() < log.logStartOffset && log.epochs.epochOf(log.logStartOffset - 1) >= 0) {
+            return log.epochs.epochOf(log.logStartOffset - 1);
+        }
+        boolean isListed = log.inventory != null && log.inventory.startOffset() == log.logStartOffset;
+        boolean hasLostEpochs = log.epochs.earliest() == null && log.logEndOffset > log.logStartOffset;
+        return isListed && !hasLostEpochs ? requireNonNull(log.inventory).epochBeforeStart() : -1;
     }
 
     /**
@@ -295,7 +310,7 @@ public final class LogRecovery {
         segments.onProducersReplayed();
         missingSegments.addHoleAtStart();
         if (corruption.hasMarkers()) {
-            log.epochsChecksum = LeaderEpochCache.checksum(log.epochs.entries());
+            log.epochsChecksum = LeaderEpochCache.checksum(log.epochs.local().entries());
         }
         loaded = PartitionLog.open(location, result(), log.config, turnWrites, listener);
         state = State.FLUSHING;

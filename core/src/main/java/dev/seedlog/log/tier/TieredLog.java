@@ -88,11 +88,11 @@ public final class TieredLog {
     /** The leader epochs of both tiers, as far as they are known. Callers must not change them. */
     public LeaderEpochCache epochs() {
         if (remote == null) {
-            return local.leaderEpochs();
+            return local.leaderEpochs().local();
         }
         LeaderEpochCache both = LeaderEpochCache.of(remote.epochs());
         both.truncateFromEnd(local.logStartOffset());
-        both.append(local.leaderEpochs().entries());
+        both.append(local.leaderEpochs().local().entries());
         return both;
     }
 
@@ -110,8 +110,9 @@ public final class TieredLog {
     }
 
     private boolean isLocal(int leaderEpoch) {
+        int firstEpoch = local.leaderEpochs().epochOf(local.logStartOffset());
         EpochEntry earliest = local.leaderEpochs().earliest();
-        return earliest != null && leaderEpoch >= earliest.epoch();
+        return earliest != null && leaderEpoch >= Math.max(firstEpoch, earliest.epoch());
     }
 
     /**

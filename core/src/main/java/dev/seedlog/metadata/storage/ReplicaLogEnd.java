@@ -12,8 +12,7 @@ import java.util.TreeMap;
  * AssignReplicasToDirs, which Kafka ignores.
  *
  * @param leaderEpoch the partition's leader epoch; the log does not change during this leaderless epoch
- * @param lastEpoch the leader epoch of the last record, or the epoch at the log end offset if all records have been
- *     deleted locally; -1 if unknown
+ * @param lastEpoch the leader epoch of the last record, even if that record has been deleted; -1 if unknown
  * @param endOffset the log end offset
  * @param highWatermark the offset below which the replica knows its records to be committed
  * @param uncommittedEpochs the start offsets of the leader epochs that have uncommitted records, by epoch

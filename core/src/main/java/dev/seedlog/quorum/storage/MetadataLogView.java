@@ -58,7 +58,7 @@ public final class MetadataLogView implements RaftLogView {
      * because the epoch cache may still describe records that the snapshot replaced.
      */
     private List<EpochEntry> epochs() {
-        return log.logEndOffset() == log.logStartOffset() ? List.of() : log.leaderEpochs().entries();
+        return log.logEndOffset() == log.logStartOffset() ? List.of() : log.leaderEpochs().local().entries();
     }
 
     private int earliestSnapshotEpoch() {

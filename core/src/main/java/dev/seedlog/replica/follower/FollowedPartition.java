@@ -302,16 +302,16 @@ public final class FollowedPartition {
 
     /** Whether this log contains the record just before {@code offset}, with the given leader epoch. */
     boolean continues(long offset, int epochBefore) {
-        return epochBefore >= 0 && offset <= log.logEndOffset()
+        return epochBefore >= 0 && offset > log.logStartOffset() && offset <= log.logEndOffset()
                 && log.leaderEpochs().epochOf(offset - 1) == epochBefore;
     }
 
     /** Removes all local records, because the object store has them, and restarts the log from a producer snapshot. */
-    void restartAt(ProducerSnapshot producers) {
+    void restartAt(ProducerSnapshot producers, int epochBefore) {
         log.probes().hit("tier.follower.restarted");
         log.probes().report(LOG, new TierEvent.SkippedUploaded(log.partition(), producers.offset()));
         restartProducers = producers;
-        log.truncateFullyAndStartAt(producers.offset());
+        log.truncateFullyAndStartAt(producers.offset(), epochBefore);
         becomeUnlessFailed(PartitionFetchState.RESTARTING_AT_SNAPSHOT);
     }
 
@@ -355,7 +355,7 @@ public final class FollowedPartition {
             end = own.endOffset();
         }
         if (end <= responseStartOffset && log.logStartOffset() < responseStartOffset) {
-            truncateFullyAndStartAt(responseStartOffset);
+            truncateFullyAndStartAt(responseStartOffset, -1);
         } else {
             truncateTo(end);
         }
@@ -373,8 +373,8 @@ public final class FollowedPartition {
     }
 
     /** Removes all records, because the leader's log start offset is beyond the local log end offset. */
-    void truncateFullyAndStartAt(long offset) {
-        log.truncateFullyAndStartAt(offset);
+    void truncateFullyAndStartAt(long offset, int epochBefore) {
+        log.truncateFullyAndStartAt(offset, epochBefore);
         becomeUnlessFailed(PartitionFetchState.TRUNCATING);
     }
 

@@ -5,7 +5,7 @@ import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.producer.ProducerSnapshot;
-import dev.seedlog.replica.served.LocalStartProducers;
+import dev.seedlog.replica.served.LogStartFields;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireFormatException;
@@ -70,10 +70,11 @@ final class OffsetLocator {
     /** Starts loading producer state from the object store, for an empty log whose earlier records are there. */
     void locateProducers(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
-        restartFrom(partition, partition.log().logEndOffset(), null);
+        restartFrom(partition, partition.log().logEndOffset(), null, -1);
     }
 
-    private void takeLocalStart(FollowedPartition partition, long offset, @Nullable ProducerSnapshot producers) {
+    private void takeLocalStart(FollowedPartition partition, ListOffsetsPartitionResponse response) {
+        long offset = response.offset();
         FollowerRepair repair = partition.repair();
         if (repair.isActive() && partition.fetchOffset() < offset && offset <= partition.log().logEndOffset()) {
             repair.skipUploaded(offset);
@@ -81,13 +82,17 @@ final class OffsetLocator {
             listener.onLocated(partition);
         } else if (offset >= partition.fetchOffset()) {
             // Only the manifest's leader epochs show whether records past the leader's local start have diverged.
-            restartFrom(partition, offset, offset >= partition.log().logEndOffset() ? producers : null);
+            ProducerSnapshot producers = offset >= partition.log().logEndOffset() ? LogStartFields.producersIn(response)
+                    : null;
+            restartFrom(partition, offset, producers, LogStartFields.epochBeforeIn(response));
         } else {
             listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
         }
     }
 
-    private void restartFrom(FollowedPartition partition, long minOffset, @Nullable ProducerSnapshot ofLeader) {
+    /** {@code ofLeader} and {@code leadersEpochBefore} describe the leader's log at {@code minOffset}, if known. */
+    private void restartFrom(FollowedPartition partition, long minOffset, @Nullable ProducerSnapshot ofLeader,
+            int leadersEpochBefore) {
         RemoteLog remote = partition.log().remote();
         if (remote == null) {
             // This broker has yet to learn that the topic is tiered.
@@ -97,7 +102,7 @@ final class OffsetLocator {
         remote.findRestartPoint(minOffset, partition.leaderEpoch(), ofLeader, point -> {
             if (partition.state() != PartitionFetchState.LOCATING) {
                 return;
-            } else if (point == null || partition.continues(minOffset, point.epochBefore())) {
+            } else if (point == null || partition.continues(minOffset, point.epochBeforeRequested())) {
                 listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
                 return;
             }
@@ -107,7 +112,8 @@ final class OffsetLocator {
                     // instead of deleted. The next fetch repeats this search.
                     partition.truncateTo(partition.log().logStartOffset());
                 } else {
-                    partition.restartAt(point.producers());
+                    boolean isKnownToLeader = point.producers().offset() == minOffset && leadersEpochBefore >= 0;
+                    partition.restartAt(point.producers(), isKnownToLeader ? leadersEpochBefore : point.epochBefore());
                 }
                 listener.onLocated(partition);
             } catch (LogDirectoryOffline e) {
@@ -132,14 +138,14 @@ final class OffsetLocator {
         long offset = response.offset();
         long end = partition.log().logEndOffset();
         if (timestamp == EARLIEST_LOCAL) {
-            takeLocalStart(partition, offset, LocalStartProducers.in(response));
+            takeLocalStart(partition, response);
         } else if (timestamp == LATEST && offset >= 0 && offset < end) {
             partition.truncateTo(offset);
             listener.onLocated(partition);
         } else if (timestamp == LATEST) {
             ask(partition, EARLIEST);
         } else if (offset > end) {
-            partition.truncateFullyAndStartAt(offset);
+            partition.truncateFullyAndStartAt(offset, LogStartFields.epochBeforeIn(response));
             listener.onLocated(partition);
         } else if (partition.repair().isActive() && offset > partition.fetchOffset()) {
             partition.repair().skipDeleted(offset);

@@ -268,7 +268,7 @@ public final class ReplicaRepairs implements CorruptionListener {
             if (offset > log.logStartOffset()) {
                 log.truncateTo(offset);
             } else {
-                log.truncateFullyAndStartAt(offset);
+                log.truncateFullyAndStartAt(offset, log.leaderEpochs().epochOf(offset - 1));
             }
         } catch (LogDirectoryOffline | CorruptFileException e) {
             // Handled elsewhere: the directory's listener has been notified, or the scrubber will record the corrupt

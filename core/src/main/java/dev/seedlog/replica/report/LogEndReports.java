@@ -63,7 +63,7 @@ public final class LogEndReports extends ReplicaReports<LogEndReports.Report, As
             }
         }
         long endOffset = log.logEndOffset();
-        int lastEpoch = endOffset == 0 ? -1 : log.leaderEpochs().epochOf(Math.max(endOffset - 1, log.logStartOffset()));
+        int lastEpoch = log.leaderEpochs().epochOf(endOffset - 1);
         return new ReplicaLogEnd(partition.leaderEpoch(), lastEpoch, endOffset, highWatermark, uncommitted);
     }
 

@@ -25,7 +25,7 @@ import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.replica.lookup.OffsetFound;
 import dev.seedlog.replica.lookup.OffsetSearch;
 import dev.seedlog.replica.lookup.PartitionLookup;
-import dev.seedlog.replica.served.LocalStartProducers;
+import dev.seedlog.replica.served.LogStartFields;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
@@ -267,7 +267,12 @@ public final class ListOffsetsHandler {
                     : leader.highWatermark();
             if (request.replicaId() >= 0 && asked.timestamp() == EARLIEST_LOCAL && named.size() == 1) {
                 return respond(asked, ErrorCode.NONE, requireNonNull(find(source, end, EARLIEST_LOCAL, with)), version)
-                        .toBuilder().unknownTaggedFields(LocalStartProducers.of(leader.log())).build();
+                        .toBuilder().unknownTaggedFields(LogStartFields.withProducers(leader.log())).build();
+            }
+            if (request.replicaId() >= 0 && asked.timestamp() == EARLIEST) {
+                OffsetFound start = requireNonNull(find(source, end, EARLIEST, with));
+                return respond(asked, ErrorCode.NONE, start, version).toBuilder()
+                        .unknownTaggedFields(LogStartFields.withoutProducers(leader.log(), start.offset())).build();
             }
             if (!source.equals(inSlices)) {
                 wasEndKnown = leader.isEndOffsetKnown();

@@ -109,7 +109,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         }
         changed.add(segment);
         LeaderEpochCache joined = LeaderEpochCache.of(epochs);
-        joined.append(itsEpochs);
+        joined.append(LeaderEpochCache.of(itsEpochs).between(segment.baseOffset(), segment.endOffset()));
         joined.truncateFromEnd(segment.endOffset());
         joined.truncateFromStart(startOffset);
         return new RemoteSegments(startOffset, changed, joined.entries());

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param logStartOffset the value of {@link PartitionManifest#deletedBelow} at upload time
  * @param chunks the segment's chunks in offset order; never empty
- * @param epochs the leader epochs of the records
+ * @param epochs the leader epochs of the records, and of the record before the segment if the leader knew that epoch
  * @param aborted all aborted transactions with records in the segment, even if the abort marker is in a later segment
  * @param producers the producer snapshot at the segment's end offset, or empty if there was no snapshot
  */

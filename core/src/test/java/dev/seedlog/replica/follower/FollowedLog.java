@@ -65,7 +65,7 @@ final class FollowedLog {
             if (leaders.logEndOffset() < log.logEndOffset()) {
                 following.truncateTo(leaders.logEndOffset());
             } else {
-                following.truncateFullyAndStartAt(leaders.logStartOffset());
+                following.truncateFullyAndStartAt(leaders.logStartOffset(), -1);
             }
             applyLeaderOffsets();
             return;

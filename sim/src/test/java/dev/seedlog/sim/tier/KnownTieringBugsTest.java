@@ -13,6 +13,7 @@ import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.epoch.EpochEnd;
+import dev.seedlog.log.epoch.EpochEntry;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.engine.StoreFault;
@@ -247,24 +248,42 @@ class KnownTieringBugsTest {
 
     /** Seed 928524880988: broker 2's local log starts at offset 10, within a batch that broker 1 has uploaded. */
     @Test
-    void aBatchThatAnUncleanLeaderCutsIsNotServed() {
+    void anUncleanLeaderServesItsOwnUploads() {
         try (var t = TieredTopic.on(2)) {
-            t.cluster.allowDataLoss().node(2).stop();
-            t.fail(StoreFault.OUTAGE);
-            t.produceUnreplicated(3, 8).leader().stop();
-            t.store.clearFaults();
-            electUncleanly(t, 2).produce(15).awaitLocalStart(10, 2).leader().stop();
-            electUncleanly(t, 1).awaitUploaded(16).leader().stop();
-            electUncleanly(t, 2).awaitUploaded(10);
+            int epoch = uploadTwoHistories(t, 15);
 
-            List<Long> nextOffsets = new ArrayList<>();
-            for (long offset : List.of(0L, 8L)) {
-                TieredTopic.forEachBatch(t.fetch(t.leader(), offset), batch -> nextOffsets.add(batch.nextOffset()));
-            }
+            electUncleanly(t, 2).awaitUploaded(10).expectReadsFrom(0);
 
-            assertEquals(List.of(8L, 10L), nextOffsets);
-            t.expectReadsFrom(10);
+            assertEquals(new EpochEntry(epoch, 0), t.manifest().segments().epochs().get(0));
         }
+    }
+
+    /** The other history is longer, and broker 2 has no local record with which to compare it. */
+    @Test
+    void anUncleanLeaderWithoutLocalRecordsKeepsItsHistory() {
+        try (var t = TieredTopic.on(2, "local.retention.ms", "5000")) {
+            int epoch = uploadTwoHistories(t, 10);
+
+            electUncleanly(t, 2).produce(15).awaitUploaded(20).expectReadsFrom(0);
+
+            assertEquals(new EpochEntry(epoch, 0), t.manifest().segments().epochs().get(0));
+        }
+    }
+
+    /**
+     * Broker 2 uploads its first ten records, and then broker 1 uploads different records of an earlier epoch. Both
+     * brokers are stopped afterwards. Returns the epoch of broker 2's records.
+     */
+    private static int uploadTwoHistories(TieredTopic t, int recordsOfBroker2) {
+        t.cluster.allowDataLoss().node(2).stop();
+        t.fail(StoreFault.OUTAGE);
+        t.produceUnreplicated(3, 8).leader().stop();
+        t.store.clearFaults();
+        electUncleanly(t, 2).produce(recordsOfBroker2).awaitLocalStart(10, 2);
+        int epoch = t.manifest().segments().epochOf(0);
+        t.leader().stop();
+        electUncleanly(t, 1).awaitUploaded(16).leader().stop();
+        return epoch;
     }
 
     private static TieredTopic electUncleanly(TieredTopic t, int brokerId) {

@@ -8,7 +8,6 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -30,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Checks each object store write when it takes effect. A partition's manifest (its list of remote segments) may list
@@ -102,6 +100,7 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         if (record.offset() == batch.baseOffset() && cluster.hasObjectStore()) {
             partition(topicId, partition.partition()).batches.put(batch.baseOffset(),
                     new UploadedPartition.Batch(batch.nextOffset(), batch.sizeBytes(), batch.maxTimestamp()));
+            partition(topicId, partition.partition()).history.onRecord(batch.partitionLeaderEpoch(), record.offset());
         }
     }
 
@@ -191,28 +190,14 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
                 checkSegment(topic.id(), partition, segment, listed.startOffset(), subject);
             }
         }
-        listed.all().stream().filter(RemoteSegment::isCut).forEach(cut -> onCut(partition, uploaded, cut));
+        uploaded.history.check(listed.epochs(),
+                (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset), subject + ", " + what));
         checkStart(node, topic, next, subject);
         uploaded.manifest = next;
         uploaded.isManifestCorrupt = false;
         uploaded.expiredBelow = Math.max(uploaded.expiredBelow, listed.startOffset());
         uploaded.deletedBelow = Math.max(uploaded.deletedBelow, next.deletedBelow());
         uploaded.maxListedEnd = Math.max(uploaded.maxListedEnd, listed.endOffset());
-    }
-
-    /** Beyond the fault budget, an unclean leader may cut a segment within a batch, which discards the batch. */
-    private void onCut(TopicPartition partition, UploadedPartition uploaded, RemoteSegment cut) {
-        byte[] bytes = uploaded.batchesOf(cut.name());
-        if (bytes == null || !recorder.isBeyondBudget() || recorder.presentKey(partition) == null
-                || recorder.isDiscarded(partition, cut.endOffset() - 1)) {
-            return;
-        }
-        BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
-        while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() < cut.endOffset()) {
-            if (cursor.batch().nextOffset() > cut.endOffset()) {
-                recorder.discards(partition, cursor.batch().baseOffset(), cut.endOffset());
-            }
-        }
     }
 
     private void checkSuccessor(PartitionManifest last, PartitionManifest next, boolean isAfterTurnOff,

@@ -29,6 +29,7 @@ final class UploadedPartition {
     final Map<String, byte[]> objects = new TreeMap<>();
     /** The committed batches by their base offsets. */
     final TreeMap<Long, Batch> batches = new TreeMap<>();
+    final EpochHistory history = new EpochHistory();
 
     /** The batch attributes that retention depends on. */
     record Batch(long endOffset, int sizeBytes, long maxTimestampMs) {
