@@ -92,7 +92,8 @@ public final class TieredLog {
         }
         LeaderEpochCache both = LeaderEpochCache.of(remote.epochs());
         both.truncateFromEnd(local.logStartOffset());
-        both.append(local.leaderEpochs().local().entries());
+        // The local cache may still start below the log start offset, while retention deletes the segments.
+        both.append(local.leaderEpochs().between(local.logStartOffset(), Long.MAX_VALUE));
         return both;
     }
 
