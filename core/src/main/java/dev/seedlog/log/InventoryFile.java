@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class InventoryFile {
 
     private final LogState log;
+    private final TombstoneExpiration expiration;
     /** Null until the first write, and after the partition directory is renamed. */
     private @Nullable CheckpointFile file;
     /** The inventory on disk, or the inventory being written if a write is in progress; null if unknown. */
@@ -49,10 +50,16 @@ public final class InventoryFile {
 
     InventoryFile(LogState log) {
         this.log = log;
+        this.expiration = new TombstoneExpiration(log, this);
+    }
+
+    TombstoneExpiration expiration() {
+        return expiration;
     }
 
     void onRecovered(RecoveredState recovered) {
         written = recovered.inventory();
+        expiration.onRecovered(written == null ? 0 : written.compactedByAllBelow());
         epochsChecksum = recovered.epochsChecksum();
     }
 
@@ -192,7 +199,8 @@ public final class InventoryFile {
         }
         long start = log.offsets.start();
         return new Inventory(start, log.epochs().epochOf(start - 1),
-                Math.max(log.offsets.gapsBelow(), requestedGapsBelow), epochsChecksum, listed);
+                Math.max(log.offsets.gapsBelow(), requestedGapsBelow), expiration.agreedOffset(), epochsChecksum,
+                listed);
     }
 
     private byte[] encode() {

@@ -65,7 +65,6 @@ public final class PartitionLog {
     private LogState log;
     private LogLookup lookup;
     private @Nullable RemoteLog remote;
-    private boolean isFullyReplicated = true;
 
     /** Receives a log's events, always on the log's shard. */
     public interface Listener {
@@ -163,6 +162,7 @@ public final class PartitionLog {
                 log.offsets.end(), copy.log.offsets.end());
         copy.storage.renameCopy(directory);
         copy.log.continueFrom(log);
+        copy.expiration().continueFrom(expiration());
         copy.storage.truncated.continueFrom(storage.truncated);
         copy.storage.appender.dropQueued();
         LogStorage former = storage;
@@ -466,17 +466,9 @@ public final class PartitionLog {
         log.onChanged();
     }
 
-    /**
-     * Sets whether all replicas are in sync. Tombstones and transaction markers expire only while they are. A replica
-     * that missed a tombstone would keep the deleted key, and a replica that missed an abort marker would treat the
-     * aborted records as part of a later transaction.
-     */
-    public void setFullyReplicated(boolean areAllInSync) {
-        isFullyReplicated = areAllInSync;
-    }
-
-    public boolean isFullyReplicated() {
-        return isFullyReplicated;
+    /** Decides when tombstones and transaction markers expire. Valid until the log moves to another log directory. */
+    public TombstoneExpiration expiration() {
+        return flushes().inventory().expiration();
     }
 
     /** The records in the object store; null without tiered storage. */

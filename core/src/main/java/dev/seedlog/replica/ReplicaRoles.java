@@ -1,6 +1,7 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.log.TombstoneExpiration.Replicas;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.replica.LeaderEligibility.Fact;
@@ -52,12 +53,20 @@ public final class ReplicaRoles {
     /** Makes the replica a leader or follower according to its metadata. The log must have no queued appends. */
     public void update(Replica replica) {
         PartitionImage partition = replica.metadata();
-        replica.requireLog().setFullyReplicated(partition.isr().size() == partition.replicas().size());
+        replica.requireLog().expiration().update(replicasOf(partition), partition.mayBeElected(brokerId),
+                partition.leader() == brokerId);
         incomplete.sendReports(replica);
         if (partition.leader() == brokerId) {
             replication.following().unfollow(replica.requireLog());
         }
         decide(replica);
+    }
+
+    private static Replicas replicasOf(PartitionImage partition) {
+        if (partition.replicas().size() == 1) {
+            return Replicas.SINGLE;
+        }
+        return partition.isr().size() == partition.replicas().size() ? Replicas.IN_SYNC : Replicas.UNDER_REPLICATED;
     }
 
     private void decide(Replica replica) {

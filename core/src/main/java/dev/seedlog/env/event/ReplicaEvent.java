@@ -99,14 +99,13 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A newly assigned replica found a log that is left over from an earlier assignment. */
+    /** A replica's log is left over from an earlier assignment, or is older than the other replicas' compaction. */
     record FoundOutdatedLog(TopicPartition partition, LogExtent log) implements ReplicaEvent, WithExtent {
         @Override
         public void log(Logger to) {
-            to.warn("Partition {}: the log from {} to {} is older than this broker's assignment. The log will be"
+            to.warn("Partition {}: the log from {} to {} is outdated, and may have missed deletions. The log will be"
                     + " quarantined and fetched again when a leader can send these records",
-                    partition, log.startOffset(),
-                    log.endOffset());
+                    partition, log.startOffset(), log.endOffset());
         }
     }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Probes;
+import dev.seedlog.log.TombstoneExpiration;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.record.BatchBuilder;
@@ -74,7 +75,7 @@ final class BatchFilter {
     private long nowMs;
     /** A delete horizon at or before this timestamp has expired. */
     private long expiryMs;
-    private boolean mayExpire;
+    private TombstoneExpiration.Limits limits = new TombstoneExpiration.Limits(0, 0);
     private long deleteRetentionMs;
     private int previousLeaderEpoch;
 
@@ -98,19 +99,19 @@ final class BatchFilter {
      * Prepares to filter the batches of a log.
      *
      * @param mappedEnd records from this offset on are not in the map, and are kept
-     * @param rangeEnd the end of the whole compaction
+     * @param range the range of the whole compaction
      */
-    void begin(CompactableLog log, long mappedEnd, long rangeEnd) {
+    void begin(CompactableLog log, long mappedEnd, CleanableRange range) {
         builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
         step = Step.NONE;
         producers = log.producers();
         probes = log.context().probes();
         previousLeaderEpoch = RecordBatch.NO_LEADER_EPOCH;
         mappedEndOffset = mappedEnd;
-        rangeEndOffset = rangeEnd;
+        rangeEndOffset = range.endOffset();
         nowMs = log.context().clock().epochMillis();
         expiryMs = log.context().clock().expiryMillis();
-        mayExpire = log.isFullyReplicated();
+        limits = log.expiration().beginCompaction(range.firstDirtyOffset());
         deleteRetentionMs = log.config().compaction().deleteRetentionMs();
     }
 
@@ -221,7 +222,8 @@ final class BatchFilter {
     }
 
     private boolean isExpired(RecordBatch batch) {
-        return mayExpire && batch.hasDeleteHorizon() && batch.baseTimestamp() <= expiryMs;
+        long limit = batch.isControl() ? limits.markersBelow() : limits.tombstonesBelow();
+        return batch.nextOffset() <= limit && batch.hasDeleteHorizon() && batch.baseTimestamp() <= expiryMs;
     }
 
     private boolean carriesProducerState(RecordBatch batch) {

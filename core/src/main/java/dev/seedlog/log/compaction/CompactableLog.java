@@ -8,6 +8,7 @@ import dev.seedlog.log.LogStorage;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.SegmentRewrites;
 import dev.seedlog.log.SegmentRewrites.Kind;
+import dev.seedlog.log.TombstoneExpiration;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.integrity.BatchSequence;
 import dev.seedlog.log.integrity.Inventory;
@@ -154,8 +155,7 @@ final class CompactableLog {
         return log.topicId();
     }
 
-    /** See {@link PartitionLog#setFullyReplicated}. */
-    boolean isFullyReplicated() {
-        return owner.isFullyReplicated();
+    TombstoneExpiration expiration() {
+        return owner.expiration();
     }
 }

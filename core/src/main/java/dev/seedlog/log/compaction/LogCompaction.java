@@ -308,7 +308,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
         segments.removeIf(segment -> segment.baseOffset() >= mappedEndOffset);
         groups.addAll(grouped());
         transactions = new CleanedTransactions(aborted -> requireOutput().segment().noteAborted(aborted));
-        filter.begin(log, mappedEndOffset, range.endOffset());
+        filter.begin(log, mappedEndOffset, range);
         state = State.COPYING;
         beginGroup();
     }

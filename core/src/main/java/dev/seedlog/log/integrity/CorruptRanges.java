@@ -225,9 +225,10 @@ public final class CorruptRanges {
     }
 
     /**
-     * Sets whether the log is left over from an earlier replica assignment. Such a log may have missed tombstones and
-     * transaction markers that have since expired, so a single range covers all of its records. No marker file is
-     * needed, because the condition can be detected again from the cluster metadata.
+     * Sets whether the log is left over from an earlier replica assignment, or ends before the offset up to which all
+     * replicas have compacted. Such a log may have missed tombstones and transaction markers that have since expired,
+     * so a single range covers all of its records. No marker file is needed, because both conditions can be detected
+     * again.
      */
     public void setOutdated(boolean isOutdated) {
         if (outdated != isOutdated) {
@@ -352,7 +353,7 @@ public final class CorruptRanges {
         outdated &= log.logStartOffset() < log.logEndOffset();
         if (outdated) {
             now.add(new CorruptRange(log.logStartOffset(), log.logEndOffset(), 0, 0,
-                    "the log belongs to an earlier assignment"));
+                    "the log is outdated"));
         }
         for (Segment segment : segments.all()) {
             for (CorruptRange range : segment.corruption().ranges()) {

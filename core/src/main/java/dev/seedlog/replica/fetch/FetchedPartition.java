@@ -14,6 +14,7 @@ import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.CompactedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.message.FetchResponse;
@@ -46,6 +47,7 @@ public final class FetchedPartition {
     private long lastStableOffset = UNKNOWN;
     private long logStartOffset = UNKNOWN;
     private long gapsBelow = UNKNOWN;
+    private long compactedBelow = UNKNOWN;
 
     /**
      * Creates a partition result with an error. Pass {@link ErrorCode#NONE} for a partition that has not been read yet.
@@ -154,6 +156,11 @@ public final class FetchedPartition {
     /** Tells a follower that offset gaps are legitimate below this offset, and nowhere else. */
     void allowGapsBelow(long offset) {
         gapsBelow = offset;
+    }
+
+    /** Tells a follower the offset up to which all replicas have compacted. */
+    void setCompactedBelow(long offset) {
+        compactedBelow = offset;
     }
 
     /** Sets the offsets in the response. */
@@ -274,7 +281,10 @@ public final class FetchedPartition {
             data.divergingEpoch(FetchResponse.EpochEndOffset.builder().epoch(diverging.epoch())
                     .endOffset(diverging.endOffset()).build());
         }
-        if (gapsBelow != UNKNOWN) {
+        if (compactedBelow != UNKNOWN) {
+            data.unknownTaggedFields(Extension.fields(gapsBelow == UNKNOWN ? null : new GapsField(gapsBelow),
+                    new CompactedField(compactedBelow)));
+        } else if (gapsBelow != UNKNOWN) {
             data.unknownTaggedFields(gapsBelow == 0 ? NO_GAPS : Extension.fields(new GapsField(gapsBelow)));
         }
         return data.build();

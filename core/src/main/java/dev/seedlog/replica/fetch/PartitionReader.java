@@ -23,7 +23,7 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.lookup.PartitionLookup;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.metrics.TopicMeter;
-import dev.seedlog.replica.served.LowDiskSpaceSignal;
+import dev.seedlog.replica.served.FollowerFields;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
@@ -292,7 +292,8 @@ public final class PartitionReader {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
                 PartitionLeader leader = (PartitionLeader) partition.requireServed();
                 try {
-                    leader.diskSpace().onFetch(reader.brokerId(), LowDiskSpaceSignal.directoryIn(wanted));
+                    leader.diskSpace().onFetch(reader.brokerId(), FollowerFields.directoryIn(wanted));
+                    leader.followerCompacted(reader.brokerId(), FollowerFields.cleanOffsetIn(wanted));
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
                 } catch (RuntimeException | StackOverflowError | LinkageError e) {
@@ -428,12 +429,16 @@ public final class PartitionReader {
             boolean minOneBatch) {
         PartitionLeader leader = (PartitionLeader) partition.requireServed();
         long offset = partition.requested().wanted().fetchOffset();
+        // A broker epoch implies a Fetch version that supports tagged fields.
+        boolean hasTaggedFields = reader.brokerEpoch() >= 0;
+        if (hasTaggedFields && leader.log().config().compacts()) {
+            partition.setCompactedBelow(leader.log().expiration().agreedOffset());
+        }
         if (leader.isThrottled(reader.brokerId()) || leader.diskSpace().isPaused(reader.brokerId())) {
             partition.throttle();
             return leader.readNothing(offset);
         }
-        // A broker epoch implies a Fetch version that supports tagged fields.
-        if (reader.brokerEpoch() >= 0) {
+        if (hasTaggedFields) {
             partition.allowGapsBelow(offset < leader.log().gapsBelow() ? leader.log().gapsBelow() : 0);
         }
         return leader.readForFollower(offset, maxBytes, minOneBatch);

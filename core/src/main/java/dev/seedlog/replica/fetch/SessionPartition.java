@@ -2,7 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.replica.served.LowDiskSpaceSignal;
+import dev.seedlog.replica.served.FollowerFields;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
@@ -61,7 +61,7 @@ public final class SessionPartition {
     final void want(FetchRequest.FetchPartition newWanted) {
         // Drop unknown tagged fields: they can be large, and a session is charged a fixed size per partition.
         wanted = newWanted.unknownTaggedFields().isEmpty() ? newWanted
-                : newWanted.toBuilder().unknownTaggedFields(LowDiskSpaceSignal.retain(newWanted)).build();
+                : newWanted.toBuilder().unknownTaggedFields(FollowerFields.retain(newWanted)).build();
         if (sendsOffsets()) {
             recordResponse(newWanted.highWatermark(), newWanted.logStartOffset());
         }

@@ -6,6 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
@@ -293,6 +294,19 @@ public final class FollowedPartition {
         if (remote != null) {
             remote.onLeaderStart(startOffset);
         }
+    }
+
+    /**
+     * Applies the offset up to which all replicas have compacted. Returns false if the log is too old to be continued.
+     * A repair then replaces the log, and the response must be ignored.
+     */
+    boolean tryFollowCompaction(long compactedBelow) {
+        if (repair.isActive() || log.expiration().tryFollow(compactedBelow)) {
+            return true;
+        }
+        log.probes().report(LOG, new ReplicaEvent.FoundOutdatedLog(log.partition(), log.extent()));
+        log.corruption().setOutdated(true);
+        return false;
     }
 
     /** Whether this log is empty and is missing the producer state for earlier records in the object store. */

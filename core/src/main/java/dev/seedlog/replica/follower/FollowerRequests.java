@@ -2,7 +2,7 @@ package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.TopicPartitionId;
-import dev.seedlog.replica.served.LowDiskSpaceSignal;
+import dev.seedlog.replica.served.FollowerFields;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.AcceptsInterimField;
 import dev.seedlog.wire.extension.Extension;
@@ -61,7 +61,7 @@ final class FollowerRequests {
                 .currentLeaderEpoch(partition.leaderEpoch()).fetchOffset(partition.fetchOffset())
                 .lastFetchedEpoch(partition.lastEpoch()).logStartOffset(partition.log().logStartOffset())
                 .partitionMaxBytes(settings.partitionMaxBytes()).highWatermark(partition.log().highWatermark())
-                .unknownTaggedFields(LowDiskSpaceSignal.of(partition.log()))
+                .unknownTaggedFields(FollowerFields.of(partition.log()))
                 .build();
     }
 

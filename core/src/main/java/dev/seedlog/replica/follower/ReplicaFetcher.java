@@ -7,6 +7,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.log.TombstoneExpiration;
 import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -18,6 +19,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.extension.CompactedField;
 import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.ResponseHandler;
@@ -345,6 +347,9 @@ final class ReplicaFetcher {
             locator.locateProducers(partition);
             return;
         }
+        if (partition.log().config().compacts() && !partition.tryFollowCompaction(compactedBelow(data))) {
+            return;
+        }
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
             String problem = partition.append(bytes.slice(), gapsBelow(data));
             if (problem != null) {
@@ -361,6 +366,11 @@ final class ReplicaFetcher {
             partition.append(BufferSlice.EMPTY, gapsBelow(data));
         }
         touched.add(partition);
+    }
+
+    private static long compactedBelow(FetchResponse.PartitionData data) {
+        CompactedField compacted = CompactedField.in(data);
+        return compacted == null ? TombstoneExpiration.UNCOORDINATED : compacted.belowOffset();
     }
 
     private static long gapsBelow(FetchResponse.PartitionData data) {

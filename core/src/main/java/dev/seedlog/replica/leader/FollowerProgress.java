@@ -69,6 +69,8 @@ final class FollowerProgress {
     private OptionalLong hitCorruptionNanos = OptionalLong.empty();
     /** The follower's log directory if it was low on disk space at the last fetch; otherwise null. */
     private @Nullable String lowSpaceDirectory;
+    /** The offset up to which the follower has compacted its log; 0 before its first fetch. */
+    private long cleanOffset;
     /** The follower's session while the partition is idle in it; otherwise null. */
     private @Nullable FollowerLiveness idleSession;
 
@@ -98,6 +100,14 @@ final class FollowerProgress {
     /** The follower's log start offset; {@link #UNKNOWN} before its first fetch. */
     long startOffset() {
         return startOffset;
+    }
+
+    long cleanOffset() {
+        return cleanOffset;
+    }
+
+    void setCleanOffset(long offset) {
+        cleanOffset = offset;
     }
 
     /**

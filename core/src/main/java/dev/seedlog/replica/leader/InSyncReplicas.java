@@ -358,6 +358,15 @@ final class InSyncReplicas {
         return partitionEpoch;
     }
 
+    /** The offset up to which all followers have compacted, including those outside the ISR. */
+    long minCleanOffset() {
+        long min = Long.MAX_VALUE;
+        for (FollowerProgress follower : followers.values()) {
+            min = Math.min(min, follower.cleanOffset());
+        }
+        return min;
+    }
+
     /** The followers, by broker id. */
     Iterable<FollowerProgress> followers() {
         return followers.values();

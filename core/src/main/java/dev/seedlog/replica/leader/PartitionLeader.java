@@ -357,6 +357,14 @@ public final class PartitionLeader extends ServedPartition {
         }
     }
 
+    /** Records the offset up to which a follower has compacted its log. */
+    public void followerCompacted(int brokerId, long cleanOffset) {
+        FollowerProgress follower = replicas.follower(brokerId);
+        if (follower != null) {
+            follower.setCleanOffset(cleanOffset);
+        }
+    }
+
     /**
      * Whether a follower's session can treat this partition as idle: the follower is in the ISR and has reached the
      * leader's log end offset.
@@ -521,6 +529,10 @@ public final class PartitionLeader extends ServedPartition {
             Invariant.check(!replicas.isInMaximal(follower.brokerId()) || moved <= follower.endOffset(),
                     "replica-high-watermark-members", log.partition(),
                     "the high watermark %d is above the end offset %d of an ISR member", moved, follower.endOffset());
+        }
+        if (log.config().compacts()) {
+            // Only now, because the followers get a response with the new high watermark, and so learn of the change.
+            log.expiration().onFollowersClean(replicas.minCleanOffset());
         }
         return true;
     }

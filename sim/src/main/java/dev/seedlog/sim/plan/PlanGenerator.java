@@ -185,7 +185,7 @@ public final class PlanGenerator {
                 node.remove(PluginProgram.PRINCIPAL_BUILDER);
             }
         }
-        generateDeleteRetention(root.fork("delete retention"), plan, mix, node);
+        generateDeleteRetention(root.fork("delete retention"), plan, node);
         RandomSource moves = root.fork("throttled moves");
         if (plan.settings().logDirs().size() > 1 && moves.nextInt(2) == 0) {
             // Throttle log directory moves so that they overlap with elections and truncations.
@@ -259,15 +259,10 @@ public final class PlanGenerator {
 
     /**
      * Lets tombstones and markers expire within a run, and in some runs rolls the coordinators' logs so that they are
-     * compacted. As in Kafka, a replica must not return to a state that is older than {@code delete.retention.ms}. So
-     * replicated runs with faults that do this keep the default.
+     * compacted.
      */
-    private static void generateDeleteRetention(RandomSource random, Plan plan, FaultMix mix,
-            Map<String, String> node) {
-        boolean mayRewind = !plan.settings().flushedAcks() || Stream.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTED_WRITE,
-                FaultKind.CARELESS_OPERATOR).anyMatch(kind -> mix.mean(kind) > 0);
-        if (!plan.settings().beyondBudget() && (plan.topology().replicas() == 1 || !mayRewind)
-                && random.nextInt(3) > 0) {
+    private static void generateDeleteRetention(RandomSource random, Plan plan, Map<String, String> node) {
+        if (!plan.settings().beyondBudget() && random.nextInt(3) > 0) {
             node.put("log.cleaner.delete.retention.ms", String.valueOf(1_000 * random.nextInt(10)));
         }
         if (random.nextInt(4) == 0) {

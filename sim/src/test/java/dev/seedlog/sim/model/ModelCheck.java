@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Model-checks {@code specs/tla}. Each argument is a configuration that must satisfy all invariants, such as
- * {@code failover}, or a rule whose removal must lose an acknowledged record.
+ * {@code failover}, or a rule whose removal must violate an invariant.
  */
 public final class ModelCheck {
 
@@ -27,6 +27,10 @@ public final class ModelCheck {
                 refute(name, name.equals("SafeRemoval") ? "reassignment" : "failover", "AcknowledgedRecordsSurvive", 1);
             } else if (hasRule("PowerFailures.tla", name)) {
                 refute(name, POWER_FAILURES, "ElectionKeepsRecords", 2);
+            } else if (hasRule("Tombstones.tla", name)) {
+                refute(name, "tombstones", "DeletedKeysStayDeleted", 2);
+            } else if (hasRule("TieredLineage.tla", name)) {
+                refute(name, "tiered-lineage", "ConsumersReadOneHistory", 2);
             } else {
                 System.err.println("specs/tla has no configuration or rule named " + name);
                 System.exit(2);
@@ -39,7 +43,12 @@ public final class ModelCheck {
     }
 
     private static String moduleOf(String configuration) {
-        return configuration.equals(POWER_FAILURES) ? "PowerFailures" : "BoundedReplication";
+        return switch (configuration) {
+            case POWER_FAILURES -> "PowerFailures";
+            case "tombstones" -> "Tombstones";
+            case "tiered-lineage" -> "TieredLineage";
+            default -> "BoundedReplication";
+        };
     }
 
     private static void verify(String configuration) throws IOException {
@@ -65,8 +74,7 @@ public final class ModelCheck {
         if (!output.contains("Invariant " + invariant + " is violated")) {
             throw tlc.failure("a counterexample without the rule " + rule);
         }
-        System.out.printf("without %s: an acknowledged record is lost after %d steps; see target/tla/%1$s/tlc.log%n",
-                rule,
+        System.out.printf("without %s: %s is violated after %d steps; see target/tla/%1$s/tlc.log%n", rule, invariant,
                 output.lines().filter(line -> line.startsWith("State ")).count() - 1);
     }
 }

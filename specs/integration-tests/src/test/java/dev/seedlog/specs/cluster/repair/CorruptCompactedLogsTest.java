@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.event.RepairEvent.FoundCorruption;
@@ -161,6 +162,75 @@ class CorruptCompactedLogsTest {
         assertFalse(cluster.node(1).server().log(new TopicPartition("prices", 0)).records().containsKey(10L));
     }
 
+    /** A new replica could copy the key from broker 1, and continue from a broker that has removed its tombstone. */
+    @Test
+    void aTombstoneDoesNotExpireUntilEveryReplicaHasCompacted() {
+        start("compact", List.of(2, 3));
+        fillTo(10);
+        delete(keyOf(2));
+        compactThreeTimes();
+        ALL.forEach(id -> assertTrue(replica(id).offsets().contains(10L)));
+
+        cluster.node(1).config("log.cleaner.enable", "true").restart();
+        cluster.awaitIsr("prices", 0, ALL);
+        compactThreeTimes();
+        ALL.forEach(id -> assertFalse(replica(id).offsets().contains(10L)));
+        assertHealed();
+    }
+
+    @Test
+    void aLogThatIsOlderThanAnExpiredTombstoneIsFetchedAgain() {
+        start("compact", ALL);
+        fillTo(10);
+        cluster.node(3).stop();
+        Runnable restore = cluster.node(3).disk().backUp("/data");
+        cluster.node(3).start().awaitServing();
+        cluster.awaitIsr("prices", 0, ALL);
+        delete(keyOf(2));
+        compactThreeTimes();
+        assertFalse(replica(1).offsets().contains(10L), "the tombstone has expired");
+
+        cluster.node(3).stop();
+        restore.run();
+        cluster.node(3).start().awaitServing();
+
+        assertHealed();
+    }
+
+    /** Neither a new leader nor continuous compaction makes the new replica start again. */
+    @Test
+    void aThrottledCopyContinuesAfterLeaderChanges() {
+        start("compact", ALL);
+        TopicPartition prices = new TopicPartition("prices", 0);
+        cluster.call(PlacementCalls.reassign(prices, List.of(1, 2)));
+        cluster.awaitIsr("prices", 0, List.of(1, 2));
+        fillTo(100);
+        delete(keyOf(2));
+        compactThreeTimes();
+        cluster.node(3).config("replica.fetch.max.bytes", "200").restart();
+        cluster.call(ConfigCalls.alterBroker(3, Map.of("follower.replication.throttled.rate", "400")));
+        cluster.call(ConfigCalls.alterTopic("prices", Map.of("follower.replication.throttled.replicas", "0:3")));
+        cluster.call(PlacementCalls.reassign(prices, ALL));
+
+        for (int round = 0; round < 3; round++) {
+            cluster.runFor(Duration.ofSeconds(2));
+            assertFalse(replica(3).offsets().contains(99L), "the copy is still running");
+            fillTo(records + 6);
+            cluster.node(leader()).restart();
+            cluster.awaitIsr("prices", 0, List.of(1, 2));
+        }
+
+        assertHealed();
+        assertEquals(0, replica(3).quarantinedBytes());
+    }
+
+    private void compactThreeTimes() {
+        for (int round = 0; round < 3; round++) {
+            fillTo(records + 10);
+            letCleanersRun();
+        }
+    }
+
     @Test
     void committedOffsetsSurviveThreeCorruptReplicas() {
         start("compact", ALL);
@@ -193,10 +263,15 @@ class CorruptCompactedLogsTest {
         assertHealed();
     }
 
-    /** The value of "gone" is at offset 2 and its tombstone at 7. A replica that compacts removes both. */
+    /**
+     * The value of "gone" is at offset 2 and its tombstone at 7. A replica that compacts removes both, because the
+     * other replicas run Kafka until then.
+     */
     private void startWithADeletedKey(List<Integer> compactingBrokers) {
         // The oracle expects every tombstone to stay.
         cluster.allowDataLoss().allowUnavailable("prices");
+        List<Integer> others = ALL.stream().filter(id -> !compactingBrokers.contains(id)).toList();
+        others.forEach(id -> cluster.node(id).speak(Dialect.KAFKA_3_9));
         start("compact", compactingBrokers);
         fillTo(2);
         put("gone");
@@ -207,6 +282,12 @@ class CorruptCompactedLogsTest {
         fillTo(30);
         letCleanersRun();
         ALL.forEach(id -> assertEquals(!compactingBrokers.contains(id), replica(id).offsets().contains(7L)));
+        for (int id : others) {
+            cluster.node(id).speak(Dialect.SEEDLOG).restart();
+            cluster.awaitIsr("prices", 0, ALL);
+        }
+        cluster.call(PlacementCalls.electPreferred(new TopicPartition("prices", 0)));
+        cluster.awaitLeader("prices", 0, 1);
     }
 
     /** The leader's batch with the deleted value is within the corrupt range, and has exactly its size. */

@@ -1,0 +1,133 @@
+package dev.seedlog.log;
+
+/**
+ * Decides which tombstones and transaction markers of a log may expire, so that no replica can miss them.
+ *
+ * <p>Replicas compact independently. A new replica could copy a key from a leader that has not compacted yet, and
+ * continue from another leader that has already removed both the key and its tombstone. The key would then come back.
+ * So the replicas agree on an offset up to which all of them have compacted, and nothing expires beyond that offset.
+ * Followers report their {@linkplain #cleanOffset clean offsets} in each fetch, and the leader returns the minimum.
+ *
+ * <p>Invariant: the log has no record that a tombstone or an abort marker below the {@linkplain #agreedOffset agreed
+ * offset} has deleted. Any part of the log can therefore be continued from any other replica. The offset is kept in the
+ * segment inventory, which a compaction writes before it replaces a segment. See {@code specs/tla/Tombstones.tla}.
+ */
+public final class TombstoneExpiration {
+
+    /** Stands for the agreed offset of a Kafka leader, which does not coordinate compaction. */
+    public static final long UNCOORDINATED = Long.MAX_VALUE;
+
+    /** The partition's replicas, according to the metadata. */
+    public enum Replicas {
+        /** This log is the only replica. */
+        SINGLE,
+        /** All replicas are in the ISR. */
+        IN_SYNC,
+        /** Some replica is not in the ISR. Nothing expires, which also protects replicas that run Kafka. */
+        UNDER_REPLICATED
+    }
+
+    /** The offsets below which a compaction may remove expired tombstones and transaction markers. */
+    public record Limits(long tombstonesBelow, long markersBelow) {
+    }
+
+    private final LogState log;
+    private final InventoryFile inventory;
+    private long agreedOffset;
+    private Replicas replicas = Replicas.SINGLE;
+    /** Whether this replica is in the ISR or the ELR. */
+    private boolean isElectable = true;
+    /** Whether the last fetch response came from Kafka. */
+    private boolean followsKafka;
+
+    TombstoneExpiration(LogState log, InventoryFile inventory) {
+        this.log = log;
+        this.inventory = inventory;
+    }
+
+    void onRecovered(long storedOffset) {
+        agreedOffset = storedOffset;
+    }
+
+    /** Applies the partition's metadata. */
+    public void update(Replicas newReplicas, boolean mayBeElected, boolean isLeader) {
+        replicas = newReplicas;
+        isElectable = mayBeElected;
+        followsKafka &= !isLeader;
+    }
+
+    /** Takes over from the log that a log directory move replaces. */
+    void continueFrom(TombstoneExpiration source) {
+        replicas = source.replicas;
+        isElectable = source.isElectable;
+        followsKafka = source.followsKafka;
+        agreedOffset = source.agreedOffset;
+        inventory.onChanged();
+    }
+
+    /** The offset up to which all replicas are known to have compacted. */
+    public long agreedOffset() {
+        return agreedOffset;
+    }
+
+    /** The offset up to which this log is compacted, by its own cleaner or because it was copied from such a log. */
+    public long cleanOffset() {
+        long cleanedOffset = log.context.checkpoints().cleanedUpTo(log.partition);
+        return Math.max(agreedOffset, cleanedOffset <= log.offsets.end() ? cleanedOffset : 0);
+    }
+
+    /** Called on the leader with the lowest clean offset of its followers. */
+    public void onFollowersClean(long offset) {
+        if (offset > agreedOffset) {
+            agreeOn(Math.min(offset, cleanOffset()));
+        }
+    }
+
+    /**
+     * Called on a follower with the leader's agreed offset, before the records in the same response are appended.
+     *
+     * @return false if the leader may have removed tombstones that this log still needs, as after a restore from an old
+     *     backup. The log must then be fetched again. A replica that can be elected keeps its log
+     */
+    public boolean tryFollow(long leadersOffset) {
+        followsKafka = leadersOffset == UNCOORDINATED;
+        if (followsKafka || leadersOffset == agreedOffset) {
+            return true;
+        }
+        long endOffset = log.offsets.end();
+        long cleanOffset = endOffset == log.offsets.start() ? leadersOffset : cleanOffset();
+        if (leadersOffset > Math.max(cleanOffset, endOffset) && !isElectable) {
+            return false;
+        }
+        // The records that follow the log end offset will only be as clean as the leader's log.
+        agreeOn(Math.max(Math.min(leadersOffset, cleanOffset), Math.min(agreedOffset, endOffset)));
+        return true;
+    }
+
+    /**
+     * Returns the limits for a compaction that is about to start.
+     *
+     * <p>A commit marker becomes obsolete when later records replace those of its transaction. Markers therefore expire
+     * only once all replicas have compacted as far as this log had.
+     *
+     * @param firstDirtyOffset the end of the previous compaction
+     */
+    public Limits beginCompaction(long firstDirtyOffset) {
+        if (replicas == Replicas.UNDER_REPLICATED) {
+            return new Limits(0, 0);
+        } else if (followsKafka) {
+            return new Limits(UNCOORDINATED, UNCOORDINATED);
+        } else if (replicas == Replicas.SINGLE) {
+            // The compaction writes the inventory.
+            agreedOffset = cleanOffset();
+        }
+        return new Limits(agreedOffset, agreedOffset >= firstDirtyOffset ? firstDirtyOffset : 0);
+    }
+
+    private void agreeOn(long offset) {
+        if (offset != agreedOffset) {
+            agreedOffset = offset;
+            inventory.update();
+        }
+    }
+}
