@@ -269,7 +269,7 @@ public final class ClusterOracle {
         if (clients == null) {
             return true;
         }
-        ConvergenceCheck check = new ConvergenceCheck(world, cluster, recorder, clients);
+        ConvergenceCheck check = new ConvergenceCheck(world, cluster, recorder, clients, recovery);
         String problem = check.problem(settleNanos);
         readEnds = check.ends();
         if (problem != null) {

@@ -7,6 +7,7 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.oracle.replica.RecoveryCheck;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.RunSituation;
@@ -42,13 +43,16 @@ final class ConvergenceCheck {
     private final CommittedMetadata metadata;
     private final Recorder recorder;
     private final Clients clients;
+    private final RecoveryCheck recovery;
     private final Placement placement;
     private final AuditorProgram early;
     /** The time since which nothing but open transactions can have held up the first reader. */
     private long waitsSinceNanos;
     private Map<TopicPartition, Long> ends = Map.of();
 
-    ConvergenceCheck(SimWorld world, ServerCluster cluster, Recorder recorder, Clients clients) {
+    ConvergenceCheck(SimWorld world, ServerCluster cluster, Recorder recorder, Clients clients,
+            RecoveryCheck recovery) {
+        this.recovery = recovery;
         this.world = world;
         this.cluster = cluster;
         this.metadata = cluster.metadata();
@@ -119,6 +123,10 @@ final class ConvergenceCheck {
             return "no controller is active";
         }
         settle(settleNanos);
+        // Records that were sent with acks=0 or acks=1 may still wait for a slow flush.
+        if (!converges(recovery::isEverythingCommitted)) {
+            return "a high watermark has not reached the log end offset";
+        }
         AuditorProgram auditor = clients.auditor(true);
         world.node("auditor").start(1, auditor);
         if (!converges(() -> early.done() && auditor.done())) {

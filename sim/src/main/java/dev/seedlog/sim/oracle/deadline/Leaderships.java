@@ -194,13 +194,22 @@ final class Leaderships implements QuorumObserver {
     }
 
     /**
-     * The log end offset on disk, or {@link Long#MAX_VALUE} if the log is lost or a log directory move is in progress.
+     * The log end offset on disk, or {@link Long#MAX_VALUE} if the log is lost, a log directory move is in progress,
+     * or corruption hides the end of the metadata log.
      */
     long endOffset(ServerNode server, TopicPartition partition) {
         String directory = partition.equals(METADATA_LOG) ? server.metadataDirectory() + "/" + partition
                 : server.directoryOf(partition);
         SimDisk disk = server.node().disk();
-        return directory == null || !disk.isDirectory(directory) ? Long.MAX_VALUE
-                : ReplicaLog.read(disk, directory, Long.MAX_VALUE).endOffset();
+        if (directory == null || !disk.isDirectory(directory)) {
+            return Long.MAX_VALUE;
+        }
+        boolean isEndHidden = partition.equals(METADATA_LOG) && hasUnreadableBytes(disk, directory);
+        return isEndHidden ? Long.MAX_VALUE : ReplicaLog.read(disk, directory, Long.MAX_VALUE).endOffset();
+    }
+
+    private static boolean hasUnreadableBytes(SimDisk disk, String directory) {
+        return ReplicaLog.sizeFrom(disk, directory, 0) < ReplicaLog.segments(disk, directory).stream()
+                .mapToLong(name -> disk.size(directory + "/" + name)).sum();
     }
 }

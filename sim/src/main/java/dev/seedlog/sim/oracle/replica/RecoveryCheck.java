@@ -2,6 +2,7 @@ package dev.seedlog.sim.oracle.replica;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.CorruptFiles;
@@ -71,6 +72,20 @@ public final class RecoveryCheck {
             }
         }
         return null;
+    }
+
+    /** Whether the leaders of the clients' partitions have committed all of their records. */
+    public boolean isEverythingCommitted() {
+        List<ServerNode> members = cluster.nodes();
+        return partitions(members).stream()
+                .filter(partition -> !InternalTopics.contains(partition.name.topic()) && isPlaced(partition, members))
+                .allMatch(this::isCommitted);
+    }
+
+    private boolean isCommitted(Partition partition) {
+        ServerNode leader = leaderOf(partition);
+        return leader.directoryOf(partition.name) == null || lastBatch(leader, partition.name)
+                .endOffset() <= replicas.log(partition.topic.id(), partition.name).maxHighWatermark;
     }
 
     private boolean mustRecover(List<ServerNode> members) {
