@@ -108,6 +108,16 @@ final class PlantedTieringBugs {
         }
     }
 
+    static final class UnknownEpoch {
+        private UnknownEpoch() {
+        }
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 1, readOnly = false) int epoch) {
+            epoch = -1;
+        }
+    }
+
     /** The snapshot is empty. */
     static final class NoProducers {
         private NoProducers() {

@@ -97,8 +97,12 @@ enum ScenarioBug {
             "sim.tier.KnownTieringBugsTest", "aSegmentStaysUntilTheManifestListsIt"),
     /** A leader applies the start offset of a manifest to records of later epochs. */
     LOST_HISTORY_BELIEVED(
-            Bug.in("tier.Lineage", "agreedEnd/2", PlantedTieringBugs.Endless.class),
+            Bug.in("tier.Lineage", "agreedEnd/3", PlantedTieringBugs.Endless.class),
             "sim.tier.KnownTieringBugsTest", "theStartOfALostHistoryDoesNotDeleteTheRecordsOfAnUncleanLeader"),
+    /** A log forgets the leader epoch of its last deleted record. */
+    EPOCH_BEFORE_FORGOTTEN(
+            Bug.in("log.epoch.LeaderEpochCache", "startAt/2", PlantedTieringBugs.UnknownEpoch.class),
+            "sim.tier.KnownTieringBugsTest", "anUncleanLeaderServesItsOwnUploads"),
     /** An upload does not verify its batches. */
     CORRUPTION_UPLOADED(
             Bug.in("record.RecordBatch", "isCrcValid/0", PlantedBugs.Always.class),
