@@ -19,13 +19,10 @@ ENV PATH=/opt/seedlog/bin:/opt/java/bin:/usr/bin \
     SEEDLOG_CDS=/opt/seedlog/lib/classes.aot \
     SEEDLOG_IMAGE_ROOT=/
 # Any user id may use an empty volume; a node creates its files for its own user only.
-# The first command makes the cache of loaded classes.
 RUN mkdir -p /tmp /etc/kafka/secrets /mnt/shared/config /var/lib/kafka/data /bitnami/kafka \
     && chmod 1777 /tmp \
     && chmod -R 777 /var/lib/kafka /bitnami \
-    && seedlog --version \
-    && test -s $SEEDLOG_CDS \
-    && chmod 644 $SEEDLOG_CDS \
+    && seedlog build-cache \
     && rm -rf /tmp/*
 LABEL org.opencontainers.image.title=Seedlog \
     org.opencontainers.image.description="An event streaming platform that speaks the Apache Kafka protocol" \

@@ -13,11 +13,7 @@ rem Older versions of Java reject this option.
 "%_java%" --enable-native-access=ALL-UNNAMED -version <nul >nul 2>&1
 if errorlevel 1 goto no_java
 
-rem bin/seedlog explains these options.
-set _options=--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED
-set _options=%_options% -Dfile.encoding=UTF-8 -XX:-UseBASE64Intrinsics -Dseedlog.base64.safe=true
-set _options=%_options% -Djdk.nio.maxCachedBufferSize=65536 -Dhttp.maxConnections=32 "-Dseedlog.launcher=%~0"
-set _options=%_options% -Djavax.management.builder.initial=dev.seedlog.monitor.MetricsMBeanServerBuilder
+set _options="@%_root%\bin\lib\jvm.options" "-Dseedlog.launcher=%~0"
 if exist "%_root%\pom.xml" goto checkout
 
 set "_node_jars=%_root%\lib\*"
@@ -42,6 +38,7 @@ popd
 set _main=-cp "%_node_jars%;%_sim_jars%" dev.seedlog.sim.cli.SimMain
 set _tuning=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
 for %%c in (cluster workload check) do if "%~1"=="%%c" set "_tuning="
+if "%~1"=="test-cluster" set _tuning="@%_root%\bin\lib\test-cluster.options"
 if not "%~1"=="start" goto launch
 set _main=-cp "%_node_jars%" dev.seedlog.cli.main.Main
 set _tuning=-XX:+ExitOnOutOfMemoryError -XX:MaxGCPauseMillis=20 %KAFKA_OPTS%

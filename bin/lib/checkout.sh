@@ -20,7 +20,7 @@ show_progress() {
     done
 }
 
-# Builds a checkout if a source is newer than the last build. One build runs at a time.
+# Builds a checkout if a source is newer than the last build. One build runs at a time. Sets `has_built`.
 build_if_needed() {
     local stamp=$home/sim/cli/target/.built
     is_built "$stamp" && return
@@ -34,6 +34,7 @@ build_if_needed() {
         (cd "$home" && ./mvnw -B -ntp -Plauncher,-lint package -pl sim/cli,net-real/s3,net-real/plugins -am) \
             </dev/null 9>&- | show_progress || die $FAILURE "the build failed"
         mv "$stamp.started" "$stamp"
+        has_built=true
     } >&2 9>"$home/sim/cli/target/.building"
 }
 

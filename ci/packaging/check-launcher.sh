@@ -31,6 +31,7 @@ expect 0 "" start --help
 expect 0 ""
 expect 2 "there is no command 'frobnicate'" frobnicate
 expect 2 "there is no option '--frobnicate'" start --frobnicate
+expect 2 "takes no arguments" build-cache now
 expect 2 "is not KEY=VALUE" start --override nonsense
 expect 2 "there is no such file" start --config /does/not/exist
 expect 2 "it must be an int of at least 1" start --override num.partitions=0

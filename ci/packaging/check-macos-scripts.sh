@@ -17,10 +17,10 @@ GNU+='|\b(cp|mv|rm|ln|mkdir|mktemp|touch|sed|cut) --[a-z]'
 work=$(mktemp -d) root=$PWD
 trap 'rm -rf "$work"' EXIT
 release="$work/my release"
-mkdir -p "$work/tools" "$release"/{bin,lib}
+mkdir -p "$work/tools" "$release"/{bin/lib,lib}
 # The PATH has only commands that macOS also has; in particular, no timeout, flock or sha512sum.
-for tool in bash sh env cat cksum cut basename dirname expr find grep ls mkdir mktemp mv rm sed touch tr uname which \
-    curl tar gzip shasum git mvn; do
+for tool in bash sh env cat chmod cksum cut basename dirname expr find grep ls mkdir mktemp mv rm sed touch tr uname \
+    which curl tar gzip shasum git mvn; do
     if path=$(command -v $tool); then ln -s "$path" "$work/tools"; fi
 done
 cat >"$work/tools/stat" <<END
@@ -41,6 +41,7 @@ as_macos bin/seedlog sim --seeds 3..3 --jobs 1
 (cd "$work" && as_macos "$root/bin/plant" TORN_BATCH_KEPT "$root/specs/tour/log.edn" >/dev/null)
 
 cp bin/seedlog "$release/bin"
+cp bin/lib/*.options "$release/bin/lib"
 cp net-real/cli/target/{lib/,}*.jar "$release/lib"
 rm -f "$release"/lib/*-{tests,sources,javadoc}.jar
 ln -s 'my release/bin/seedlog' "$work/link"
@@ -48,13 +49,24 @@ jdk=$(jdk_home 25)
 ln -s "${jdk:-$JAVA_HOME}/bin/java" "$work/tools"
 unset JAVA_HOME
 
-# Whether a JVM notices a stale class archive depends on its version, so this checks that the archive is replaced.
-for archive in on "$release/named.jsa"; do
+loads_cache() {
+    [[ $(SEEDLOG_OPTS=-XX:+PrintCommandLineFlags as_macos "$work/link" --version) == *.jsa* ]]
+}
+
+# Whether a JVM notices a stale class cache depends on its version, so this checks that the launcher omits the cache.
+for SEEDLOG_CDS in on "$release/named.jsa"; do
+    export SEEDLOG_CDS
     rm -rf "$release/lib/.classes"
-    SEEDLOG_CDS=$archive as_macos "$work/link" --version
-    [[ -n $(find "$release" -name '*.jsa' -size +0) ]] || fail "SEEDLOG_CDS=$archive: no archive was created"
-    touch "$work/rebuilt" "$release"/lib/seedlog-cli-*.jar
-    SEEDLOG_CDS=$archive as_macos "$work/link" --version
-    [[ -z $(find "$release" -name '*.jsa' ! -newer "$work/rebuilt") ]] || fail "SEEDLOG_CDS=$archive: stale archive"
+    ! loads_cache || fail "SEEDLOG_CDS=$SEEDLOG_CDS: a release built a cache on first use"
+    as_macos "$work/link" build-cache
+    loads_cache || fail "SEEDLOG_CDS=$SEEDLOG_CDS: the cache is not loaded"
+    cache=$(find "$release" -name '*.jsa')
+    for path in "$cache" "${cache%/*}"; do
+        chmod g+w "$path"
+        ! loads_cache || fail "SEEDLOG_CDS=$SEEDLOG_CDS: the cache is loaded although others can write $path"
+        chmod g-w "$path"
+    done
+    touch "$release"/lib/seedlog-cli-*.jar
+    ! loads_cache || fail "SEEDLOG_CDS=$SEEDLOG_CDS: a stale cache is loaded"
 done
 echo "ok: the scripts work with the stand-ins"

@@ -75,15 +75,36 @@ clients() {
     EXAMPLES=$work SEEDS=${1:-2} pytest ci/clients/faults "${@:2}"
 }
 
+# count_cached COMMAND...: prints whether a command's cluster loads its own classes from a class cache, as 1 or 0
+count_cached() {
+    rm -f "$work"/classes.log*
+    SEEDLOG_OPTS=-Xlog:class+load:file=$work/classes.log "$@" >&2
+    grep -c 'testcluster.ControlServer source: shared' "$work/classes.log" || true
+}
+
+# check_cache BUNDLE BUILD_COMMAND START_COMMAND...
+check_cache() {
+    local cache path
+    [[ ! -e $1/lib/.classes ]] || fail "the tests have built a class cache"
+    $2 build-cache
+    [[ $(count_cached "${@:3}") == 1 ]] || fail "the class cache is not loaded"
+    cache=$(echo "$1"/lib/.classes/*)
+    for path in "$cache" "${cache%/*}"; do
+        chmod g+w "$path"
+        [[ $(count_cached "${@:3}") == 0 ]] || fail "the class cache is loaded although others can write $path"
+        chmod g-w "$path"
+    done
+}
+
 packages() {
     local kind path
     use_conda_python
     ci/packaging/test-packages
-    # A PATH with everything except Java.
+    # A PATH with everything except Java and bash.
     mkdir "$work/bin"
     ln -s /usr/bin/* "$work/bin/"
     ln -sf "$(command -v node)" "$work/bin/"
-    rm -f "$work"/bin/java*
+    rm -f "$work"/bin/{java*,bash}
     for kind in portable linux-x64; do
         [[ $kind == portable ]] && path=$PATH || path=$work/bin
         python -m venv --system-site-packages "$work/$kind"
@@ -95,6 +116,10 @@ packages() {
             npx tsc --strict --noEmit --module nodenext test/types.mts
             env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
             env -u JAVA_HOME PATH="$path" node --test-reporter=spec test/cluster.test.js
+            check_cache lib/python3.*/site-packages/seedlog/bundle 'bin/python -m seedlog' \
+                bin/python -c 'import seedlog; seedlog.Cluster().close()'
+            check_cache node_modules/seedlog-test/bundle 'npx seedlog-test' \
+                node -e 'require("seedlog-test").startCluster().then((kafka) => kafka.close())'
         )
     done
     ls "$work"/linux-x64/{lib/python*/site-packages/seedlog,node_modules/seedlog-test}/bundle/java/legal/java.xml/LICENSE

@@ -163,6 +163,9 @@ class Cluster {
   }
 
   process(command, { name = `process-${this.#processes.length + 1}`, env, cwd } = {}) {
+    if (process.platform === 'win32') {
+      throw new Error('Application processes need POSIX signals. On Windows, run this test in WSL.');
+    }
     if (!Array.isArray(command)) throw new TypeError('pass the program and its arguments as an array');
     const options = { cwd, env: { ...process.env, KAFKA_BOOTSTRAP_SERVERS: this.bootstrapServers, ...env } };
     this.#processes.push(new Process(this, this.#api, name, command, options, this.#processes));

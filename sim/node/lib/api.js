@@ -4,11 +4,10 @@
 const { spawn } = require('node:child_process');
 const { randomUUID } = require('node:crypto');
 const { once } = require('node:events');
-const { existsSync } = require('node:fs');
 const http = require('node:http');
-const { join } = require('node:path');
 const { createInterface } = require('node:readline');
 const { text } = require('node:stream/consumers');
+const launcher = require('./launcher');
 
 class WaitTimeout extends Error {
   name = 'WaitTimeout';
@@ -24,15 +23,10 @@ class Api {
   #closed;
 
   async start(options) {
-    const home = process.env.SEEDLOG_HOME || join(__dirname, '..', 'bundle');
-    const launcher = join(home, 'bin', 'seedlog');
-    if (!existsSync(launcher)) {
-      throw new Error(`${launcher} does not exist; set SEEDLOG_HOME to a Seedlog release or checkout`);
-    }
+    const [program, ...args] = [...launcher.command(), '--exit-on-eof', ...options];
     const env = { ...process.env, SEEDLOG_TEST_TOKEN: this.#token };
-    if (existsSync(join(home, 'java'))) env.JAVA_HOME = join(home, 'java');
     const stdio = ['pipe', 'pipe', env.SEEDLOG_LOG_LEVEL ? 'inherit' : 'pipe'];
-    this.#child = spawn('bash', [launcher, 'test-cluster', '--exit-on-eof', ...options], { env, stdio, detached: true });
+    this.#child = spawn(program, args, { env, stdio, detached: true, windowsHide: true });
     await once(this.#child, 'spawn');
     this.#closed = once(this.#child, 'close');
     this.#child.stderr?.on('data', (chunk) => { this.#errors += chunk; });

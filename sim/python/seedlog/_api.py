@@ -9,20 +9,13 @@ import subprocess
 import tempfile
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException
-from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from . import _launcher
+from ._errors import SeedlogError, WaitTimeout
+
 __tracebackhide__ = True
-
-
-class SeedlogError(Exception):
-    """The cluster failed to start, or has stopped working."""
-
-
-class WaitTimeout(AssertionError):
-    """An awaited condition did not become true in time."""
-
 
 _ERRORS = {400: ValueError, 409: AssertionError, 413: ValueError, 504: WaitTimeout}
 
@@ -31,17 +24,12 @@ class Api:
     """The cluster's process. It exits when its standard input closes, so it never outlives the test runner."""
 
     def __init__(self, arguments: list[str]) -> None:
-        home = Path(os.environ.get("SEEDLOG_HOME") or Path(__file__).parent / "bundle")
-        launcher = home / "bin" / "seedlog"
-        if not launcher.is_file():
-            raise SeedlogError(f"{launcher} does not exist; set SEEDLOG_HOME to a Seedlog release or checkout")
+        command = [*_launcher.command(), "--exit-on-eof", *arguments]
         self._token = secrets.token_hex()
         environment = {**os.environ, "SEEDLOG_TEST_TOKEN": self._token}
-        if (home / "java").is_dir():
-            environment["JAVA_HOME"] = str(home / "java")
         self._errors = tempfile.TemporaryFile("a+", errors="replace")
         self._process = subprocess.Popen(
-            ["bash", str(launcher), "test-cluster", "--exit-on-eof", *arguments],
+            command,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=None if "SEEDLOG_LOG_LEVEL" in environment else self._errors,
@@ -76,7 +64,9 @@ class Api:
 
     def close(self) -> None:
         if not self._errors.closed:
-            # Closing standard input would not be enough if a forked process has inherited the pipe.
-            self._process.terminate()
+            # Closing standard input would not be enough if a forked process has inherited the pipe. Windows has no
+            # fork, and `terminate` would leave the brokers' data behind there.
+            if os.name == "posix":
+                self._process.terminate()
             self._process.communicate()
             self._errors.close()

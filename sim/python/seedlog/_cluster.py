@@ -9,7 +9,8 @@ import time
 from dataclasses import dataclass, field
 from typing import Any, Iterable, Mapping, Sequence
 
-from ._api import Api, WaitTimeout
+from ._api import Api
+from ._errors import SeedlogError, WaitTimeout
 from ._process import Process
 
 __tracebackhide__ = True
@@ -284,6 +285,8 @@ class Cluster:
         cwd: str | os.PathLike[str] | None = None,
     ) -> Process:
         """Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet."""
+        if os.name != "posix":
+            raise SeedlogError("Application processes need POSIX signals. On Windows, run this test in WSL.")
         if isinstance(command, str):
             raise TypeError("pass the program and its arguments as a list")
         environment = {**os.environ, "KAFKA_BOOTSTRAP_SERVERS": self.bootstrap_servers, "PYTHONUNBUFFERED": "1"}

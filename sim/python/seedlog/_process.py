@@ -10,7 +10,7 @@ from collections import deque
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Mapping
 
-from ._api import SeedlogError
+from ._errors import SeedlogError
 
 if TYPE_CHECKING:
     from ._cluster import Cluster, Rule

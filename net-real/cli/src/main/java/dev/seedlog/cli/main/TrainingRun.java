@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public final class TrainingRun {
 
-    /** A user waits for this run, and the command works without its archive. */
+    /** A build waits for this run, and the commands work without the archive. */
     private static final long TIMEOUT_SECONDS = 30;
     private static final List<String> CLIENTS = List.of("topic create t", "topic list", "produce t", "topic describe t",
             "consume t --from -1h --until end --group g --json", "group describe g", "status");
