@@ -22,7 +22,8 @@ use_checkout() {
 }
 
 use_conda_python() {
-    use_conda pytest "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest pytest-xdist pip setuptools wheel
+    use_conda pytest "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest pytest-xdist pip setuptools wheel \
+        pytest-asyncio anyio trio
 }
 
 build_examples() {
@@ -112,10 +113,10 @@ packages() {
         (
             cd "$work/$kind"
             bin/pip install --quiet --no-index "$root/target/packages/$kind"/*.whl
-            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5
+            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@20 jest@29 vitest@3
             npx tsc --strict --noEmit --module nodenext test/types.mts
             env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
-            env -u JAVA_HOME PATH="$path" node --test-reporter=spec test/cluster.test.js
+            env -u JAVA_HOME PATH="$path" node --test-reporter=spec --test test/*.test.js
             check_cache lib/python3.*/site-packages/seedlog/bundle 'bin/python -m seedlog' \
                 bin/python -c 'import seedlog; seedlog.Cluster().close()'
             check_cache node_modules/seedlog-test/bundle 'npx seedlog-test' \

@@ -1,3 +1,5 @@
+/// <reference types="node" />
+
 /** Starts real brokers in a child process. They exit with this process at the latest. */
 export function startCluster(options?: ClusterOptions): Promise<Cluster>;
 
@@ -24,22 +26,27 @@ export interface Timeout {
   timeoutMs?: number;
 }
 
-/** Data that is valid UTF-8 is read as a string, and other data as bytes. */
+/** Data to write. A string is written as UTF-8. */
 export type Data = string | Uint8Array | null;
 
 /** A key, value or header that is not {@link Data} is written as JSON. */
 export interface InputRecord {
   value: unknown;
   key?: unknown;
-  headers?: Record<string, unknown>;
+  /**
+   * An object in which an array repeats the header (KafkaJS), a Map, or an array of `[name, value]`, `{ key, value }`
+   * or `{ name: value }` (node-rdkafka).
+   */
+  headers?: Record<string, unknown> | Iterable<readonly [string | Buffer, unknown] | Record<string, unknown>>;
   partition?: number;
   timestamp?: number;
 }
 
 export interface CommittedRecord {
-  key: Data;
-  value: Data;
-  headers: Record<string, Data>;
+  key: Buffer | null;
+  value: Buffer | null;
+  /** In their original order, with repeats. `Object.fromEntries` keeps the last value of each name. */
+  headers: Array<[string, Buffer | null]>;
   partition: number;
   offset: number;
   timestamp: number;
@@ -60,8 +67,8 @@ export interface Selectors {
 export interface RuleOptions extends Selectors {
   /** May be omitted if `error` or `delayMs` is set. */
   action?: 'error' | 'error_after' | 'lose_response' | 'disconnect' | 'delay' | 'hold' | 'count';
-  /** A Kafka error name, such as `NOT_ENOUGH_REPLICAS`. */
-  error?: string;
+  /** A Kafka error name, such as `NOT_ENOUGH_REPLICAS`, a client's name for the error, or its code. */
+  error?: string | number;
   delayMs?: number;
   /** How often the rule fires, or -1 for no limit. The default is 1, or -1 for `count`. */
   times?: number;
@@ -122,7 +129,8 @@ export interface Process {
   wait(options?: Timeout): Promise<number>;
 }
 
-export type Match = 'key' | 'value' | `header:${string}` | `json:${string}`;
+/** A function returns a record's id or a promise of it. Null or undefined ignores the record. */
+export type Match = 'key' | 'value' | `header:${string}` | `json:${string}` | ((record: CommittedRecord) => unknown);
 
 export interface PipelineOptions extends Timeout {
   /** Loss and duplicates by default. */
@@ -131,6 +139,13 @@ export interface PipelineOptions extends Timeout {
   match?: Match;
   /** The same as `match` by default. */
   outputMatch?: Match;
+}
+
+export interface ProcessOptions {
+  name?: string;
+  /** Additional environment variables. Null or undefined removes a variable. */
+  env?: Record<string, string | number | boolean | null | undefined>;
+  cwd?: string;
 }
 
 export interface Cluster {
@@ -168,10 +183,10 @@ export interface Cluster {
   awaitStable(group: string, options?: Timeout & { members?: number }): Promise<void>;
   /** Waits until all input has been written, and the group has committed every record in the topic. */
   awaitConsumed(group: string, topic: string, options?: Timeout): Promise<void>;
-  /** Compares the output topic with the input topic. Call `awaitConsumed` first. */
-  assertPipeline(input: string, output: string, options?: PipelineOptions): Promise<void>;
+  /** Checks that each input has an output, in any of the output topics. Call `awaitConsumed` first. */
+  assertPipeline(input: string, output: string | string[], options?: PipelineOptions): Promise<void>;
   /** Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet. */
-  process(command: string[], options?: { name?: string; env?: Record<string, string>; cwd?: string }): Process;
+  process(command: string[], options?: ProcessOptions): Process;
   /** Returns the events that best explain a failure message, or all events of the test. */
   report(options?: { failure?: string; full?: boolean }): Promise<string>;
   /** Fails if a process has crashed, or a rule has never fired. */

@@ -84,7 +84,7 @@ paths:
         default: { $ref: "#/components/responses/Error" }
   /pipeline/check:
     post:
-      summary: Waits until all input is written and has an output, and compares the two topics.
+      summary: Waits until all input is written and has an output, and compares the input with the output.
       requestBody:
         content:
           application/json:
@@ -93,9 +93,12 @@ paths:
               required: [input, output]
               properties:
                 input: { type: string }
-                output: { type: string }
+                output: { type: [string, array], items: { type: string }, description: "One or more topics." }
                 match: { type: string, default: value, description: "key, value, header:NAME or json:PATH." }
                 output_match: { type: string, description: "The default is the value of match." }
+                input_ids: { type: object, description: "Replaces match. Maps the position of every input, such as
+                  orders-0@8, to its id or null. A missing position causes status 504." }
+                output_ids: { type: object, description: "Replaces output_match. Outputs that it omits are ignored." }
                 checks: { type: array, items: { enum: [loss, duplicates, order] }, default: [loss, duplicates] }
                 timeout_ms: { type: integer, minimum: 0, default: 10000 }
       responses:
@@ -118,7 +121,7 @@ paths:
                 transactional_id: { type: string }
                 broker: { type: integer }
                 action: { type: string, enum: [error, error_after, lose_response, disconnect, delay, hold, count] }
-                error: { type: string, description: "A Kafka error name. The action then defaults to error." }
+                error: { type: string, description: "A Kafka error name or code. The action then defaults to error." }
                 delay_ms: { type: integer, minimum: 1, description: "The action then defaults to delay." }
                 skip: { type: integer, default: 0 }
                 times: { type: integer, description: "-1 for no limit. The default is 1, or -1 for count." }

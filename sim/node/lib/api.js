@@ -15,6 +15,12 @@ class WaitTimeout extends Error {
 
 const snakeCase = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
+async function post(url, fields, headers = {}) {
+  const request = http.request(url, { method: 'POST', headers, agent: false }).end(JSON.stringify(fields));
+  const [response] = await once(request, 'response');
+  return { status: response.statusCode, result: JSON.parse(await text(response)) };
+}
+
 // The cluster's process. It exits when its standard input closes, so it never outlives the test runner.
 class Api {
   #token = randomUUID();
@@ -44,27 +50,38 @@ class Api {
     throw new Error(`The test cluster failed to start. ${this.#errors}`.trim());
   }
 
+  // The data that another process needs for `attach`.
+  connection() {
+    return { addresses: this.addresses, token: this.#token };
+  }
+
+  // Uses a cluster that another process owns. `close` leaves that cluster running.
+  attach({ addresses, token }) {
+    this.addresses = addresses;
+    this.#token = token;
+    return this;
+  }
+
   #handles() {
     return [this.#child, ...this.#child.stdio];
   }
 
   async call(path, fields = {}) {
     const headers = { Authorization: `Bearer ${this.#token}` };
-    const body = JSON.stringify(Object.fromEntries(Object.entries(fields).map(([k, v]) => [snakeCase(k), v])));
-    const request = http.request(this.addresses.url + path, { method: 'POST', headers, agent: false }).end(body);
-    const [response] = await once(request, 'response').catch((error) => {
+    const body = Object.fromEntries(Object.entries(fields).map(([name, value]) => [snakeCase(name), value]));
+    const { status, result } = await post(this.addresses.url + path, body, headers).catch((error) => {
       throw new Error(`The test cluster did not respond: ${error.message}. ${this.#errors}`.trim());
     });
-    const result = JSON.parse(await text(response));
-    if (response.statusCode === 200) return result;
-    throw response.statusCode === 504 ? new WaitTimeout(result.error) : new Error(result.error);
+    if (status === 200) return result;
+    throw status === 504 ? new WaitTimeout(result.error) : Object.assign(new Error(result.error), { status });
   }
 
   async close() {
+    if (!this.#child) return;
     this.#handles().forEach((handle) => handle?.ref());
     this.#child.stdin.end();
     await this.#closed;
   }
 }
 
-module.exports = { Api, WaitTimeout };
+module.exports = { Api, WaitTimeout, post };

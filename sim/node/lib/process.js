@@ -6,6 +6,7 @@ const { once } = require('node:events');
 const { constants } = require('node:os');
 const { createInterface } = require('node:readline');
 const { setTimeout: delay } = require('node:timers/promises');
+const { named } = require('./options');
 
 // Kills a process group when standard input closes, which also happens if the test runner gets SIGKILL.
 const WATCHDOG = 'read -r _; kill -s KILL -- "-$0" 2>/dev/null';
@@ -108,7 +109,8 @@ class Process {
     await this.#note('started');
   }
 
-  async runUntil(api, { timeoutMs, ...selectors } = {}) {
+  async runUntil(api, options) {
+    const { timeoutMs, ...selectors } = named(options);
     const hasSelector = Object.keys(selectors).some((name) => name !== 'skip');
     if (!hasSelector && this.#allProcesses.some((each) => each !== this && each.#run)) {
       throw new Error('another process could send this request; add a selector such as clientId');
@@ -143,7 +145,8 @@ class Process {
     return this.wait(options);
   }
 
-  async wait({ timeoutMs = 60_000 } = {}) {
+  async wait(options) {
+    const { timeoutMs = 60_000 } = named(options);
     await within(timeoutMs, this.#requireRun().exited);
     const status = this.#status();
     if (status === null) throw new Error(`${this.name} is still running after ${timeoutMs} ms.`);

@@ -14,12 +14,46 @@ const run = async (body) => (await started).run(body);
 after(async () => (await started).close());
 
 test('records keep their data', () => run(async (kafka) => {
-  const record = { key: 'é', value: Buffer.from([255]), headers: { traceId: '7' }, timestamp: 5 };
+  const headers = [['traceId', Buffer.from('7')]];
+  const record = { key: Buffer.from('é'), value: Buffer.from([255]), headers, timestamp: 5 };
   await kafka.produce('orders', [record]);
   assert.deepEqual(await kafka.records('orders'), [{ ...record, partition: 0, offset: 0 }]);
   await kafka.createTopics('out', { partitions: 2, config: { 'retention.ms': -1 } });
   await kafka.produce('out', [{ value: { order: { id: 7 } } }]);
   await kafka.assertPipeline('orders', 'out', { match: 'header:traceId', outputMatch: 'json:order.id' });
+}));
+
+test('headers keep their order and repeats in every form', () => run(async (kafka) => {
+  const forms = [
+    { b: ['1', '2'], a: null },
+    [['b', '1'], [Buffer.from('b'), '2'], ['a', null]],
+    [{ b: '1' }, { b: '2' }, { a: null }],
+    [{ key: 'b', value: '1' }, { key: 'b', value: '2' }, { key: 'a', value: null }],
+  ];
+  await kafka.produce('orders', forms.map((headers) => ({ value: 'v', headers })));
+  const expected = [['b', Buffer.from('1')], ['b', Buffer.from('2')], ['a', null]];
+  assert.deepEqual((await kafka.records('orders')).map((record) => record.headers), forms.map(() => expected));
+}));
+
+test('a pipeline check matches by function in several topics', () => run(async (kafka) => {
+  const options = { match: async ({ value }) => JSON.parse(value).id, outputMatch: ({ key }) => key, timeoutMs: 0 };
+  await kafka.createTopics('out');
+  await kafka.produce('orders', [{ value: { id: 1 } }, { value: { id: 2 } }]);
+  await kafka.produce('out', [{ key: '1', value: 'shipped' }]);
+  await assert.rejects(kafka.assertPipeline('orders', ['out', 'dead'], options), /input 2 .* no output in out or dead/);
+  await kafka.createTopics('dead');
+  await kafka.produce('dead', [{ key: '2', value: 'rejected' }]);
+  await kafka.assertPipeline('orders', ['out', 'dead'], options);
+}));
+
+test('common argument types are accepted or explained', () => run(async (kafka) => {
+  await kafka.fault('Produce', { error: 19, optional: true });
+  await assert.rejects(kafka.fault('Produce', { delay: 5 }), /use delayMs/);
+  await assert.rejects(kafka.records('orders', { timeoutMs: '1s' }), /must be a number of milliseconds/);
+  const env = { PORT: 8080, HOME: null };
+  const child = kafka.process(['sh', '-c', 'test "$PORT ${HOME-unset}" = "8080 unset"'], { env });
+  await child.start();
+  assert.equal(await child.wait(), 0);
 }));
 
 test('writes survive broker faults', () => run(async (kafka) => {
@@ -30,7 +64,7 @@ test('writes survive broker faults', () => run(async (kafka) => {
   await kafka.heal();
   await (await kafka.coordinatorOf('g')).restart();
   assert.notEqual((await kafka.injectFaults(2_000, { seed: 1 })).length, 0);
-  assert.deepEqual((await kafka.records('orders', { count: 3 })).map((record) => record.value), ['a', 'b', 'c']);
+  assert.deepEqual((await kafka.records('orders', { count: 3 })).map(({ value }) => `${value}`), ['a', 'b', 'c']);
 }));
 
 test('mistakes are explained', async () => {

@@ -2,60 +2,28 @@
 
 from __future__ import annotations
 
-import base64
-import json
 import os
 import time
+from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Any, Iterable, Mapping, Sequence
+from typing import Any, Callable, Iterable, Mapping, Sequence, Union
 
+from . import _event_loop
 from ._api import Api
+from ._arguments import Duration, environment_value, error_name, milliseconds, seconds
 from ._errors import SeedlogError, WaitTimeout
 from ._process import Process
+from ._records import Record, from_json, id_text, to_json
 
 __tracebackhide__ = True
 
+Match = Union[str, Callable[[Record], Any]]
 
-@dataclass
-class Record:
-    """A Kafka record. Data that is valid UTF-8 is read as `str`, and other data as `bytes`."""
-
-    value: Any
-    key: Any = None
-    headers: Mapping[str, Any] = field(default_factory=dict)
-    partition: int | None = None
-    offset: int | None = None
-    timestamp: int | None = None
-
-
-def _encode(name: str, data: Any) -> dict[str, Any]:
-    if isinstance(data, (bytes, bytearray)):
-        return {f"{name}_base64": base64.b64encode(data).decode()}
-    return {name: data if data is None or isinstance(data, str) else json.dumps(data)}
-
-
-def _decode(name: str, fields: dict[str, Any]) -> Any:
-    return fields[name] if name in fields else base64.b64decode(fields[f"{name}_base64"])
-
-
-def _to_json(record: Record) -> dict[str, Any]:
-    return {
-        **_encode("key", record.key),
-        **_encode("value", record.value),
-        **({} if record.timestamp is None else {"timestamp": record.timestamp}),
-        "headers": [{"key": name, **_encode("value", value)} for name, value in record.headers.items()],
-        "partition": record.partition,
-    }
-
-
-def _from_json(fields: dict[str, Any]) -> Record:
-    headers = {header["key"]: _decode("value", header) for header in fields["headers"]}
-    position = {name: fields[name] for name in ("partition", "offset", "timestamp")}
-    return Record(_decode("value", fields), _decode("key", fields), headers, **position)
-
-
-def _ms(seconds: float | None) -> int | None:
-    return None if seconds is None else round(seconds * 1000)
+_WAIT_STEP_MS = 250
+_BLOCKED_LOOP = (
+    "This call blocked the running event loop, so no other task could make progress. Use the async_kafka fixture or"
+    " seedlog.AsyncCluster, and await the call. "
+)
 
 
 @dataclass(frozen=True)
@@ -107,7 +75,7 @@ class Rule:
         """The number of requests on which the rule has taken effect."""
         return self._cluster._api.call("/rules/wait", id=self.id, times=0)["fired"]
 
-    def wait(self, times: int = 1, *, timeout: float = 60) -> Rule:
+    def wait(self, times: int = 1, *, timeout: Duration = 60) -> Rule:
         """Waits until the rule has fired this many times."""
         self._cluster._wait("/rules/wait", timeout, id=self.id, times=times)
         return self
@@ -124,7 +92,8 @@ class Rule:
 class Cluster:
     """Real brokers in a child process. Close the cluster, or use it in a `with` statement.
 
-    Times are in seconds. Invalid arguments raise `ValueError`, and failed checks and waits raise `AssertionError`.
+    Durations are seconds or `timedelta`s. Invalid arguments raise `ValueError` or `TypeError`, and failed checks and
+    waits raise `AssertionError`. On an event loop, use `AsyncCluster` instead.
     """
 
     def __init__(
@@ -150,20 +119,26 @@ class Cluster:
     def __repr__(self) -> str:
         return f"<Seedlog at {self.bootstrap_servers}>"
 
-    def _wait(self, path: str, timeout: float, **fields: Any) -> Any:
-        """Waits in short steps, so that a crashed application fails the test immediately."""
-        deadline = time.monotonic() + timeout
+    def _wait(self, path: str, timeout: Duration, refresh: Callable[[], dict[str, Any]] = dict, **fields: Any) -> Any:
+        """Waits in short steps, so that a crashed application fails the test immediately.
+
+        `refresh` computes additional fields before each step.
+        """
+        limit = seconds("timeout", timeout)
+        deadline = time.monotonic() + limit
         while True:
             try:
-                return self._api.call(path, timeout_ms=_ms(min(timeout, 0.25)), **fields)
+                return self._api.call(path, timeout_ms=round(min(limit * 1000, _WAIT_STEP_MS)), **fields, **refresh())
             except WaitTimeout as error:
                 obstacle = str(error)
+            _event_loop.check_cancelled()
             self._check_processes()
             if time.monotonic() >= deadline:
-                raise WaitTimeout(f"{obstacle} The test waited for {timeout} s.")
+                cause = _BLOCKED_LOOP if _event_loop.is_running() else ""
+                raise WaitTimeout(f"{cause}{obstacle} The test waited for {limit} s.")
 
     def _check_processes(self) -> None:
-        for process in self._processes:
+        for process in list(self._processes):
             process._check()
 
     def create_topics(self, *names: str, partitions: int | None = None, config: dict[str, Any] | None = None) -> None:
@@ -171,27 +146,27 @@ class Cluster:
         for name in names:
             self._api.call("/topics/create", name=name, partitions=partitions, config=config)
 
-    def produce(self, topic: str, records: Iterable[Any], *, duration: float = 0) -> None:
+    def produce(self, topic: str, records: Iterable[Any], *, duration: Duration = 0) -> None:
         """Writes values or `Record`s exactly once. Data other than `str`, `bytes` and `None` is written as JSON.
 
         With a duration, returns immediately and spreads the records over that time.
         """
-        if isinstance(records, (str, bytes, Mapping)):
+        if isinstance(records, (str, bytes, Mapping, Record)):
             raise TypeError("pass a list of records, not a single value")
-        encoded = [_to_json(each if isinstance(each, Record) else Record(each)) for each in records]
-        self._api.call("/records/write", topic=topic, records=encoded, duration_ms=_ms(duration))
+        encoded = [to_json(each) for each in records]
+        self._api.call("/records/write", topic=topic, records=encoded, duration_ms=milliseconds("duration", duration))
 
-    def records(self, topic: str, count: int = 0, *, timeout: float = 60) -> list[Record]:
+    def records(self, topic: str, count: int = 0, *, timeout: Duration = 60) -> list[Record]:
         """Waits for at least `count` committed records, and returns all of them by partition and offset."""
-        return [_from_json(each) for each in self._wait("/records/read", timeout, topic=topic, count=count)["records"]]
+        return [from_json(each) for each in self._wait("/records/read", timeout, topic=topic, count=count)["records"]]
 
     def fault(
         self,
         api: str | None = None,
         *,
         action: str | None = None,
-        error: str | None = None,
-        delay: float | None = None,
+        error: Any = None,
+        delay: Duration | None = None,
         times: int | None = None,
         skip: int = 0,
         optional: bool = False,
@@ -201,9 +176,9 @@ class Cluster:
         """Adds a fault rule, such as `fault("Produce", topic="orders", error="NOT_ENOUGH_REPLICAS", times=2)`.
 
         The selectors are topic, partition, group, client_id and transactional_id. The actions are error, error_after,
-        lose_response, disconnect, delay, hold and count.
+        lose_response, disconnect, delay, hold and count. The error is a name, a code, or a client's exception class.
         """
-        effect = {"action": action, "error": error, "delay_ms": _ms(delay)}
+        effect = {"action": action, "error": error_name(error), "delay_ms": milliseconds("delay", delay)}
         trigger = {"skip": skip or None, "times": times, "optional": optional or None}
         fields = {"api": api, "broker": getattr(broker, "id", broker), **selectors, **effect, **trigger}
         if "delay_ms" in selectors:
@@ -246,52 +221,79 @@ class Cluster:
         """Ends the sessions of all members, or of the members with a client id. Returns their number."""
         return self._api.call("/groups/expire", group=group, client_id=client_id)["expired"]
 
-    def inject_faults(self, duration: float, seed: int | None = None) -> list[str]:
+    def inject_faults(self, duration: Duration, seed: int | None = None) -> list[str]:
         """Injects random broker faults, and returns them. The seed repeats the schedule, but not the run."""
-        return self._api.call("/faults/inject", duration_ms=_ms(duration), seed=seed)["faults"]
+        return self._api.call("/faults/inject", duration_ms=milliseconds("duration", duration), seed=seed)["faults"]
 
-    def await_stable(self, group: str, members: int | None = None, *, timeout: float = 60) -> None:
+    def await_stable(self, group: str, members: int | None = None, *, timeout: Duration = 60) -> None:
         """Waits until the group has finished rebalancing, with this many members or else at least one."""
         self._wait("/groups/wait-stable", timeout, group=group, members=members)
 
-    def await_consumed(self, group: str, topic: str, *, timeout: float = 60) -> None:
+    def await_consumed(self, group: str, topic: str, *, timeout: Duration = 60) -> None:
         """Waits until all input has been written, and the group has committed every record in the topic."""
         self._wait("/groups/wait-consumed", timeout, group=group, topic=topic)
 
     def assert_pipeline(
         self,
         input: str,
-        output: str,
+        output: str | Sequence[str],
         *,
         checks: Sequence[str] = ("loss", "duplicates"),
-        match: str = "value",
-        output_match: str | None = None,
-        timeout: float = 10,
+        match: Match = "value",
+        output_match: Match | None = None,
+        timeout: Duration = 10,
     ) -> None:
-        """Checks the output topic for loss, duplicates or order. Call `await_consumed` first.
+        """Checks the output for loss, duplicates or order. Call `await_consumed` first.
 
-        Records are matched by "key", "value", "header:NAME" or "json:PATH".
+        With several output topics, an input's output can be in any of them. Records are matched by "key", "value",
+        "header:NAME", "json:PATH", or a function that returns a `Record`'s id, or `None` to ignore the record.
         """
-        self._wait(
-            "/pipeline/check", timeout, input=input, output=output, checks=checks, match=match, output_match=output_match
-        )
+        outputs = [output] if isinstance(output, str) else list(output)
+        if input in outputs and output_match is None:
+            raise ValueError("a pipeline check needs two different topics, or an output_match")
+        output_match = match if output_match is None else output_match
+
+        def ids() -> dict[str, Any]:
+            # The outputs are read first, so that each of them has its input.
+            return {
+                **({"output_ids": self._ids(outputs, output_match)} if callable(output_match) else {}),
+                **({"input_ids": self._ids([input], match)} if callable(match) else {}),
+            }
+
+        sources = {"match": match, "output_match": output_match}
+        fields = {name: source for name, source in sources.items() if not callable(source)}
+        self._wait("/pipeline/check", timeout, ids, input=input, output=outputs, checks=list(checks), **fields)
+
+    def _ids(self, topics: Sequence[str], match: Callable[[Record], Any]) -> dict[str, str | None]:
+        """Applies a match function to the records of some topics, and returns the ids by record position."""
+        records: dict[str, Record] = {}
+        for topic in topics:
+            # A dead-letter topic may not exist until it gets a record.
+            with suppress(ValueError):
+                records.update({f"{topic}-{each.partition}@{each.offset}": each for each in self.records(topic)})
+        return {position: id_text(match(record)) for position, record in records.items()}
 
     def process(
         self,
         command: Sequence[str | os.PathLike[str]],
         *,
         name: str | None = None,
-        env: Mapping[str, str] | None = None,
+        env: Mapping[str, Any] | None = None,
         cwd: str | os.PathLike[str] | None = None,
     ) -> Process:
-        """Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet."""
+        """Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet.
+
+        Values in `env` can be strings, numbers, booleans or paths. `None` removes a variable.
+        """
         if os.name != "posix":
             raise SeedlogError("Application processes need POSIX signals. On Windows, run this test in WSL.")
         if isinstance(command, str):
             raise TypeError("pass the program and its arguments as a list")
         environment = {**os.environ, "KAFKA_BOOTSTRAP_SERVERS": self.bootstrap_servers, "PYTHONUNBUFFERED": "1"}
+        variables = {**environment, **(env or {})}.items()
+        environment = {key: environment_value(key, value) for key, value in variables if value is not None}
         name = name or f"process-{len(self._processes) + 1}"
-        self._processes.append(Process(self, name, command, {**environment, **(env or {})}, cwd))
+        self._processes.append(Process(self, name, command, environment, cwd))
         return self._processes[-1]
 
     def report(self, failure: str = "", *, full: bool = False) -> str:

@@ -6,10 +6,13 @@ import os
 import signal
 import subprocess
 import threading
+import time
 from collections import deque
-from contextlib import suppress
-from typing import TYPE_CHECKING, Any, Mapping
+from contextlib import contextmanager, suppress
+from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
+from . import _event_loop
+from ._arguments import Duration, seconds
 from ._errors import SeedlogError
 
 if TYPE_CHECKING:
@@ -20,6 +23,7 @@ __tracebackhide__ = True
 # Kills a process group when standard input closes, which also happens if the test runner gets SIGKILL.
 _WATCHDOG = 'read -r _; kill -s KILL -- "-$0" 2>/dev/null'
 _MAX_LINE_BYTES = 65536
+_POLL_SECONDS = 0.01
 
 
 class Process:
@@ -36,6 +40,10 @@ class Process:
         self._held: Rule | None = None
         self._last_lines: deque[str] = deque(maxlen=20)
         self._is_paused = False
+        # Concurrent awaited calls check the process from several threads.
+        self._lock = threading.RLock()
+        # Set during `stop` and `wait`, so that a concurrent call does not report the exit as a crash.
+        self._is_exit_expected = False
 
     def _note(self, line: str, important: bool = True) -> None:
         self._cluster._api.call("/report/add", source=self.name, lines=[line], important=important)
@@ -60,16 +68,26 @@ class Process:
         self._note(event)
 
     def _check(self) -> None:
-        if self._child and self._child.poll():
-            raise AssertionError("\n".join([f"{self.name} exited with status {self.wait()}.", *self._last_lines]))
+        with self._lock:
+            if self._child and not self._is_exit_expected and self._child.poll():
+                raise AssertionError("\n".join([f"{self.name} exited with status {self.wait()}.", *self._last_lines]))
 
     def _end(self) -> None:
-        if self._child:
-            self._watchdog.communicate(b"\n")
-            self._child.wait()
-            # A child that has left the process group may keep the output open.
-            self._reader.join(5)
-            self._child = None
+        with self._lock:
+            if self._child:
+                self._watchdog.communicate(b"\n")
+                self._child.wait()
+                # A child that has left the process group may keep the output open.
+                self._reader.join(5)
+                self._child = None
+
+    @contextmanager
+    def _expecting_exit(self) -> Iterator[None]:
+        self._is_exit_expected = True
+        try:
+            yield
+        finally:
+            self._is_exit_expected = False
 
     def _release(self) -> None:
         if self._held:
@@ -100,7 +118,7 @@ class Process:
         self._reader.start()
         return self
 
-    def run_until(self, api: str, *, timeout: float = 60, **selectors: Any) -> Process:
+    def run_until(self, api: str, *, timeout: Duration = 60, **selectors: Any) -> Process:
         """Starts or resumes the process, waits for a request, and holds that request. Call `kill` or `pause` next.
 
         The arguments select the request as in `Cluster.fault`. With several clients, select by `client_id`.
@@ -116,8 +134,9 @@ class Process:
 
     def kill(self) -> Process:
         """Sends SIGKILL, and discards the held request."""
-        self._signal(signal.SIGKILL, "killed")
-        self._end()
+        with self._lock:
+            self._signal(signal.SIGKILL, "killed")
+            self._end()
         if self._held:
             self._held.discard()
             self._held = None
@@ -137,20 +156,26 @@ class Process:
         self._release()
         return self
 
-    def stop(self, *, timeout: float = 60) -> int:
+    def stop(self, *, timeout: Duration = 60) -> int:
         """Sends SIGTERM, releases the held request, and returns the exit status."""
-        self._signal(signal.SIGTERM, "gets SIGTERM")
-        with suppress(ProcessLookupError):
-            os.killpg(self._require_child().pid, signal.SIGCONT)
-        self._release()
-        return self.wait(timeout=timeout)
+        self._check()
+        with self._expecting_exit():
+            self._signal(signal.SIGTERM, "gets SIGTERM")
+            with suppress(ProcessLookupError):
+                os.killpg(self._require_child().pid, signal.SIGCONT)
+            self._release()
+            return self.wait(timeout=timeout)
 
-    def wait(self, *, timeout: float = 60) -> int:
+    def wait(self, *, timeout: Duration = 60) -> int:
         """Waits until the process exits, and returns its status, or the negated number of the fatal signal."""
-        try:
-            status = self._require_child().wait(timeout)
-        except subprocess.TimeoutExpired:
-            raise AssertionError(f"{self.name} is still running after {timeout} s.") from None
-        self._end()
+        child, limit = self._require_child(), seconds("timeout", timeout)
+        deadline = time.monotonic() + limit
+        with self._expecting_exit():
+            while (status := child.poll()) is None:
+                if time.monotonic() >= deadline:
+                    raise AssertionError(f"{self.name} is still running after {limit} s.")
+                time.sleep(_POLL_SECONDS)
+                _event_loop.check_cancelled()
+            self._end()
         self._note(f"exited with status {status}")
         return status

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelineMatches {
 
-    /** A topic and its records. {@code id} returns null for a record that the checks should ignore. */
+    /**
+     * The records of one or more topics, which {@code topic} names in messages. {@code id} returns null for a record
+     * that the checks should ignore.
+     */
     public record Side(String topic, List<CommittedRecord> records, Function<CommittedRecord, @Nullable Object> id) {
 
         private List<Identified> identify() {
@@ -36,6 +39,10 @@ public final class PipelineMatches {
 
     /** An input with its outputs, by partition and offset. */
     public record Match(Identified input, List<RecordRange> outputs) {
+    }
+
+    /** The records with one key on their way from an input partition to an output topic. */
+    private record KeyRoute(String key, TopicPartition input, String outputTopic) {
     }
 
     private final String inputTopic;
@@ -95,12 +102,17 @@ public final class PipelineMatches {
         });
     }
 
-    /** Checks that the first outputs of the inputs with the same key and partition are in input order. */
+    /**
+     * Checks that the first outputs of the inputs with the same key and partition are in input order. Outputs in
+     * different topics have no order, and are not compared.
+     */
     public void checkKeyOrder() {
-        Map<Map.Entry<String, TopicPartition>, Match> latest = new HashMap<>();
+        Map<KeyRoute, Match> latest = new HashMap<>();
         matches().filter(match -> !match.outputs.isEmpty()).forEach(match -> {
             String key = match.input.key;
-            Match earlier = key == null ? null : latest.put(Map.entry(key, match.input.position.partition()), match);
+            Match earlier = key == null ? null : latest.put(
+                    new KeyRoute(key, match.input.position.partition(), match.outputs.get(0).partition().topic()),
+                    match);
             if (earlier != null && !earlier.outputs.get(0).isBefore(match.outputs.get(0))) {
                 throw new AssertionError("The input " + earlier.input + " comes before " + match.input
                         + " with the same key, but its output " + earlier.outputs.get(0) + " does not come before "

@@ -76,6 +76,11 @@ public final class JsonFields {
         return object.list(name).stream().map(element -> cast(name, element, elementType)).toList();
     }
 
+    /** A list of strings, or a single string. */
+    public List<String> texts(String name) {
+        return object.members().get(name) instanceof List ? list(name, String.class) : List.of(text(name));
+    }
+
     private static <T> T cast(String name, @Nullable Object value, Class<T> type) {
         if (!type.isInstance(value)) {
             throw new IllegalArgumentException("'" + name + "' has a value of the wrong type: " + value);

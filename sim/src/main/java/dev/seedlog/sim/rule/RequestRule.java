@@ -2,10 +2,8 @@ package dev.seedlog.sim.rule;
 
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
-import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,13 +54,12 @@ public final class RequestRule {
         if (actionId.isEmpty()) {
             throw new IllegalArgumentException("the rule [" + description + "] has no action");
         }
-        action = find("action", actionId, List.of(RuleAction.values()), RuleAction::id);
+        action = findAction(actionId);
         if (fields.has("error") && !action.returnsError() || fields.has("delay_ms") && action != RuleAction.DELAY) {
             throw new IllegalArgumentException("'error' is only for the actions error and error_after, and 'delay_ms'"
                     + " is only for the action delay");
         }
-        error = !action.returnsError() ? ErrorCode.NONE : find("error", fields.text("error"),
-                EnumSet.complementOf(EnumSet.of(ErrorCode.NONE)), ErrorCode::name);
+        error = action.returnsError() ? ErrorNames.find(fields.text("error")) : ErrorCode.NONE;
         delayMs = action == RuleAction.DELAY ? fields.integer("delay_ms", 1) : 0;
         skip = fields.integer("skip", 0, 0);
         times = fields.integer("times", UNLIMITED, action == RuleAction.COUNT ? UNLIMITED : 1);
@@ -72,9 +69,9 @@ public final class RequestRule {
         isOptional = fields.flag("optional") || action == RuleAction.COUNT;
     }
 
-    private static <T> T find(String kind, String name, Collection<T> all, Function<T, String> nameOf) {
-        return all.stream().filter(each -> nameOf.apply(each).equals(name)).findFirst()
-                .orElseThrow(() -> JsonFields.unknown(kind, name, all.stream().map(nameOf).toList()));
+    private static RuleAction findAction(String id) {
+        return Stream.of(RuleAction.values()).filter(action -> action.id().equals(id)).findFirst().orElseThrow(
+                () -> JsonFields.unknown("action", id, Stream.of(RuleAction.values()).map(RuleAction::id).toList()));
     }
 
     /** The rule's number, which is never reused in its cluster. */

@@ -5,6 +5,7 @@ import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.sim.journal.CommittedRecord;
 import dev.seedlog.sim.rule.JsonFields;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,32 @@ final class RecordIds {
         }
         throw JsonFields.unknown("way to match records by", source,
                 List.of("key", "value", "header:NAME", "json:PATH"));
+    }
+
+    /**
+     * Returns a function that looks up the ids that the caller has computed, by positions such as {@code orders-0@8}.
+     * An output that arrived after the caller's read has no id, so the check applies to the time of that read.
+     */
+    static Function<CommittedRecord, @Nullable Object> ofOutputs(JsonObject ids) {
+        Map<String, Object> byPosition = ids.members();
+        return record -> {
+            Object id = byPosition.get(record.position().toString());
+            return id == null ? null : id.toString();
+        };
+    }
+
+    /**
+     * Like {@link #ofOutputs}, but ignoring an input could hide its loss. For an input that the caller has not read,
+     * the function throws a {@link WaitTimeout}, so that the caller reads the records again.
+     */
+    static Function<CommittedRecord, @Nullable Object> ofInputs(JsonObject ids) {
+        Function<CommittedRecord, @Nullable Object> lookup = ofOutputs(ids);
+        return record -> {
+            if (!ids.has(record.position().toString())) {
+                throw new WaitTimeout("The input " + record.position() + " arrived during the check.");
+            }
+            return lookup.apply(record);
+        };
     }
 
     /** Returns text, so that the number 7 matches the key "7". */

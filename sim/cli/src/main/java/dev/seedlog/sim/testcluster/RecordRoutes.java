@@ -26,7 +26,8 @@ record RecordRoutes(ControlledCluster cluster) {
         return List.of(Route.running("/topics/create", "name partitions config", this::createTopic),
                 Route.running("/records/write", "topic records duration_ms", this::write),
                 Route.returning("/records/read", "topic count timeout_ms", this::read),
-                Route.running("/pipeline/check", "input output match output_match checks timeout_ms", this::check));
+                Route.running("/pipeline/check", "input output match output_match input_ids output_ids checks"
+                        + " timeout_ms", this::check));
     }
 
     private void createTopic(JsonFields request) {
@@ -89,7 +90,9 @@ record RecordRoutes(ControlledCluster cluster) {
                 throw JsonFields.unknown("check", check, CHECKS);
             }
         }
-        if (checks.isEmpty() || request.text("input").equals(request.text("output")) && !request.has("output_match")) {
+        List<String> outputs = request.texts("output");
+        boolean hasOwnOutputIds = request.has("output_match") || request.has("output_ids");
+        if (checks.isEmpty() || outputs.isEmpty() || outputs.contains(request.text("input")) && !hasOwnOutputIds) {
             throw new IllegalArgumentException("a pipeline check needs at least one check, and two different topics");
         }
         cluster.driver().requirePartition(request.text("input"), 0);
@@ -109,12 +112,14 @@ record RecordRoutes(ControlledCluster cluster) {
 
     private PipelineMatches match(JsonFields request) {
         String inputId = request.text("match", "value");
+        List<String> topics = request.texts("output").stream().distinct().toList();
         // The outputs are read first, so that each of them has its input.
-        PipelineMatches.Side outputs = side(request.text("output"), request.text("output_match", inputId));
-        return new PipelineMatches(side(request.text("input"), inputId), outputs, "the options match and output_match");
-    }
-
-    private PipelineMatches.Side side(String topic, String id) {
-        return new PipelineMatches.Side(topic, recordsOf(topic), RecordIds.parse(id));
+        PipelineMatches.Side outputs = new PipelineMatches.Side(String.join(" or ", topics),
+                topics.stream().flatMap(topic -> recordsOf(topic).stream()).toList(),
+                request.has("output_ids") ? RecordIds.ofOutputs(request.object("output_ids"))
+                        : RecordIds.parse(request.text("output_match", inputId)));
+        PipelineMatches.Side inputs = new PipelineMatches.Side(request.text("input"), recordsOf(request.text("input")),
+                request.has("input_ids") ? RecordIds.ofInputs(request.object("input_ids")) : RecordIds.parse(inputId));
+        return new PipelineMatches(inputs, outputs, "the options match and output_match");
     }
 }

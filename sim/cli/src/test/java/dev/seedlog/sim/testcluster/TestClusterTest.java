@@ -89,6 +89,32 @@ class TestClusterTest {
     }
 
     @Test
+    void anOutputCanBeInAnyOfSeveralTopics() {
+        String check = "'input': 'in', 'output': ['out', 'dead'], 'checks': ['loss', 'duplicates', 'order'],"
+                + " 'timeout_ms': 0";
+        call("/reset", "");
+        write("in", "a b c");
+        write("out", "a c");
+        expect(504, "b (in-0@1) has no output in out or dead", post("/pipeline/check", check));
+        call("/topics/create", "'name': 'dead'");
+        write("dead", "b");
+        call("/pipeline/check", check);
+        write("dead", "c");
+        expect(409, "2 outputs: [out-0@1, dead-0@1]", post("/pipeline/check", check));
+    }
+
+    @Test
+    void theCallerCanSupplyTheIdsButMustCoverEveryInput() {
+        String check = "'input': 'in', 'output': 'out', 'output_ids': {'out-0@0': '7'}, 'timeout_ms': 0, 'input_ids': ";
+        call("/reset", "");
+        write("in", "a b");
+        write("out", "x y");
+        call("/pipeline/check", check + "{'in-0@0': '7', 'in-0@1': null}");
+        expect(504, "8 (in-0@1) has no output", post("/pipeline/check", check + "{'in-0@0': '7', 'in-0@1': '8'}"));
+        expect(504, "in-0@1 arrived during the check", post("/pipeline/check", check + "{'in-0@0': '7'}"));
+    }
+
+    @Test
     void recordsAreCopiedOnceAcrossLeadersAndSegments() {
         call("/reset", "");
         call("/topics/create", "'name': 'rolled', 'config': {'segment.ms': 1}");
