@@ -436,6 +436,8 @@ paths:
               properties:
                 source: { type: string }
                 lines: { type: array, items: { type: string } }
+                times_us: { type: array, items: { type: integer }, description: "When each line was read, in
+                  microseconds since the Unix epoch. The default is the time of the request." }
                 important: { type: boolean, default: false, description: "Ranks the lines like faults." }
       responses:
         "200": { description: An empty object. }

@@ -191,6 +191,7 @@ class Cluster {
   }
 
   async report(options) {
+    for (const each of this.#processes) await each.flushOutput();
     return (await this.#api.call('/report', options)).text;
   }
 

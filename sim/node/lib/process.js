@@ -4,14 +4,12 @@
 const { spawn } = require('node:child_process');
 const { once } = require('node:events');
 const { constants } = require('node:os');
-const { createInterface } = require('node:readline');
 const { setTimeout: delay } = require('node:timers/promises');
 const { named } = require('./options');
+const { Output } = require('./output');
 
 // Kills a process group when standard input closes, which also happens if the test runner gets SIGKILL.
 const WATCHDOG = 'read -r _; kill -s KILL -- "-$0" 2>/dev/null';
-const MAX_LINE_LENGTH = 2_000;
-const LAST_LINES = 15;
 
 const within = (timeoutMs, promise) => Promise.race([promise, delay(timeoutMs, undefined, { ref: false })]);
 
@@ -21,10 +19,9 @@ class Process {
   #command;
   #options;
   #allProcesses;
-  // The child process, its watchdog, and promises for its exit and the end of its output. Null if it is not started.
+  // The child process, its watchdog, its output, and a promise for its exit. Null if it is not started.
   #run = null;
   #held = null;
-  #lastLines = [];
 
   constructor(cluster, api, name, command, options, allProcesses) {
     this.#allProcesses = allProcesses;
@@ -35,17 +32,8 @@ class Process {
     this.#options = options;
   }
 
-  #note(line, important = true) {
-    return this.#api.call('/report/add', { source: this.name, lines: [line], important });
-  }
-
-  async #forwardOutput(input) {
-    for await (const line of createInterface({ input })) {
-      if (line.trim()) {
-        this.#lastLines = [...this.#lastLines, line.slice(0, MAX_LINE_LENGTH)].slice(-LAST_LINES);
-        await this.#note(this.#lastLines.at(-1), false);
-      }
-    }
+  #note(line, fields) {
+    return this.#api.call('/report/add', { source: this.name, lines: [line], important: true, ...fields });
   }
 
   #requireRun() {
@@ -59,14 +47,13 @@ class Process {
     return signalCode ? -constants.signals[signalCode] : exitCode;
   }
 
-  async #signal(event, ...signals) {
+  async #signal(...signals) {
     await this.check();
     try {
       signals.forEach((signal) => process.kill(-this.#requireRun().child.pid, signal));
     } catch (error) {
       if (error.code !== 'ESRCH') throw error;
     }
-    await this.#note(event);
   }
 
   async #endHold(action) {
@@ -77,8 +64,14 @@ class Process {
   // For the cluster: fails if the process has crashed.
   async check() {
     if (this.#run && this.#status()) {
-      throw new Error([`${this.name} exited with status ${await this.wait()}.`, ...this.#lastLines].join('\n  '));
+      const { output } = this.#run;
+      throw new Error([`${this.name} exited with status ${await this.wait()}.`, ...output.summary()].join('\n  '));
     }
+  }
+
+  // For the cluster: sends the output that has been read so far.
+  async flushOutput() {
+    await this.#run?.output.flush();
   }
 
   // For the cluster: kills the process group.
@@ -89,7 +82,8 @@ class Process {
     run.watchdog.stdin.end();
     await run.exited;
     // A child that has left the process group may keep the output open.
-    await within(5_000, run.output);
+    await within(5_000, run.output.ended);
+    await run.output.close();
   }
 
   async start() {
@@ -97,16 +91,18 @@ class Process {
     if (this.#run && this.#status() === null) return;
     await this.end();
     const [program, ...args] = this.#command;
+    // One microsecond earlier, so that the start precedes any output in the same millisecond.
+    const startUs = Date.now() * 1_000 - 1;
     const child = spawn(program, args, { ...this.#options, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     await once(child, 'spawn');
     this.#run = {
       child,
       watchdog: spawn('sh', ['-c', WATCHDOG, child.pid], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] }),
       exited: once(child, 'exit'),
-      output: Promise.allSettled([child.stdout, child.stderr].map((stream) => this.#forwardOutput(stream))),
+      output: new Output(this.#api, this.name, [child.stdout, child.stderr]),
       isPaused: false,
     };
-    await this.#note('started');
+    await this.#note('started', { timesUs: [startUs] });
   }
 
   async runUntil(api, options) {
@@ -123,24 +119,31 @@ class Process {
   }
 
   async kill() {
-    await this.#signal('killed', 'SIGKILL');
+    await this.#signal('SIGKILL');
+    // This reads the remaining output, which precedes the kill in the report.
     await this.end();
+    await this.#note('killed');
     await this.#endHold('discard');
   }
 
   async pause() {
-    await this.#signal('paused', 'SIGSTOP');
+    await this.#signal('SIGSTOP');
     this.#run.isPaused = true;
+    await this.#note('paused');
   }
 
   async resume() {
-    if (this.#requireRun().isPaused) await this.#signal('resumed', 'SIGCONT');
+    if (this.#requireRun().isPaused) {
+      await this.#signal('SIGCONT');
+      await this.#note('resumed');
+    }
     this.#run.isPaused = false;
     await this.#endHold('release');
   }
 
   async stop(options) {
-    await this.#signal('gets SIGTERM', 'SIGTERM', 'SIGCONT');
+    await this.#signal('SIGTERM', 'SIGCONT');
+    await this.#note('gets SIGTERM');
     await this.#endHold('release');
     return this.wait(options);
   }

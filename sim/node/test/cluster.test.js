@@ -77,6 +77,22 @@ test('mistakes are explained', async () => {
   await assert.rejects(startCluster({ brokers: 6 }), /from 1 to 5/);
 });
 
+test('output precedes the kill, and a flood is dropped', () => run(async (kafka) => {
+  const talker = kafka.process(['yes'], { name: 'talker' });
+  await talker.start();
+  while (!(await kafka.report({ full: true })).includes('lines were dropped'));
+  await talker.kill();
+  assert.match((await kafka.report({ full: true })).match(/ talker .*/g).at(-1), /killed/);
+  await kafka.reset();
+  assert.doesNotMatch(await kafka.report({ full: true }), /talker/);
+}));
+
+test('a crash shows a cause that later output has displaced', async () => {
+  const script = 'throw Object.assign(new RangeError("no price"), Array(50).fill(0))';
+  await assert.rejects(run((kafka) => kafka.process([process.execPath, '-e', script]).runUntil('commit')),
+    /Its last error: RangeError: no price/);
+});
+
 test('a paused process can be stopped', () => run(async (kafka) => {
   const sleeper = kafka.process(['sleep', '999']);
   await sleeper.start();

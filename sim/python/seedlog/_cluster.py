@@ -298,6 +298,8 @@ class Cluster:
 
     def report(self, failure: str = "", *, full: bool = False) -> str:
         """Returns the events that best explain a failure message, or all events of the test."""
+        for process in list(self._processes):
+            process._flush_output()
         return self._api.call("/report", failure=failure, full=full)["text"]
 
     def verify(self) -> None:

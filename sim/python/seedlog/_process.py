@@ -7,13 +7,12 @@ import signal
 import subprocess
 import threading
 import time
-from collections import deque
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Any, Iterator, Mapping
+from typing import IO, TYPE_CHECKING, Any, Iterator, Mapping, cast
 
 from . import _event_loop
 from ._arguments import Duration, seconds
-from ._errors import SeedlogError
+from ._output import Output
 
 if TYPE_CHECKING:
     from ._cluster import Cluster, Rule
@@ -22,7 +21,6 @@ __tracebackhide__ = True
 
 # Kills a process group when standard input closes, which also happens if the test runner gets SIGKILL.
 _WATCHDOG = 'read -r _; kill -s KILL -- "-$0" 2>/dev/null'
-_MAX_LINE_BYTES = 65536
 _POLL_SECONDS = 0.01
 
 
@@ -38,47 +36,41 @@ class Process:
         self._command, self._env, self._cwd = command, env, cwd
         self._child: subprocess.Popen[bytes] | None = None
         self._held: Rule | None = None
-        self._last_lines: deque[str] = deque(maxlen=20)
         self._is_paused = False
         # Concurrent awaited calls check the process from several threads.
         self._lock = threading.RLock()
         # Set during `stop` and `wait`, so that a concurrent call does not report the exit as a crash.
         self._is_exit_expected = False
 
-    def _note(self, line: str, important: bool = True) -> None:
-        self._cluster._api.call("/report/add", source=self.name, lines=[line], important=important)
+    def _note(self, line: str, **fields: Any) -> None:
+        self._cluster._api.call("/report/add", source=self.name, lines=[line], important=True, **fields)
 
-    def _forward_output(self, child: Any) -> None:
-        with child.stdout:
-            while line := child.stdout.readline(_MAX_LINE_BYTES):
-                if line.strip():
-                    self._last_lines.append(line.decode(errors="replace").rstrip())
-                    with suppress(SeedlogError):
-                        self._note(self._last_lines[-1], important=False)
+    def _flush_output(self) -> None:
+        if self._child:
+            self._output.flush()
 
     def _require_child(self) -> subprocess.Popen[bytes]:
         if self._child is None:
             raise ValueError(f"{self.name} is not running; start it first")
         return self._child
 
-    def _signal(self, number: int, event: str) -> None:
+    def _signal(self, number: int) -> None:
         self._check()
         with suppress(ProcessLookupError):
             os.killpg(self._require_child().pid, number)
-        self._note(event)
 
     def _check(self) -> None:
         with self._lock:
             if self._child and not self._is_exit_expected and self._child.poll():
-                raise AssertionError("\n".join([f"{self.name} exited with status {self.wait()}.", *self._last_lines]))
+                headline = f"{self.name} exited with status {self.wait()}."
+                raise AssertionError("\n".join([headline, *self._output.summary()]))
 
     def _end(self) -> None:
         with self._lock:
             if self._child:
                 self._watchdog.communicate(b"\n")
                 self._child.wait()
-                # A child that has left the process group may keep the output open.
-                self._reader.join(5)
+                self._output.close()
                 self._child = None
 
     @contextmanager
@@ -100,7 +92,8 @@ class Process:
         if self._child and self._child.poll() is None:
             return self
         self._end()
-        self._child = subprocess.Popen(
+        start_us = time.time_ns() // 1000
+        child = subprocess.Popen(
             self._command,
             env=self._env,
             cwd=self._cwd,
@@ -110,12 +103,12 @@ class Process:
             start_new_session=True,
         )
         self._watchdog = subprocess.Popen(
-            ["sh", "-c", _WATCHDOG, str(self._child.pid)], stdin=subprocess.PIPE, start_new_session=True
+            ["sh", "-c", _WATCHDOG, str(child.pid)], stdin=subprocess.PIPE, start_new_session=True
         )
-        self._reader = threading.Thread(target=self._forward_output, args=[self._child], daemon=True)
         self._is_paused = False
-        self._note("started")
-        self._reader.start()
+        self._output = Output(self._cluster._api, self.name, cast(IO[bytes], child.stdout))
+        self._child = child
+        self._note("started", times_us=[start_us])
         return self
 
     def run_until(self, api: str, *, timeout: Duration = 60, **selectors: Any) -> Process:
@@ -135,8 +128,10 @@ class Process:
     def kill(self) -> Process:
         """Sends SIGKILL, and discards the held request."""
         with self._lock:
-            self._signal(signal.SIGKILL, "killed")
+            self._signal(signal.SIGKILL)
+            # This reads the remaining output, which precedes the kill in the report.
             self._end()
+        self._note("killed")
         if self._held:
             self._held.discard()
             self._held = None
@@ -144,14 +139,16 @@ class Process:
 
     def pause(self) -> Process:
         """Sends SIGSTOP. The held request stays held until `resume`."""
-        self._signal(signal.SIGSTOP, "paused")
+        self._signal(signal.SIGSTOP)
+        self._note("paused")
         self._is_paused = True
         return self
 
     def resume(self) -> Process:
         """Sends SIGCONT, and releases the held request."""
         if self._is_paused:
-            self._signal(signal.SIGCONT, "resumed")
+            self._note("resumed")
+            self._signal(signal.SIGCONT)
             self._is_paused = False
         self._release()
         return self
@@ -160,7 +157,9 @@ class Process:
         """Sends SIGTERM, releases the held request, and returns the exit status."""
         self._check()
         with self._expecting_exit():
-            self._signal(signal.SIGTERM, "gets SIGTERM")
+            self._require_child()
+            self._note("gets SIGTERM")
+            self._signal(signal.SIGTERM)
             with suppress(ProcessLookupError):
                 os.killpg(self._require_child().pid, signal.SIGCONT)
             self._release()

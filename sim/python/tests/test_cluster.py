@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import socket
 import subprocess
 import sys
@@ -158,6 +159,33 @@ def test_a_reset_succeeds_while_a_client_is_sending(kafka):
             kafka.reset()
         finally:
             sender.kill()
+
+
+def test_output_precedes_the_kill_and_stays_in_its_test(kafka, tmp_path):
+    talker = kafka.process(["sh", "-c", "seq 3000; touch printed; sleep 999"], name="talker", cwd=tmp_path).start()
+    until((tmp_path / "printed").exists)
+    talker.kill()
+    events = [line.split()[2] for line in kafka.report(full=True).splitlines() if " talker " in line]
+    assert events == ["started", *map(str, range(1, 3001)), "killed"]
+    kafka.process(["yes"], name="talker").start()
+    until(lambda: "lines were dropped" in kafka.report(full=True))
+    kafka.reset()
+    assert "talker" not in kafka.report(full=True)
+
+
+def test_a_crash_shows_a_cause_that_later_output_has_displaced(kafka):
+    crash = kafka.process(["sh", "-c", "echo KeyError: price; seq 50; exit 1"])
+    with pytest.raises(AssertionError, match="(?s)status 1.*KeyError: price.*31 earlier lines"):
+        crash.run_until("commit", optional=True)
+
+
+def test_an_injected_error_without_a_response_closes_the_connection(kafka):
+    kafka.fault("Produce", error="NOT_ENOUGH_REPLICAS")
+    producer = Producer({"bootstrap.servers": kafka.bootstrap_servers, "acks": 0})
+    producer.produce("orders", "order-7", key="k")
+    producer.flush()
+    until(lambda: "injected" in kafka.report())
+    assert re.search(r"loses the connection.* \[orders: k=order-7]", kafka.report())
 
 
 def test_a_port_in_use_is_reported():

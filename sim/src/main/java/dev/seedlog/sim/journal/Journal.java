@@ -54,6 +54,7 @@ public final class Journal {
     private final @Nullable RunRecording page;
     private final Deque<Entry> entries = new ArrayDeque<>();
     private long requestBytes;
+    private long droppedCount;
 
     public Journal(LongSupplier nowNanos, CommittedRecords records, MemberNames memberNames,
             @Nullable RunRecording page) {
@@ -69,12 +70,27 @@ public final class Journal {
 
     /** Adds an event of a process. */
     public void add(String process, Kind kind, String text, @Nullable RecordRange about) {
-        String kept = text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + " ...";
+        String kept = shorten(text);
         add(new Entry(nowNanos.getAsLong(), process, kind, () -> kept, about, null));
         if (page != null && kind.compareTo(Kind.STEP) >= 0) {
             page.addOfClient(new TimedEvent(nowNanos.getAsLong(), process,
                     new Note(about == null ? Subject.THIS_NODE : Subject.of(about.partition()), kept)));
         }
+    }
+
+    /** Adds an event that is reported after it happened, and keeps the entries in the order of their times. */
+    public void addPast(long nanos, String process, Kind kind, String text) {
+        Deque<Entry> later = new ArrayDeque<>();
+        while (!entries.isEmpty() && entries.getLast().nanos > nanos) {
+            later.addFirst(entries.removeLast());
+        }
+        String kept = shorten(text);
+        add(new Entry(nanos, process, kind, () -> kept, null, null));
+        later.forEach(this::add);
+    }
+
+    private static String shorten(String text) {
+        return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + " ...";
     }
 
     /** Adds a request. Request bytes are retained for comparing two runs, until the run reaches a size limit. */
@@ -102,8 +118,14 @@ public final class Journal {
     private void add(Entry entry) {
         if (entries.size() == MAX_ENTRIES) {
             entries.removeFirst();
+            droppedCount++;
         }
         entries.add(entry);
+    }
+
+    /** The number of oldest entries that were dropped because the journal was full. */
+    public long droppedCount() {
+        return droppedCount;
     }
 
     public List<Entry> entries(Predicate<Kind> isWanted) {

@@ -39,6 +39,11 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
 
     /** Another thread ends a rule, and cannot wake up the event loop. */
     private static final long POLL_NANOS = Nanos.ofMillis(20);
+    /**
+     * The time that earlier responses get to leave a connection that a rule has closed. A closing socket otherwise
+     * discards input for seconds, and a producer with {@code acks=0} would lose all its records in that time.
+     */
+    private static final long CLOSE_NANOS = Nanos.ofMillis(20);
     /** A frame is copied before the broker's memory limits apply to it. */
     private static final int MAX_FRAME_BYTES = (int) Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 16);
     /** Larger responses are not shown to the observer, because that needs a copy. */
@@ -156,7 +161,7 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
         }
         if (action == RuleAction.HOLD || action == RuleAction.DELAY) {
             next.holder = next.claim;
-            fire(next);
+            fire(next, false);
         }
         if (next.holder != null && !tryEndHold(next, next.holder)) {
             return false;
@@ -233,7 +238,7 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
             return false;
         }
         observe(failed, replaced);
-        fire(failed);
+        fire(failed, response == null);
         if (response == null) {
             disconnect();
         }
@@ -246,11 +251,12 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
         }
     }
 
-    private void fire(Transit transit) {
+    private void fire(Transit transit, boolean isConnectionClosed) {
         InterceptedRequest request = requireNonNull(transit.request);
         RequestRule rule = requireNonNull(transit.claim);
         transit.claim = null;
-        interception.observer().onFault(socket.remote().host(), request, rule.describeEffect(request.api()));
+        interception.observer().onFault(socket.remote().host(), request,
+                rule.describeEffect(request.api(), isConnectionClosed));
         rule.onFired();
     }
 
@@ -260,6 +266,7 @@ final class InterceptedConnection extends ForwardingConnection implements Connec
             dropRequests();
             socket.closeAfterSends(CloseReason.DONE);
             env.timers().create("fault rule", () -> notifyClosed(CloseReason.PEER_CLOSED)).startIn(0);
+            env.timers().create("fault rule", () -> socket.close(CloseReason.DONE)).startIn(CLOSE_NANOS);
         }
     }
 

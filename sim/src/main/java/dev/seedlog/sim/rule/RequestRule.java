@@ -142,8 +142,11 @@ public final class RequestRule {
     }
 
     /** Describes the effect on a request, for a report line about the client. */
-    String describeEffect(Api api) {
+    String describeEffect(Api api, boolean isConnectionClosed) {
         String request = "its " + api.apiName() + " request";
+        if (isConnectionClosed && action.returnsError()) {
+            return "loses the connection, because no response can carry the injected " + error + " for " + request;
+        }
         return switch (action) {
             case ERROR -> "gets an injected " + error + " for " + request;
             case ERROR_AFTER -> "gets an injected " + error + " after the broker has handled " + request;

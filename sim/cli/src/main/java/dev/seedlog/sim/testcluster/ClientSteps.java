@@ -45,7 +45,7 @@ record ClientSteps(Supplier<@Nullable TestHistory> history) implements TrafficOb
 
     @Override
     public void onFault(String host, InterceptedRequest request, String effect) {
-        add(request, Kind.TURNING_POINT, effect, null);
+        add(request, Kind.TURNING_POINT, effect + RequestRecords.describe(request), null);
     }
 
     @Override
@@ -72,7 +72,8 @@ record ClientSteps(Supplier<@Nullable TestHistory> history) implements TrafficOb
     public void onResponse(InterceptedRequest request, WireMessage response) {
         ClientMessages.errorsIn(response).forEach(error -> add(request,
                 ROUTINE.contains(error) ? Kind.DETAIL : request.api() == Api.FETCH ? Kind.STEP : Kind.TURNING_POINT,
-                "gets " + error + " for its " + request.api().apiName() + " request", null));
+                "gets " + error + " for its " + request.api().apiName() + " request" + RequestRecords.describe(request),
+                null));
         if (request.body() instanceof ProduceRequest sent && response instanceof ProduceResponse produced) {
             for (RecordRange records : ClientMessages.producedRanges(request.topics(), sent, produced)) {
                 add(request, Kind.STEP, "produced " + records, records);

@@ -7,6 +7,7 @@ import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.journal.CommittedRecord;
+import dev.seedlog.sim.journal.Journal;
 import dev.seedlog.sim.journal.PipelineMatches;
 import dev.seedlog.sim.rule.JsonFields;
 import java.util.ArrayList;
@@ -48,7 +49,9 @@ record RecordRoutes(ControlledCluster cluster) {
         List<ProducerRecord> records = new ArrayList<>();
         request.list("records", JsonObject.class).forEach(each -> records.add(parse(topic, each, records.size())));
         RecordWriter writer = cluster.client().writer();
-        RecordWriter.Write write = new RecordWriter.Write(topic, records, Nanos.ofMillis(durationMs));
+        TestHistory history = cluster.history();
+        RecordWriter.Write write = new RecordWriter.Write(topic, records, Nanos.ofMillis(durationMs),
+                written -> history.add("test", Journal.Kind.STEP, "produced " + written, written));
         writer.add(write);
         if (durationMs == 0) {
             cluster.await(request, () -> writer.describePending(write));

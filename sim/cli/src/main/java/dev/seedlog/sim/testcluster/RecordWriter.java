@@ -19,11 +19,13 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
+import dev.seedlog.sim.journal.RecordRange;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a test's input records exactly once and in order, regardless of faults. Any thread may add records. */
@@ -38,12 +40,14 @@ final class RecordWriter implements ProducerListener {
         private final TopicImage topic;
         private final List<ProducerRecord> records;
         private final long gapNanos;
+        private final Consumer<RecordRange> onWritten;
         private final long startNanos = System.nanoTime();
         private int sent;
         private int acknowledged;
         private @Nullable ErrorCode error;
 
-        Write(TopicImage topic, List<ProducerRecord> records, long durationNanos) {
+        Write(TopicImage topic, List<ProducerRecord> records, long durationNanos, Consumer<RecordRange> onWritten) {
+            this.onWritten = onWritten;
             this.topic = topic;
             this.records = records;
             this.gapNanos = durationNanos / Math.max(1, records.size());
@@ -126,6 +130,11 @@ final class RecordWriter implements ProducerListener {
     @Override
     public synchronized void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
         Write write = requireNonNull(inFlight.remove(batch));
+        // A broker that rejects a retry as a duplicate may no longer know its offset.
+        if (baseOffset >= 0) {
+            long lastOffset = baseOffset + batch.records().size() - 1;
+            write.onWritten.accept(new RecordRange(batch.partition(), baseOffset, lastOffset));
+        }
         write.acknowledged += batch.records().size();
         if (write.acknowledged == write.records.size()) {
             unfinished.remove(write);

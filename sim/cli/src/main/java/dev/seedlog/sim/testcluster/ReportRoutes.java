@@ -10,14 +10,26 @@ import java.util.List;
 record ReportRoutes(ControlledCluster cluster) {
 
     List<Route> routes() {
-        return List.of(Route.running("/report/add", "source lines important", this::add),
+        return List.of(Route.running("/report/add", "source lines times_us important", this::add),
                 Route.returning("/report", "failure full", this::report));
     }
 
     private void add(JsonFields request) {
         Journal.Kind kind = request.flag("important") ? Journal.Kind.TURNING_POINT : Journal.Kind.STEP;
         String source = request.text("source");
-        request.list("lines", String.class).forEach(line -> cluster.history().add(source, kind, line, null));
+        List<String> lines = request.list("lines", String.class);
+        TestHistory history = cluster.history();
+        if (!request.has("times_us")) {
+            lines.forEach(line -> history.add(source, kind, line, null));
+            return;
+        }
+        List<Long> times = request.list("times_us", Long.class);
+        if (times.size() != lines.size()) {
+            throw new IllegalArgumentException("'times_us' must have one element for each line");
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            history.addPast(times.get(i), source, kind, lines.get(i));
+        }
     }
 
     private JsonObject report(JsonFields request) {

@@ -29,6 +29,8 @@ import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.txn.TransactionState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,7 @@ final class TestHistory {
     private static final int LATER_LINES = 3;
 
     private final long startNanos = System.nanoTime();
+    private final long startEpochMicros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     private final Supplier<MetadataImage> metadata;
     private final MemberNames memberNames = new MemberNames();
     private final Journal journal;
@@ -84,6 +88,12 @@ final class TestHistory {
 
     synchronized void add(String source, Kind kind, String text, @Nullable RecordRange records) {
         journal.add(source, kind, text, records);
+    }
+
+    /** Adds an event with its wall-clock time. A time outside the test is moved to the test's start, or to now. */
+    synchronized void addPast(long epochMicros, String source, Kind kind, String text) {
+        long nanos = TimeUnit.MICROSECONDS.toNanos(Math.max(epochMicros, startEpochMicros) - startEpochMicros);
+        journal.addPast(Math.min(nanos, nowNanos()), source, kind, text);
     }
 
     void addFault(String source, String text) {
@@ -168,7 +178,11 @@ final class TestHistory {
     }
 
     synchronized List<Line> allLines() {
-        return journal.lines();
+        List<Line> lines = new ArrayList<>(journal.lines());
+        if (journal.droppedCount() > 0) {
+            lines.add(0, new Line(0, "", "(earlier events that were dropped: " + journal.droppedCount() + ")", 1));
+        }
+        return lines;
     }
 
     /** The events that best explain a failure message. */
@@ -178,9 +192,9 @@ final class TestHistory {
         List<Journal.Entry> later =
                 journal.entries(kind -> kind != Kind.DETAIL).stream().filter(each -> each.nanos() > lastNanos).toList();
         later.stream().limit(LATER_LINES).forEach(entry -> lines.add(entry.line()));
-        if (later.size() > LATER_LINES) {
-            int omitted = later.size() - LATER_LINES;
-            lines.add(new Line(nowNanos(), "", "(later events in the full report: " + omitted + ")", 1));
+        int omitted = journal.entries(kind -> true).size() - lines.size();
+        if (omitted > 0) {
+            lines.add(new Line(nowNanos(), "", "(other events in the full report: " + omitted + ")", 1));
         }
         return lines;
     }

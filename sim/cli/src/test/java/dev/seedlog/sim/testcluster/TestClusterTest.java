@@ -129,6 +129,17 @@ class TestClusterTest {
     }
 
     @Test
+    void theReportHasTheInputAndSortsLinesByTheirTimes() {
+        call("/reset", "");
+        write("in", "parcel-41");
+        expect(200, "produced in-0@0 [parcel-41 at 0]", post("/report", "'failure': 'parcel-41 never arrived'"));
+        expect(200, "other events in the full report", post("/report", ""));
+        call("/report/add", "'source': 'app', 'lines': ['printed first'], 'times_us': [0]");
+        assertEquals("printed first", cluster.history().allLines().get(0).text());
+        expect(400, "for each line", post("/report/add", "'source': 'app', 'lines': ['a'], 'times_us': []"));
+    }
+
+    @Test
     void aResetRemovesGroupsRulesAndFaults() {
         call("/reset", "");
         write("in", "a");
