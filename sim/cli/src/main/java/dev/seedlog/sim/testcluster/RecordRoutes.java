@@ -7,6 +7,7 @@ import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.journal.CommittedRecord;
+import dev.seedlog.sim.journal.Journal;
 import dev.seedlog.sim.journal.PipelineMatches;
 import dev.seedlog.sim.rule.JsonFields;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ record RecordRoutes(ControlledCluster cluster) {
         return List.of(Route.running("/topics/create", "name partitions config", this::createTopic),
                 Route.running("/records/write", "topic records duration_ms", this::write),
                 Route.returning("/records/read", "topic count timeout_ms", this::read),
-                Route.running("/pipeline/check", "input output match output_match checks timeout_ms", this::check));
+                Route.running("/pipeline/check", "input output match output_match input_ids output_ids checks"
+                        + " timeout_ms", this::check));
     }
 
     private void createTopic(JsonFields request) {
@@ -47,7 +49,9 @@ record RecordRoutes(ControlledCluster cluster) {
         List<ProducerRecord> records = new ArrayList<>();
         request.list("records", JsonObject.class).forEach(each -> records.add(parse(topic, each, records.size())));
         RecordWriter writer = cluster.client().writer();
-        RecordWriter.Write write = new RecordWriter.Write(topic, records, Nanos.ofMillis(durationMs));
+        TestHistory history = cluster.history();
+        RecordWriter.Write write = new RecordWriter.Write(topic, records, Nanos.ofMillis(durationMs),
+                written -> history.add("test", Journal.Kind.STEP, "produced " + written, written));
         writer.add(write);
         if (durationMs == 0) {
             cluster.await(request, () -> writer.describePending(write));
@@ -89,7 +93,9 @@ record RecordRoutes(ControlledCluster cluster) {
                 throw JsonFields.unknown("check", check, CHECKS);
             }
         }
-        if (checks.isEmpty() || request.text("input").equals(request.text("output")) && !request.has("output_match")) {
+        List<String> outputs = request.texts("output");
+        boolean hasOwnOutputIds = request.has("output_match") || request.has("output_ids");
+        if (checks.isEmpty() || outputs.isEmpty() || outputs.contains(request.text("input")) && !hasOwnOutputIds) {
             throw new IllegalArgumentException("a pipeline check needs at least one check, and two different topics");
         }
         cluster.driver().requirePartition(request.text("input"), 0);
@@ -109,12 +115,14 @@ record RecordRoutes(ControlledCluster cluster) {
 
     private PipelineMatches match(JsonFields request) {
         String inputId = request.text("match", "value");
+        List<String> topics = request.texts("output").stream().distinct().toList();
         // The outputs are read first, so that each of them has its input.
-        PipelineMatches.Side outputs = side(request.text("output"), request.text("output_match", inputId));
-        return new PipelineMatches(side(request.text("input"), inputId), outputs, "the options match and output_match");
-    }
-
-    private PipelineMatches.Side side(String topic, String id) {
-        return new PipelineMatches.Side(topic, recordsOf(topic), RecordIds.parse(id));
+        PipelineMatches.Side outputs = new PipelineMatches.Side(String.join(" or ", topics),
+                topics.stream().flatMap(topic -> recordsOf(topic).stream()).toList(),
+                request.has("output_ids") ? RecordIds.ofOutputs(request.object("output_ids"))
+                        : RecordIds.parse(request.text("output_match", inputId)));
+        PipelineMatches.Side inputs = new PipelineMatches.Side(request.text("input"), recordsOf(request.text("input")),
+                request.has("input_ids") ? RecordIds.ofInputs(request.object("input_ids")) : RecordIds.parse(inputId));
+        return new PipelineMatches(inputs, outputs, "the options match and output_match");
     }
 }
