@@ -2,23 +2,15 @@ package dev.seedlog.env;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
-import org.agrona.MutableDirectBuffer;
 
 /** An open file. Every method throws {@link DiskException} if the disk fails. */
-public interface DiskFile {
+public interface DiskFile extends ReadableFile {
 
     /** The path at which the file was opened. A rename does not change it. */
     String path();
 
     /** The current size. */
     long size();
-
-    /**
-     * Reads bytes.
-     *
-     * @return the number of bytes: less than {@code length} only at the end of the file, and 0 after it
-     */
-    int read(long position, MutableDirectBuffer target, int offset, int length);
 
     /**
      * Writes several byte ranges consecutively, in one system call where possible. If it throws, a part may have been
@@ -43,7 +35,17 @@ public interface DiskFile {
     FileRegion region(long position, int length);
 
     /** Loads a region into the page cache on another thread. The result arrives in a later event loop iteration. */
-    void prefetch(FileRegion region, DiskDone done);
+    default void prefetch(FileRegion region, DiskDone done) {
+        prefetch(region, () -> {}, done);
+    }
+
+    /**
+     * Like {@link #prefetch(FileRegion, DiskDone)}, and then runs a task on the same thread, even if loading failed.
+     *
+     * @param inspection may read the region, must not throw, and must not touch the shard's state. What it writes is
+     *     visible to {@code done}
+     */
+    void prefetch(FileRegion region, Runnable inspection, DiskDone done);
 
     /**
     * Whether a region could not be read, prefetched or sent because of the disk, since the last call. A failed

@@ -19,7 +19,7 @@ public final class LogReader {
     public enum Purpose {
         /** An internal read by this node. */
         PLAIN,
-        /** A consumer fetch, which skips leading empty batches. */
+        /** A consumer fetch, which skips leading empty batches, and waits until cold batches are verified. */
         CONSUMER,
         /**
          * A follower fetch, which needs extra validation because the follower persists the data. The result is limited
@@ -108,7 +108,7 @@ public final class LogReader {
             return LogRead.NOTHING;
         }
         log.context.pageCache().beforeRead(log.segments.get(number).file(), position, firstBytes);
-        int limitBytes = onlyCached ? Math.min(maxBytes, Math.max(readAhead(number, position), firstBytes)) : maxBytes;
+        int limitBytes = onlyCached ? Math.min(maxBytes, readyBytes(number, position, firstBytes, purpose)) : maxBytes;
         if (limitBytes < firstBytes && !minOneBatch) {
             // The Kafka consumer fails if a response contains only a partial batch.
             return LogRead.TOO_LARGE;
@@ -123,6 +123,14 @@ public final class LogReader {
         assert length <= maxBytes || minOneBatch && length <= firstBytes : "the read exceeds its size limit";
         // Only the last segment can grow.
         return LogRead.found(log.segments.get(number).region(position, length), number == log.segments.size() - 1);
+    }
+
+    /** The number of bytes that a read may return without blocking. The scan is at the read's first batch. */
+    private int readyBytes(int number, int position, int firstBytes, Purpose purpose) {
+        if (purpose != Purpose.CONSUMER) {
+            return Math.max(readAhead(number, position), firstBytes);
+        }
+        return coldReads.verifyAhead(number, position, firstBytes, log.context.scan().batch().baseOffset());
     }
 
     /** Whether the segments in this index range may be sent to a follower. If not, requests their verification. */

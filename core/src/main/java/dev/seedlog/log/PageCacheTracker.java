@@ -6,8 +6,10 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.integrity.PrefetchVerification;
 import dev.seedlog.log.segment.PageCache;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The estimate is wrong if the operating system has evicted the data early. The read then blocks the event loop,
  * and corrects the estimate for the shard's other logs in the directory.
+ *
+ * <p>Consumers often do not check CRCs, so they read only recent appends, and ranges whose prefetch included a
+ * {@link PrefetchVerification}. After a failed verification, the consumer waits while the scrubber examines the range.
+ * The read then either fails at a known corrupt range, or repeats the verification.
  */
 final class PageCacheTracker implements PageCache.ReadGuard {
 
@@ -40,6 +46,8 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     /** Background work that waits for the next prefetch to complete. */
     private final List<Runnable> retries = new ArrayList<>(0);
     private @Nullable Timer expiry;
+    /** Wakes the waiting consumers when a failed verification may be repeated. */
+    private @Nullable Timer verificationRetry;
     /** Whether fault injection makes the current lookup treat recent appends as evicted. */
     private boolean distrustsAppends;
     /** The file that the current lookup is scanning forward, and the positions of its first and latest read. */
@@ -60,6 +68,11 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         private final long to;
         /** Null while the prefetch is in progress. */
         private PageCache.@Nullable Arrival arrival;
+        /** Null unless the range was prefetched for a consumer. A prefetch thread uses it until the arrival. */
+        private @Nullable PrefetchVerification verification;
+        /** The log's truncation count when the verification was requested, and the file's. */
+        private long logTruncations;
+        private long fileTruncations;
 
         private Range(DiskFile file, long from, long to) {
             this.file = file;
@@ -154,19 +167,132 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         return (int) Math.min(cachedEnd, segment.sizeBytes()) - position;
     }
 
+    /**
+     * Returns the number of bytes that a consumer may read from a batch on, and verifies more if few remain.
+     *
+     * @throws NotLoadedException if the batch has not been verified
+     */
+    int verifyAhead(int segmentNumber, int position, int batchBytes, long baseOffset) {
+        Segment segment = log.segments.get(segmentNumber);
+        int end = position;
+        long endOffset = baseOffset;
+        while (end < segment.sizeBytes()) {
+            if (!distrustsAppends && recentAppends.covers(segment.file(), end)) {
+                return segment.sizeBytes() - position;
+            }
+            PrefetchVerification verified = verifiedAt(segment.file(), end);
+            if (verified == null) {
+                break;
+            }
+            end = verified.verifiedEnd();
+            endOffset = verified.verifiedEndOffset();
+        }
+        if (end == position) {
+            // The range includes what the lookup has read, so that the repeated lookup does not need a second range.
+            long from = scanned == segment.file() ? Math.min(scanStart, position) : position;
+            verify(segmentNumber, from, position, baseOffset, (long) batchBytes + RecordBatch.HEADER_SIZE_BYTES);
+            throw new NotLoadedException();
+        }
+        // Verification takes longer than a plain prefetch, so it starts earlier.
+        if (end - position < 2 * AHEAD_BYTES) {
+            verifyNext(segmentNumber, end, endOffset);
+        }
+        return end - position;
+    }
+
+    private void verifyNext(int segmentNumber, int position, long offset) {
+        if (log.corruption.has(offset)) {
+            return;
+        }
+        if (position < log.segments.get(segmentNumber).sizeBytes()) {
+            verify(segmentNumber, position, position, offset, 0);
+        } else if (segmentNumber + 1 < log.segments.size()) {
+            Segment next = log.segments.get(segmentNumber + 1);
+            boolean isRecent = !distrustsAppends && recentAppends.covers(next.file(), 0);
+            if (next.sizeBytes() > 0 && !isRecent && verify(segmentNumber + 1, 0, 0, next.baseOffset(), 0)) {
+                next.indexes().fileOfOffsets().ifPresent(index -> prefetch(index, 0, 0, ENTIRE_FILE));
+            }
+        }
+    }
+
+    /** The completed verification that has accepted the batch at a position, or null. */
+    private @Nullable PrefetchVerification verifiedAt(DiskFile file, int position) {
+        for (Range range : ranges) {
+            PrefetchVerification verification = range.file == file ? currentVerification(range) : null;
+            if (verification != null && range.arrival != null && verification.startPosition() <= position
+                    && position < verification.verifiedEnd()) {
+                return verification;
+            }
+        }
+        return null;
+    }
+
+    /** A range's verification; null if it has none, or if a truncation may have replaced the batches. */
+    private @Nullable PrefetchVerification currentVerification(Range range) {
+        boolean isCurrent = range.logTruncations == log.offsets.truncations()
+                && range.fileTruncations == range.file.truncationGeneration();
+        return isCurrent ? range.verification : null;
+    }
+
+    /**
+     * Prefetches from {@code from} on, and verifies the batches from {@code position} on.
+     *
+     * @param neededBytes what the verification must read to accept the first batch; 0 for a read-ahead
+     * @return whether a prefetch was started
+     */
+    private boolean verify(int segmentNumber, long from, int position, long offset, long neededBytes) {
+        Segment segment = log.segments.get(segmentNumber);
+        if (isAtPendingLimit() || ranges.stream().anyMatch(
+                range -> range.covers(segment.file(), position) && isRedundant(range, position, neededBytes == 0))) {
+            return false;
+        }
+        // During a truncation, the files may still contain batches beyond the log end and its last leader epoch.
+        boolean isTruncating = log.offsets.isFileTruncationPending();
+        int latestEpoch = log.epochs().latestEpoch();
+        var verification = new PrefetchVerification(log, segment, position, offset, Math.max(AHEAD_BYTES, neededBytes),
+                isTruncating ? -1 : log.segments.endOffset(segmentNumber, log.offsets.end()),
+                isTruncating || latestEpoch < 0 ? Integer.MAX_VALUE : latestEpoch);
+        Range range = new Range(segment.file(), from, verification.prefetchEnd());
+        range.verification = verification;
+        range.logTruncations = log.offsets.truncations();
+        range.fileTruncations = segment.file().truncationGeneration();
+        submit(range);
+        return true;
+    }
+
+    /** Whether a range makes another verification from one of its positions pointless for now. */
+    private boolean isRedundant(Range range, int position, boolean isReadAhead) {
+        PrefetchVerification verification = currentVerification(range);
+        if (verification == null || position < verification.startPosition()) {
+            return false;
+        }
+        if (range.arrival == null) {
+            return true;
+        }
+        // A read-ahead does not know the size of the first batch, and would get no further than this verification.
+        return isReadAhead && position == verification.startPosition()
+                || !verification.hasPassed() && position <= verification.verifiedEnd();
+    }
+
+    private boolean isAtPendingLimit() {
+        return ranges.stream().filter(range -> range.arrival == null).count() == MAX_PENDING;
+    }
+
     /** Prefetches a range, unless another range already covers the {@code needed} position. */
     private void prefetch(DiskFile file, long needed, long from, long to) {
-        if (ranges.stream().anyMatch(range -> range.covers(file, needed))
-                || ranges.stream().filter(range -> range.arrival == null).count() == MAX_PENDING) {
+        if (ranges.stream().anyMatch(range -> range.covers(file, needed)) || isAtPendingLimit()) {
             return;
         }
         long end = Math.min(to, file.size());
         if (end > from) {
-            log.context.probes().hit("log.read.prefetched");
-            Range range = new Range(file, from, to == ENTIRE_FILE ? to : end);
-            ranges.add(range);
-            log.context.prefetchQueue().submit(() -> start(range), failure -> arrived(range, failure));
+            submit(new Range(file, from, to == ENTIRE_FILE ? to : end));
         }
+    }
+
+    private void submit(Range range) {
+        log.context.probes().hit("log.read.prefetched");
+        ranges.add(range);
+        log.context.prefetchQueue().submit(() -> start(range), failure -> arrived(range, failure));
     }
 
     /** The file may have been deleted or truncated while the prefetch was queued. */
@@ -177,7 +303,9 @@ final class PageCacheTracker implements PageCache.ReadGuard {
             return;
         }
         FileRegion region = range.file.region(range.from, (int) Math.min(Integer.MAX_VALUE, bytes));
-        log.context.prefetchQueue().prefetch(range.file, region, failure -> arrived(range, failure));
+        PrefetchVerification verification = range.verification;
+        Runnable inspection = verification == null ? () -> {} : () -> verification.run(region, range.from);
+        log.context.prefetchQueue().prefetch(range.file, region, inspection, failure -> arrived(range, failure));
         region.release();
     }
 
@@ -191,6 +319,10 @@ final class PageCacheTracker implements PageCache.ReadGuard {
                     .ifPresent(log.corruption::suspect);
         }
         range.arrival = log.context.pageCache().now();
+        PrefetchVerification verification = currentVerification(range);
+        if (verification != null && !verification.hasPassed() && PageCache.isOpen(range.file)) {
+            onVerificationFailed(verification);
+        }
         if (expiry == null) {
             expiry = log.context.timers().create("prefetch expiry", this::expire);
         }
@@ -199,6 +331,18 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         retries.clear();
         due.forEach(Runnable::run);
         onPrefetched.run();
+    }
+
+    private void onVerificationFailed(PrefetchVerification verification) {
+        log.corruption.suspect(verification.startOffset(), verification.prefetchEnd() - verification.startPosition());
+        if (verificationRetry == null) {
+            verificationRetry = log.context.timers().create("verification retry", () -> {
+                if (!log.isClosed()) {
+                    onPrefetched.run();
+                }
+            });
+        }
+        verificationRetry.startIn(MIN_LIFETIME_NANOS);
     }
 
     private void expire() {
@@ -210,7 +354,10 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     private boolean isEvicted(Range range) {
         // An index is small, and must stay cached until the batches that it points to have been prefetched.
         long minNanos = range.to == ENTIRE_FILE ? PageCache.LIFETIME_NANOS : MIN_LIFETIME_NANOS;
-        return range.arrival != null && log.context.clock().nanoTime() - range.arrival.nanos() >= minNanos
-                && log.context.pageCache().ageOf(range.arrival) >= 1;
+        if (range.arrival == null || log.context.clock().nanoTime() - range.arrival.nanos() < minNanos) {
+            return false;
+        }
+        boolean hasFailed = range.verification != null && !range.verification.hasPassed();
+        return hasFailed || log.context.pageCache().ageOf(range.arrival) >= 1;
     }
 }

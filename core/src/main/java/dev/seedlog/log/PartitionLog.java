@@ -248,7 +248,7 @@ public final class PartitionLog {
 
     /**
      * Like {@link #readWarm}, but skips leading empty batches: kafkajs does not advance if a response has only empty
-     * batches.
+     * batches. Batches that were not appended recently count as cold until a prefetch has verified them.
      */
     public LogRead readForConsumer(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
         return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.CONSUMER));

@@ -478,11 +478,13 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
-        public void prefetch(FileRegion region, DiskDone done) {
+        public void prefetch(FileRegion region, Runnable inspection, DiskDone done) {
             prefetches++;
             boolean fails = failPrefetches;
-            later(() -> done.onDone(
-                    fails ? new DiskException(DiskException.Kind.IO_ERROR, path, "prefetch", null) : null));
+            later(() -> {
+                inspection.run();
+                done.onDone(fails ? new DiskException(DiskException.Kind.IO_ERROR, path, "prefetch", null) : null);
+            });
         }
 
         @Override

@@ -146,6 +146,48 @@ class PageCacheTrackerTest {
         assertTrue(ahead > PageCacheTracker.AHEAD_BYTES, "a read continues in the next range: " + ahead);
     }
 
+    /** The third batch is larger than a prefetch. */
+    @Test
+    void aConsumerWaitsOnlyForItsFirstBatchesAndForVeryLargeBatches() {
+        world.directory.delete(log);
+        world.config = LogConfig.DEFAULT.withSegmentBytes(3 * PageCacheTracker.AHEAD_BYTES);
+        log = world.create();
+        for (int i = 0; i < 60; i++) {
+            LogWorld.append(log, Batches.at(1).records(1, i == 2 ? PageCacheTracker.AHEAD_BYTES + 1 : 300_000), 3);
+            world.turn();
+        }
+        world.nowMs += 60_000;
+        List<Long> waitedAt = new ArrayList<>();
+        for (long next = 0; next < log.logEndOffset() && waitedAt.size() < 20; world.turn()) {
+            LogRead read = log.readForConsumer(next, 700_000, true, log.logEndOffset());
+            if (read.cold()) {
+                waitedAt.add(next);
+            } else {
+                next = LogWorld.decode(read, new ArrayList<>());
+            }
+        }
+        assertEquals(List.of(), waitedAt.stream().filter(offset -> offset > 3).toList());
+        assertTrue(waitedAt.size() < 10, waitedAt.toString());
+        assertNull(log.corruption().takeSuspicion());
+    }
+
+    @Test
+    void aConsumerContinuesAfterATransientReadErrorDuringVerification() {
+        world.nowMs += 60_000;
+        awaitRead(0);
+        assertTrue(log.readForConsumer(0, 500, true, log.logEndOffset()).cold());
+        disk.failReads = true;
+        world.turn();
+        disk.failReads = false;
+        assertNotNull(log.corruption().takeSuspicion());
+        assertTrue(log.readForConsumer(0, 500, true, log.logEndOffset()).cold());
+
+        world.nowMs += 1_000;
+        assertTrue(log.readForConsumer(0, 500, true, log.logEndOffset()).cold());
+        world.turn();
+        assertEquals(0, firstOffset(log.readForConsumer(0, 500, true, log.logEndOffset())));
+    }
+
     @Test
     void aProducerSnapshotIsPrefetchedOnce() {
         SnapshotPrefetch prefetch = new SnapshotPrefetch(log.state(), () -> {});

@@ -209,12 +209,13 @@ final class OpenFile implements DiskFile {
     }
 
     @Override
-    public void prefetch(FileRegion region, DiskDone done) {
+    public void prefetch(FileRegion region, Runnable inspection, DiskDone done) {
         checkOpen();
         region.retain();
         io.whenReleased(path, () -> {
-            region.release();
             DiskException failure = ((SimRegion) region).prefetch();
+            inspection.run();
+            region.release();
             return () -> done.onDone(failure);
         });
     }

@@ -105,7 +105,12 @@ public final class DiskQueue {
 
     /** Starts a prefetch. The caller must have ensured that the queue has capacity. */
     public void prefetch(DiskFile file, FileRegion region, DiskDone done) {
-        file.prefetch(region, failure -> {
+        prefetch(file, region, () -> {}, done);
+    }
+
+    /** Starts a prefetch with an inspection; see {@link DiskFile#prefetch(FileRegion, Runnable, DiskDone)}. */
+    public void prefetch(DiskFile file, FileRegion region, Runnable inspection, DiskDone done) {
+        file.prefetch(region, inspection, failure -> {
             running--;
             done.onDone(failure);
             startWaiting();

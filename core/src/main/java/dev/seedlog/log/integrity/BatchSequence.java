@@ -35,6 +35,11 @@ public final class BatchSequence {
         nextOffset = batch.nextOffset();
     }
 
+    /** Whether a batch may follow a batch of leader epoch {@code epoch} that ends before {@code nextOffset}. */
+    public static boolean isInOrder(RecordBatch batch, long nextOffset, int epoch) {
+        return batch.baseOffset() >= nextOffset && batch.partitionLeaderEpoch() >= epoch;
+    }
+
     /** Checks a single batch, given that the previous batch ended with offset {@code nextOffset - 1}. */
     public static void check(LogView log, Segment segment, long nextOffset, RecordBatch batch) {
         if (batch.baseOffset() < nextOffset || log.isLoss(nextOffset, batch.baseOffset()) || log.hasWrongEpoch(batch)) {

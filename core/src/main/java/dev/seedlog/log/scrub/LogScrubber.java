@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies a shard's logs in the background, to detect corruption before the records are needed.
  *
- * <p>Nothing else reads a follower's old segments, and consumer fetches use zero-copy transfers that never inspect the
- * data. Corruption could therefore go unnoticed until the other replicas are lost or corrupt too. Each scrubber pass
+ * <p>Nothing else reads a follower's old segments, and a consumer fetch verifies only the batches that it
+ * reads. Corruption could therefore go unnoticed until the other replicas are lost or corrupt too. Each scrubber pass
  * verifies all logs at a limited rate, in small steps interleaved with the shard's other work. The scrubber pauses
  * between passes.
  *

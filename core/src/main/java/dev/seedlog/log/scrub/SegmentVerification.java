@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.log.LogContents;
 import dev.seedlog.log.LogState;
+import dev.seedlog.log.integrity.BatchSequence;
 import dev.seedlog.log.integrity.CorruptRanges;
 import dev.seedlog.log.integrity.LogView;
 import dev.seedlog.log.segment.BatchScan;
@@ -195,8 +196,7 @@ public final class SegmentVerification {
 
     private boolean isValid(BatchScan scan) {
         RecordBatch batch = scan.batch();
-        return batch.baseOffset() >= valid.offset && batch.partitionLeaderEpoch() >= valid.epoch && isInBounds(batch)
-                && scan.isCrcValid();
+        return BatchSequence.isInOrder(batch, valid.offset, valid.epoch) && isInBounds(batch) && scan.isCrcValid();
     }
 
     private boolean isInBounds(RecordBatch batch) {

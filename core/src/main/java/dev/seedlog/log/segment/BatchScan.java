@@ -3,6 +3,7 @@ package dev.seedlog.log.segment;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.Faults;
+import dev.seedlog.env.ReadableFile;
 import dev.seedlog.record.RecordBatch;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
@@ -41,7 +42,7 @@ public final class BatchScan {
 
     private final Faults faults;
     @LateInit
-    private DiskFile file;
+    private ReadableFile file;
     private @Nullable SegmentCorruption skipped;
     private long end;
     private int readAheadBytes;
@@ -58,7 +59,7 @@ public final class BatchScan {
     /**
      * Starts a scan at {@code from}, which must be a batch boundary. The last batch must end at {@code endPosition}.
      */
-    public BatchScan start(DiskFile scanned, long from, long endPosition, int readAhead) {
+    public BatchScan start(ReadableFile scanned, long from, long endPosition, int readAhead) {
         file = scanned;
         skipped = null;
         end = endPosition;
@@ -126,6 +127,20 @@ public final class BatchScan {
 
     /** Whether the checksum would be valid if the current batch ended at this position. */
     public boolean isCrcValidUpTo(long endPosition) {
+        boolean isValid = matchesCrc(endPosition);
+        if (position < windowAt) {
+            load(position, RecordBatch.HEADER_SIZE_BYTES);
+        }
+        batch.wrap(window, (int) (position - windowAt));
+        return isValid;
+    }
+
+    /** Like {@link #isCrcValid}, but reads no byte twice. {@link #batch} is invalid until the next step. */
+    public boolean consumeIfCrcValid() {
+        return matchesCrc(nextPosition);
+    }
+
+    private boolean matchesCrc(long endPosition) {
         int stored = window.getInt((int) (position - windowAt) + RecordBatch.SIZE_UP_TO_MAGIC_BYTES,
                 ByteOrder.BIG_ENDIAN);
         crc.reset();
@@ -138,10 +153,6 @@ public final class BatchScan {
             crc.update(bytes, (int) (at - windowAt), available);
             at += available;
         }
-        if (position < windowAt) {
-            load(position, RecordBatch.HEADER_SIZE_BYTES);
-        }
-        batch.wrap(window, (int) (position - windowAt));
         return (int) crc.getValue() == stored;
     }
 

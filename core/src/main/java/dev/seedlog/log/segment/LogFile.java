@@ -255,9 +255,9 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     }
 
     @Override
-    public void prefetch(FileRegion region, DiskDone done) {
+    public void prefetch(FileRegion region, Runnable inspection, DiskDone done) {
         context.pageCache().add(region.sizeBytes());
-        file().prefetch(region, done);
+        file().prefetch(region, inspection, done);
     }
 
     @Override

@@ -239,4 +239,18 @@ public abstract class DiskFileContract extends WorldTest {
         world().runUntil("it is over", () -> done.count() == 1);
         done.assertSucceededInLaterTurns();
     }
+
+    @Test
+    void anInspectionReadsTheRegionBeforeThePrefetchEnds() {
+        Completions done = new Completions(shard);
+        byte[] inspected = new byte[1000];
+        run(shard, env -> {
+            Files.append(file, bytes(1000, 1));
+            FileRegion region = file.region(0, 1000);
+            file.prefetch(region, () -> region.read(0, new UnsafeBuffer(inspected), 0, 1000), done.expect());
+            region.release();
+        });
+        world().runUntil("it is over", () -> done.count() == 1);
+        assertArrayEquals(bytes(1000, 1), inspected);
+    }
 }

@@ -166,7 +166,7 @@ final class RealDiskFile implements DiskFile {
     }
 
     @Override
-    public void prefetch(FileRegion region, DiskDone done) {
+    public void prefetch(FileRegion region, Runnable inspection, DiskDone done) {
         requireOpen();
         RealFileRegion own = (RealFileRegion) region;
         if (!own.isOf(file)) {
@@ -181,6 +181,7 @@ final class RealDiskFile implements DiskFile {
                 file.onRegionFailure();
                 failure = DiskErrors.of(path(), "prefetching", e);
             }
+            inspection.run();
             own.release();
             DiskException outcome = failure;
             tasks.completed(() -> done.onDone(outcome));

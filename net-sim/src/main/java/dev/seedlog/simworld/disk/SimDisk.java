@@ -98,6 +98,11 @@ public final class SimDisk {
         return pageCache;
     }
 
+    /** Whether the running process may have written or prefetched any part of a file's range. */
+    public boolean isAnyPrepared(String path, long position, int length) {
+        return pageCache.isAnyPrepared(file(path), position, length);
+    }
+
     /** Bit rot, bad sectors, and lost or misdirected writes. */
     public MediaCorruption media() {
         return new MediaCorruption(this);

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,12 @@ public final class SimPageCache {
     /** A new process cannot know what its predecessor has left in the cache. */
     public void onProcessStarted() {
         prepared.clear();
+    }
+
+    /** Whether the running process may have written or prefetched any page of a range. True without an observer. */
+    boolean isAnyPrepared(SimFile file, long position, int length) {
+        return observer == null || LongStream.rangeClosed(position / PAGE_BYTES, (position + length - 1) / PAGE_BYTES)
+                .anyMatch(number -> prepared.contains(new Page(file, number)));
     }
 
     /** The paths of the files from which a shard has read an uncached page. */

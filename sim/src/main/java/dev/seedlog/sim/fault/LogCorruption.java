@@ -45,8 +45,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogCorruption {
 
-    /** How long corrupt bytes may still be in flight after the repair. */
-    static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
     private static final String SEGMENT_SUFFIX = ".log";
     private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
     private static final int LENGTH_AT = 8;
@@ -75,12 +73,12 @@ public final class LogCorruption {
     private record Segment(TopicPartition partition, String directory, String path, List<Batch> batches) {
 
         private Place place(Batch batch) {
-            return new Place(partition, directory, batch.baseOffset, batch.nextOffset);
+            return new Place(partition, directory, path, batch);
         }
     }
 
     /** The location of a corrupt batch. */
-    private record Place(TopicPartition partition, String directory, long baseOffset, long nextOffset) {
+    private record Place(TopicPartition partition, String directory, String path, Batch batch) {
     }
 
     /** The corrupt batches, and the action that restores them. */
@@ -159,7 +157,7 @@ public final class LogCorruption {
 
     private boolean isReplicated(CorruptBatches batches) {
         return batches.places.stream()
-                .allMatch(place -> budget.isReplicated(server, place.partition, place.baseOffset));
+                .allMatch(place -> budget.isReplicated(server, place.partition, place.batch.baseOffset));
     }
 
     private boolean isClosed(Segment segment) {
@@ -174,7 +172,7 @@ public final class LogCorruption {
                 return;
             }
             Place place = watched.batches.places.get(0);
-            boolean isDeleted = place.baseOffset < CheckpointLoss.checkpoint(disk(), place.directory,
+            boolean isDeleted = place.batch.baseOffset < CheckpointLoss.checkpoint(disk(), place.directory,
                     LogFileNames.LOG_STARTS, place.partition);
             if (!CorruptFiles.isCorrupt(server, place.partition)) {
                 end(false);
@@ -301,7 +299,11 @@ public final class LogCorruption {
     }
 
     private void begin(FaultKind kind, CorruptBatches batches, boolean lasting) {
-        batches.places.forEach(place -> recorder.corrupted(place.partition, Long.MAX_VALUE));
+        for (Place place : batches.places) {
+            new WarmCorruption(site.world(), recorder).onCorrupted(server.node(), place.partition, place.path,
+                    place.batch.position, place.batch.sizeBytes,
+                    () -> corruption != null && corruption.batches == batches);
+        }
         if (!batches.places.isEmpty()) {
             budget.logCorrupt(server);
         }
@@ -358,7 +360,7 @@ public final class LogCorruption {
 
     /** Whether no flushed batch follows this batch. */
     private boolean mayBeCut(Place place) {
-        return place.nextOffset >= recoveryPoint(place.partition, place.directory);
+        return place.batch.nextOffset >= recoveryPoint(place.partition, place.directory);
     }
 
     /** After a crash, a broker ignores a checkpoint that may belong to a deleted topic with the same name. */
@@ -386,8 +388,6 @@ public final class LogCorruption {
         if (restores) {
             over.batches.repair.run();
         }
-        long until = site.world().nowNanos() + ON_THE_WAY_NANOS;
-        over.batches.places.forEach(place -> recorder.corrupted(place.partition, until));
         boolean noticed = server.node().incarnation() != over.loadedIncarnation || over.batches.places.stream()
                 .anyMatch(place -> CorruptFiles.isMarked(disk(), server.directoryOf(place.partition)));
         boolean restarts = restores && noticed && server.node().running();

@@ -61,7 +61,6 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
         }
         CommittedBatch victim = FaultSite.one(candidates, random);
         tools.hosts().budget().setRecoveringFromDisaster(true);
-        recorder.corrupted(partition, Long.MAX_VALUE);
         for (ServerNode server : replicasOf(partition)) {
             Batch batch = batchesOf(server, partition).stream().filter(each -> each.id.equals(victim)).findFirst()
                     .orElseThrow();
@@ -69,6 +68,8 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
             server.node().disk().media().rot(batch.path,
                     batch.position + RecordBatch.HEADER_SIZE_BYTES + random.nextInt(recordBytes),
                     1 << random.nextInt(Byte.SIZE));
+            new WarmCorruption(tools.site().world(), recorder).onCorrupted(server.node(), partition, batch.path,
+                    batch.position, batch.sizeBytes, tools.hosts().budget()::isRecoveringFromDisaster);
         }
         tools.site().episodes().happened(FaultKind.CORRUPT_PARTITION);
         outcome.set(FaultOutcome.HIT);
@@ -151,7 +152,6 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
             if (repaired.size() == replicas.size()
                     && replicas.stream().noneMatch(each -> CorruptFiles.isCorrupt(each, partition))) {
                 tools.hosts().budget().setRecoveringFromDisaster(false);
-                recorder.corrupted(partition, tools.site().world().nowNanos() + LogCorruption.ON_THE_WAY_NANOS);
                 recorder.reachedIf(RunSituation.DISCARD_REPLICATED, replicas.size() > 1);
             } else if (repaired.isEmpty() && leader != null && leader.isServing()
                     && CorruptFiles.isMarked(leader.node().disk(), leader.directoryOf(partition))) {

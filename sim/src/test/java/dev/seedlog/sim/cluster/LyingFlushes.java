@@ -166,8 +166,8 @@ public final class LyingFlushes implements NodeProgram {
         }
 
         @Override
-        public void prefetch(FileRegion region, DiskDone done) {
-            file.prefetch(region, done);
+        public void prefetch(FileRegion region, Runnable inspection, DiskDone done) {
+            file.prefetch(region, inspection, done);
         }
 
         @Override

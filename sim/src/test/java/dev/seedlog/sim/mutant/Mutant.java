@@ -41,6 +41,9 @@ enum Mutant {
     NEVER_SCRUBBED(Bug.in("log.scrub.LogScrubber", "start/0", PlantedBugs.Nothing.class),
             new Trait(seed -> PlanGenerator.generate(seed).topology().replicas() > 1
                     && PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
+    /** The prefetch for a consumer accepts any checksum. */
+    COLD_READ_UNVERIFIED(Bug.in("log.segment.BatchScan", "consumeIfCrcValid/0", PlantedBugs.Always.class),
+            new Trait(seed -> PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 1_000, "corrupt")),
     /** A failed flush counts as successful. */
     FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
             new Trait(seed -> PlanGenerator.generate(seed).has(FaultKind.FLUSH_ERROR), 1_000, "replicas-differ",

@@ -353,12 +353,7 @@ public final class Recorder {
         }
     }
 
-    /** Sets the time until which a partition may have corrupt records on disk, and clients may therefore read them. */
-    public void corrupted(TopicPartition partition, long untilNanos) {
-        corruptUntilNanos.put(partition, untilNanos);
-    }
-
-    /** Extends the time in which a partition may be {@linkplain #corrupted damaged}. */
+    /** Extends the time in which clients may receive corrupt batches of a partition. */
     public void corruptAtLeastUntil(TopicPartition partition, long untilNanos) {
         corruptUntilNanos.merge(partition, untilNanos, Math::max);
     }
