@@ -4,9 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.log.file.OffsetCheckpoint;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.fault.file.FileFault;
@@ -86,26 +85,13 @@ final class CheckpointLoss {
             TopicPartition partition = LogFileNames.partitionOf(name);
             if (partition != null) {
                 String log = directory + "/" + name;
-                long start = checkpoint(disk(), log, LogFileNames.LOG_STARTS, partition);
+                long start = CheckpointFiles.offset(disk(), log, LogFileNames.LOG_STARTS, partition);
                 if (start > ReplicaLog.firstOffset(disk(), log)) {
                     return true;
                 }
             }
         }
         return false;
-    }
-
-    /** The offset of a partition in a checkpoint of its log directory; 0 if there is none. */
-    static long checkpoint(SimDisk disk, String directory, String name, TopicPartition partition) {
-        String parent = directory.substring(0, directory.lastIndexOf('/'));
-        if (!disk.names(parent, false).contains(name)) {
-            return 0;
-        }
-        try {
-            return OffsetCheckpoint.decode(name, disk.content(parent + "/" + name)).getOrDefault(partition, 0L);
-        } catch (CorruptFileException e) {
-            return 0;
-        }
     }
 
     private SimDisk disk() {

@@ -7,6 +7,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -172,7 +173,7 @@ public final class LogCorruption {
                 return;
             }
             Place place = watched.batches.places.get(0);
-            boolean isDeleted = place.batch.baseOffset < CheckpointLoss.checkpoint(disk(), place.directory,
+            boolean isDeleted = place.batch.baseOffset < CheckpointFiles.offset(disk(), place.directory,
                     LogFileNames.LOG_STARTS, place.partition);
             if (!CorruptFiles.isCorrupt(server, place.partition)) {
                 end(false);
@@ -369,7 +370,7 @@ public final class LogCorruption {
         boolean isRecreated = disk().isDirectory(parent) && disk().names(parent, true).stream()
                 .filter(name -> name.startsWith(partition + ".") && name.endsWith(LogFileNames.DELETE_DIRECTORY))
                 .anyMatch(name -> !Arrays.equals(topicIdFile(parent + "/" + name), topicIdFile(directory)));
-        return isRecreated ? 0 : CheckpointLoss.checkpoint(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
+        return isRecreated ? 0 : CheckpointFiles.offset(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
     }
 
     private byte[] topicIdFile(String directory) {

@@ -7,6 +7,7 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
@@ -77,7 +78,7 @@ public final class MetadataFiles {
 
     /** The high watermark in the node's checkpoint, or 0. */
     long checkpointedHighWatermark() {
-        return CheckpointLoss.checkpoint(disk, directory, LogFileNames.HIGH_WATERMARKS, PARTITION);
+        return CheckpointFiles.offset(disk, directory, LogFileNames.HIGH_WATERMARKS, PARTITION);
     }
 
     /** Whether the node has started a repair and not completed it. */

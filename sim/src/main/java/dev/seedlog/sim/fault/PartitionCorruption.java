@@ -10,6 +10,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.quorum.storage.QuorumObserver.CommittedBatch;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -112,7 +113,7 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
         if (!disk.isFile(checkpoint) || !Arrays.equals(disk.content(checkpoint), disk.flushedContent(checkpoint))) {
             return List.of();
         }
-        long recoveryPoint = CheckpointLoss.checkpoint(disk, directory, LogFileNames.RECOVERY_POINTS, partition);
+        long recoveryPoint = CheckpointFiles.offset(disk, directory, LogFileNames.RECOVERY_POINTS, partition);
         List<Batch> batches = batchesOf(server, partition);
         List<CommittedBatch> candidates = new ArrayList<>();
         for (int i = 0; i + 1 < batches.size() && batches.get(i + 1).id.nextOffset() <= recoveryPoint; i++) {

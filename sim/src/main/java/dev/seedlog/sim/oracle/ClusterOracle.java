@@ -11,6 +11,8 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Extras;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
@@ -40,6 +42,7 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
+import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.HostEvent;
 import dev.seedlog.simworld.engine.WorldObserver;
@@ -73,6 +76,7 @@ public final class ClusterOracle {
     private final RecoveryCheck recovery;
     private final ObjectStoreAudit store;
     private final EventRate rate;
+    private final boolean hasSmallKeyMap;
     /** The watch of each node's latest process, by node name. */
     private final Map<String, LoadWatch> loads = new TreeMap<>();
     /** False for scenarios, which may disable or throttle the log cleaner. */
@@ -132,6 +136,7 @@ public final class ClusterOracle {
         recovery = new RecoveryCheck(cluster, replicas);
         store = new ObjectStoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
+        hasSmallKeyMap = plan.settings().node().containsKey("log.cleaner.dedupe.buffer.size");
         watchNodes();
     }
 
@@ -148,6 +153,17 @@ public final class ClusterOracle {
                 .map(server -> Integer.parseInt(server.setting(RunSettings.SHARDS, "1"))).orElse(1), recorder));
     }
 
+    private void onCompacted(ServerNode server, LogEvent.Compacted segment) {
+        replicas.onCompacted(server, segment);
+        if (hasSmallKeyMap) {
+            SimNode node = server.node();
+            long checkpoint = CheckpointFiles.offset(node.disk(), segment.directory(), LogFileNames.CLEANER_OFFSETS,
+                    segment.partition());
+            rate.onCompacted(node.name() + ":" + node.incarnation() + ":" + segment.topicId() + segment.directory(),
+                    checkpoint, segment.firstOffset());
+        }
+    }
+
     /** Checks a node's event. Called during the node's event loop iteration. */
     public void onEvent(String node, Event event) {
         mayHaveGaps |= event instanceof RepairEvent.DiscardedRange || event instanceof RepairEvent.SkipsRange;
@@ -162,8 +178,7 @@ public final class ClusterOracle {
         } else if (event instanceof HostEvent) {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {
-            rate.onCompacted(node, compacted);
-            cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
+            cluster.named(node).ifPresent(server -> onCompacted(server, compacted));
         } else if (event instanceof RepairEvent.DeletedExpiredFile deleted) {
             cluster.named(node).ifPresent(server -> replicas.onExpired(server, deleted));
         } else if (event instanceof NodeEvent.ReclaimsLog reclaimed) {

@@ -1,6 +1,5 @@
 package dev.seedlog.sim.oracle;
 
-import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
@@ -14,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
@@ -28,8 +26,9 @@ import java.util.Set;
  * with the message size.
  *
  * <p>If the compaction key map fills up, the cleaner rewrites the whole log repeatedly, and advances by only a few keys
- * each time, as in Kafka. The event limit allows for a log's rewritten segments only in periods in which a key map was
- * full, and only if the highest rewritten offset of that log changed. A cleaner that repeats the same range fails.
+ * each time, as in Kafka. The event limit allows for this only if the plan has a small key map, and only in periods in
+ * which a key map was full. It allows for one rewrite of each segment per advance of the cleaner checkpoint on disk, so
+ * a cleaner that repeats a range or alternates between ranges fails.
  */
 public final class EventRate {
 
@@ -57,10 +56,19 @@ public final class EventRate {
     private long events;
     private long messages;
     private long fullKeyMaps;
-    /** For each replica, the last offsets of the segments that were compacted since the last check. */
-    private Map<String, LongSummaryStatistics> compacted = new HashMap<>();
-    /** The value of {@link #compacted} at the last check. */
-    private Map<String, LongSummaryStatistics> compactedBefore = Map.of();
+    /** For each replica, the furthest point that its cleaner has reached. */
+    private final Map<String, CleanerPosition> cleaners = new HashMap<>();
+    /** The number of segments since the last check whose compaction advanced a cleaner. */
+    private long compactedSegments;
+
+    /** A segment's first offset, in the compaction pass that started at a cleaner checkpoint. */
+    private record CleanerPosition(long checkpoint, long segmentOffset) {
+
+        private boolean isAfter(CleanerPosition other) {
+            return checkpoint > other.checkpoint
+                    || checkpoint == other.checkpoint && segmentOffset > other.segmentOffset;
+        }
+    }
 
     /** Thrown to abort a run that would otherwise take too long. */
     public static final class Exceeded extends RuntimeException {
@@ -103,9 +111,19 @@ public final class EventRate {
         allowedEvents += eventsPerSecond;
     }
 
-    void onCompacted(String node, LogEvent.Compacted segment) {
-        compacted.computeIfAbsent(node + ":" + segment.directory(), replica -> new LongSummaryStatistics())
-                .accept(segment.lastOffset());
+    /**
+     * Counts a segment that a cleaner with a small key map has rewritten.
+     *
+     * @param replica identifies the log and the process, because a new process may have lost the checkpoint
+     * @param checkpoint the log's offset in the cleaner checkpoint file
+     */
+    void onCompacted(String replica, long checkpoint, long segmentOffset) {
+        CleanerPosition position = new CleanerPosition(checkpoint, segmentOffset);
+        CleanerPosition furthest = cleaners.get(replica);
+        if (furthest == null || position.isAfter(furthest)) {
+            cleaners.put(replica, position);
+            compactedSegments++;
+        }
     }
 
     private void look() {
@@ -122,18 +140,10 @@ public final class EventRate {
     /** The events that full key maps account for since the last call. */
     private long takeRecompactionEvents() {
         long count = world.probes().count("log.cleaner.map-full");
-        long segments = count == fullKeyMaps ? 0 : compacted.entrySet().stream().filter(this::hasCompactedNewRange)
-                .mapToLong(replica -> replica.getValue().getCount()).sum();
+        long segments = count == fullKeyMaps ? 0 : compactedSegments;
         fullKeyMaps = count;
-        compactedBefore = compacted;
-        compacted = new HashMap<>();
+        compactedSegments = 0;
         return segments * EVENTS_OF_A_COMPACTED_SEGMENT;
-    }
-
-    /** A lower offset also counts, because the cleaner starts over after a truncation or a lost checkpoint. */
-    private boolean hasCompactedNewRange(Map.Entry<String, LongSummaryStatistics> replica) {
-        LongSummaryStatistics before = compactedBefore.get(replica.getKey());
-        return before == null || before.getMax() != replica.getValue().getMax();
     }
 
     private long countedEvents() {

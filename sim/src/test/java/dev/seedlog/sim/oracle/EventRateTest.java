@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
-import dev.seedlog.base.TopicPartition;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
@@ -15,11 +13,11 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
-import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.engine.SimOptions;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -92,10 +90,10 @@ class EventRateTest {
     }
 
     /**
-     * Compacts 100 segments per second with 50 events each, for ten seconds. The key map is full, and the cleaner
-     * advances, during the given numbers of seconds from the start.
+     * Compacts a log of 10 segments ten times per second, with 50 events per segment, for ten seconds. The key map is
+     * full during the given number of seconds from the start.
      */
-    private static void compact(int secondsWithFullKeyMap, int secondsWithProgress) {
+    private static void compact(int secondsWithFullKeyMap, LongUnaryOperator checkpointOfPass) {
         SimWorld world = new SimWorld(1, SimOptions.calm());
         EventRate rate = new EventRate(world, new WorkloadPlan(List.of(), List.of()));
         world.node(ADDRESS.host()).start(1, (env, control) -> {
@@ -105,22 +103,28 @@ class EventRateTest {
             return new Sender(env, 0, 0);
         });
         for (long nanos = 0; nanos < 10 * SECOND; nanos += SECOND / 5_000) {
-            LogEvent.Compacted segment = new LogEvent.Compacted(new TopicPartition("orders", 0), Uuid.ZERO,
-                    "/data/orders-0", 0, Math.min(nanos / SECOND, secondsWithProgress), 100, 100);
-            world.in(nanos, nanos % (SECOND / 100) == 0 ? () -> rate.onCompacted("node", segment) : () -> {});
+            long segment = nanos / (SECOND / 100);
+            Runnable compact = () -> rate.onCompacted("log", checkpointOfPass.applyAsLong(segment / 10), segment % 10);
+            world.in(nanos, nanos % (SECOND / 100) == 0 ? compact : () -> {});
         }
         world.runFor(11 * SECOND);
     }
 
     @Test
     void allowsRepeatedCompactionOnlyWhileTheKeyMapIsFull() {
-        assertDoesNotThrow(() -> compact(10, 10));
-        assertThrows(EventRate.Exceeded.class, () -> compact(4, 10));
+        assertDoesNotThrow(() -> compact(10, pass -> pass));
+        assertThrows(EventRate.Exceeded.class, () -> compact(4, pass -> pass));
     }
 
     @Test
     void rejectsRepeatedCompactionOfTheSameRange() {
-        assertThrows(EventRate.Exceeded.class, () -> compact(10, 3));
+        assertThrows(EventRate.Exceeded.class, () -> compact(10, pass -> Math.min(pass, 30)));
+    }
+
+    @Test
+    void rejectsACleanerThatAlternatesOrRarelyAdvances() {
+        assertThrows(EventRate.Exceeded.class, () -> compact(10, pass -> pass % 3));
+        assertThrows(EventRate.Exceeded.class, () -> compact(10, pass -> pass / 20));
     }
 
     @Test
