@@ -2,6 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <li>Two brokers may lose power together under the same conditions, if the controller waits for log end reports
  * longer than the faults last. The intact replica may then leave the ISR before them, so nothing may harm a log until
  * the controller has compared the logs.
+ * <li>Recovery may cut acknowledged records from a corrupt log end under the same conditions. With flushed
+ * acknowledgements, a power failure does not demote the replica, so it must also wait for the other replicas' log ends
+ * longer than the faults last. No other broker may lose records or power until the replica has verified its log end.
  * <li>A replica that has lost records does not count as another replica, even if its broker has not yet reported the
  * loss.
  * <li>The last eligible replica of a leaderless partition must not fail a flush.
@@ -62,6 +66,8 @@ public final class FaultBudget {
     /** The replicas that have lost records and are still in the ISR or ELR. */
     private final List<Map.Entry<Integer, TopicPartition>> unreported = new ArrayList<>();
     private final Set<Integer> corrupted = new TreeSet<>();
+    /** The replicas that have started with a corrupt log end, and may not have compared their logs yet. */
+    private final List<Map.Entry<Integer, TopicPartition>> cutLogs = new ArrayList<>();
     private boolean isRecoveringFromDisaster;
 
     /** The budget of a run. It allows everything if the seed is beyond the budget. */
@@ -104,6 +110,16 @@ public final class FaultBudget {
         return awaitsAllLogEnds && allowsLostRecords(first) && allowsLostRecords(second)
                 && partitions().allMatch(partition -> !partition.assignment().isChanging()
                         && isWithAnother(partition, List.of(first.id(), second.id())));
+    }
+
+    /** Whether recovery may cut a corrupt end from one of the broker's logs. */
+    boolean allowsCutLog(ServerNode server, boolean isAfterPowerCut) {
+        return allowsLostDisk(server) && (!isAfterPowerCut || !flushedAcks || awaitsAllLogEnds);
+    }
+
+    /** Whether a power failure of all brokers loses no acknowledged records. */
+    boolean allowsSitePowerCut() {
+        return flushedAcks && cluster.nodes().stream().allMatch(this::allowsPowerCut);
     }
 
     /** Whether a broker may lose log directories. */
@@ -185,6 +201,12 @@ public final class FaultBudget {
         note(server, lostRecords);
     }
 
+    /** Records that the broker's next start will cut a corrupt end from a log. */
+    void logCut(ServerNode server, TopicPartition partition) {
+        diskLost(server);
+        cutLogs.add(Map.entry(server.id(), partition));
+    }
+
     /** Records that one log has lost records. */
     void logLost(ServerNode server, TopicPartition partition) {
         unreported.add(Map.entry(server.id(), partition));
@@ -248,11 +270,24 @@ public final class FaultBudget {
     private boolean isNoOtherPending(ServerNode server, Map<Integer, Integer> hits) {
         for (ServerNode other : cluster.nodes()) {
             if (other != server && other.isBroker()
-                    && (isPending(other.id(), hits) || hits == hit && isAboutToLose(other))) {
+                    && (isPending(other.id(), hits) || hasCutLog(other) || hits == hit && isAboutToLose(other))) {
                 return false;
             }
         }
         return !awaitsAllLogEnds || partitions().noneMatch(PartitionImage::reliesOnLastKnownLeader);
+    }
+
+    /** Whether a replica with a cut log may still be in the ISR without all acknowledged records. */
+    private boolean hasCutLog(ServerNode server) {
+        if (!cutLogs.isEmpty() && server.isServing() && !corrupted.contains(server.id())) {
+            cutLogs.removeIf(log -> log.getKey() == server.id() && !isEndUnverified(server, log.getValue()));
+        }
+        return cutLogs.stream().anyMatch(log -> log.getKey() == server.id());
+    }
+
+    private static boolean isEndUnverified(ServerNode server, TopicPartition partition) {
+        String directory = server.directoryOf(partition);
+        return directory != null && server.node().disk().isFile(directory + "/" + LogFileNames.UNVERIFIED_END);
     }
 
     private boolean isAboutToLose(ServerNode other) {

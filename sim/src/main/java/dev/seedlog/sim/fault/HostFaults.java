@@ -23,7 +23,7 @@ public final class HostFaults {
         this.totals = totals;
     }
 
-    /** Sets an action to run before any data is lost. */
+    /** Sets an action to run before records or directories are removed from a disk. */
     void beforeLoss(Runnable action) {
         beforeLoss = action;
     }
@@ -48,7 +48,6 @@ public final class HostFaults {
 
     /** Cuts a host's power. The caller has checked the fault budget. */
     void cutPowerUnchecked(ServerNode server, FaultKind kind) {
-        beforeLoss.run();
         budget.powerCut(server);
         server.node().powerCut();
         episodes.happened(kind);

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Recovery cuts the log at corruption that is at or above the recovery point, or in the last batch below that point.
  * Before a restart, such corruption becomes lasting if the fault budget allows the broker to lose records. Otherwise
- * the bytes are restored. They are also restored before a power failure, unless the corruption is lasting. Until then,
- * the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not crash.
+ * the bytes are restored. The same holds after a power failure. Until the bytes are restored, the corrupt records may
+ * be unreadable, but clients must never see an incorrect record and the node must not crash.
  *
  * <p>The files in a log other than its segments, such as indexes, can be rebuilt from the segments, so a
  * {@link FileFault} may be injected into them at any time.
@@ -51,6 +51,7 @@ public final class LogCorruption {
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
     private static final int SECTOR_BYTES = 512;
+    private static final int TAIL_BATCHES = 3;
     private static final int MAX_DRAWS = 5;
     private static final int DERIVED_ONE_IN = 3;
     private static final int BAD_SECTOR_ONE_IN = 2;
@@ -65,6 +66,8 @@ public final class LogCorruption {
     private final Recorder recorder;
     private final FaultBudget budget;
     private @Nullable Corruption corruption;
+    /** Set if the fault budget has already allowed the next start to cut the log at the current corruption. */
+    private boolean isCutAllowed;
 
     /** The position of a batch in its file. */
     private record Batch(long baseOffset, long nextOffset, int position, int sizeBytes) {
@@ -109,6 +112,51 @@ public final class LogCorruption {
             return outcomeOf(() -> flipDerived(nanos, random));
         }
         return outcomeOf(() -> flipInSegment(nanos, random));
+    }
+
+    /**
+     * Flips a bit of one of a log's last batches, which another replica has too. The caller must cut the power
+     * immediately, so that recovery cannot tell the corruption from a torn write.
+     *
+     * @return false if there is no such batch, or the fault budget does not allow the broker to lose it
+     */
+    boolean tryFlipInTail(RandomSource random) {
+        if (corruption != null || !server.isServing() || !budget.allowsCutLog(server, true)) {
+            return false;
+        }
+        for (TopicPartition partition : FaultSite.rotated(recorder.partitions(), random)) {
+            String directory = server.directoryOf(partition);
+            List<String> names = directory == null ? List.of() : ReplicaLog.segments(disk(), directory);
+            if (directory != null && !names.isEmpty()) {
+                String path = directory + "/" + names.get(names.size() - 1);
+                if (tryFlipInTail(new Segment(partition, directory, path, batches(path)), random)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean tryFlipInTail(Segment segment, RandomSource random) {
+        List<Batch> tail = segment.batches.stream().skip(Math.max(0, segment.batches.size() - TAIL_BATCHES))
+                .filter(batch -> mayBeCut(segment.place(batch))
+                        && budget.isReplicated(server, segment.partition, batch.baseOffset))
+                .toList();
+        if (tail.isEmpty()) {
+            return false;
+        }
+        Batch batch = FaultSite.one(tail, random);
+        int place = place(random, batch.sizeBytes);
+        int mask = 1 << random.nextInt(Byte.SIZE);
+        if (hidesBatches(segment, batch, place, mask)) {
+            return false;
+        }
+        Runnable repair = disk().media().rot(segment.path, batch.position + place, mask);
+        begin(FaultKind.BIT_ROT, new CorruptBatches(List.of(segment.place(batch)), repair), true);
+        budget.logCut(server, segment.partition);
+        isCutAllowed = true;
+        watch(requireNonNull(corruption));
+        return true;
     }
 
     private FaultOutcome outcomeOf(Runnable attempt) {
@@ -337,7 +385,7 @@ public final class LogCorruption {
         return corruption != null;
     }
 
-    /** Restores the bytes before a power failure, unless the corruption is lasting. */
+    /** Restores the bytes before a broker loses records from its disk, unless the corruption is lasting. */
     public void restore() {
         if (corruption != null && !corruption.lasting) {
             end(true);
@@ -346,15 +394,19 @@ public final class LogCorruption {
 
     /** Restores the bytes before startup if recovery would cut the log at them, unless the records may be lost. */
     public void beforeStart() {
+        boolean wasCutAllowed = isCutAllowed;
+        isCutAllowed = false;
         if (corruption == null || corruption.batches.places.stream().noneMatch(this::mayBeCut)) {
             return;
         }
-        if (!budget.allowsLostDisk(server) || !isReplicated(corruption.batches)) {
+        boolean isAfterPowerCut = !server.node().powered();
+        if (!(wasCutAllowed || budget.allowsCutLog(server, isAfterPowerCut)) || !isReplicated(corruption.batches)) {
             end(true);
             return;
         }
-        budget.diskLost(server);
+        corruption.batches.places.forEach(place -> budget.logCut(server, place.partition));
         recorder.reached(RunSituation.CORRUPT_END_RECOVERED);
+        recorder.reachedIf(RunSituation.CORRUPT_END_AFTER_POWER_CUT, isAfterPowerCut);
         corruption = new Corruption(corruption.batches, corruption.loadedIncarnation, true, corruption.episode);
         watch(corruption);
     }
@@ -385,6 +437,7 @@ public final class LogCorruption {
     private void end(boolean restores) {
         Corruption over = requireNonNull(corruption);
         corruption = null;
+        isCutAllowed = false;
         over.episode.end();
         if (restores) {
             over.batches.repair.run();

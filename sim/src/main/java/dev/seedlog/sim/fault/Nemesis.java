@@ -39,6 +39,8 @@ public final class Nemesis {
     /** A fault waits this long for a role that no node has, such as the leader during an election. */
     private static final long TARGET_TIMEOUT_NANOS = Nanos.ofSeconds(10);
     private static final long RESTART_NANOS = Nanos.ofMillis(200);
+    /** One in this many bit flips in partition logs comes with a power failure. */
+    private static final int CORRUPT_TAIL_ONE_IN = 3;
     /** These faults could destroy the last copy of some data during a disaster recovery procedure. */
     private static final Set<FaultKind> DESTRUCTIVE = EnumSet.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTED_WRITE,
             FaultKind.FLUSH_ERROR, FaultKind.LOST_DISK, FaultKind.LOST_CHECKPOINTS, FaultKind.CARELESS_OPERATOR);
@@ -65,6 +67,7 @@ public final class Nemesis {
     private final QuorumFaults quorum;
     private final QuorumLoss quorumLoss;
     private final PartitionCorruption partitionCorruption;
+    private final CorruptTailPowerCut corruptTails;
     private final FaultBudget budget;
     private final WindowFaults windows;
     private final WindowDetector detector;
@@ -107,6 +110,7 @@ public final class Nemesis {
         OfflineTools tools = new OfflineTools(site, nodes, machines);
         this.quorumLoss = new QuorumLoss(tools, cluster, events, metadataCorruption, plan, recorder);
         this.partitionCorruption = new PartitionCorruption(tools, cluster, events, plan, recorder);
+        this.corruptTails = new CorruptTailPowerCut(cluster.nodes(), server -> node(server.node()), machines);
         this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
         this.detector = new WindowDetector(targets, windows);
         this.waiting = plan.topology().isMixed()
@@ -232,8 +236,12 @@ public final class Nemesis {
     }
 
     private FaultOutcome flipBit(Target target, SimNode machine, long nanos, RandomSource random) {
-        return target instanceof Target.MetadataLog ? metadataCorruption.flip(server(machine), random)
-                : node(machine).corruption().flip(nanos, random);
+        if (target instanceof Target.MetadataLog) {
+            return metadataCorruption.flip(server(machine), random);
+        }
+        RandomSource ofTail = random.fork("corrupt tail");
+        return ofTail.nextInt(CORRUPT_TAIL_ONE_IN) == 0 && corruptTails.tryInject(server(machine), ofTail)
+                ? FaultOutcome.HIT : node(machine).corruption().flip(nanos, random);
     }
 
     private ServerNode server(SimNode machine) {

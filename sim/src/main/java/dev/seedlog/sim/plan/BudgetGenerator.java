@@ -4,6 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Randomly decides whether a run stays within the fault budget, that is, injects only faults that records acknowledged
@@ -23,9 +24,10 @@ final class BudgetGenerator {
             return plan.withSettings(settings.withBeyondBudget(true));
         }
         ClusterFeatures features = settings.features();
-        boolean losesDisks = mix.mean(FaultKind.LOST_DISK) > 0 || mix.mean(FaultKind.CARELESS_OPERATOR) > 0;
+        boolean losesFlushedRecords = Stream.of(FaultKind.LOST_DISK, FaultKind.CARELESS_OPERATOR, FaultKind.BIT_ROT)
+                .anyMatch(kind -> mix.mean(kind) > 0);
         if (plan.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(features.version()))
-                && (!settings.flushedAcks() || losesDisks)) {
+                && (!settings.flushedAcks() || losesFlushedRecords)) {
             ClusterFeatures eligible = isEligibleKept(features) ? features
                     : features.with(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, 1);
             return plan.withTopology(plan.topology().withReplication(MIN_ISR, "2"))

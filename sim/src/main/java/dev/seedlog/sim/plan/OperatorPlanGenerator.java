@@ -66,8 +66,9 @@ final class OperatorPlanGenerator {
      * fault budget relies on, so a run within the budget qualifies only if no broker loses acknowledged records.
      */
     static Plan addMinIsrChanges(Plan plan, RandomSource random) {
+        boolean mayCutLogEnds = plan.settings().awaitsAllLogEnds() && plan.has(FaultKind.BIT_ROT);
         boolean keepsRecords = plan.settings().flushedAcks() && !plan.has(FaultKind.LOST_DISK)
-                && !plan.has(FaultKind.CARELESS_OPERATOR);
+                && !plan.has(FaultKind.CARELESS_OPERATOR) && !mayCutLogEnds;
         if (plan.topology().replicas() == 1 || plan.topology().isMixed()
                 || !keepsRecords && !plan.settings().beyondBudget() || random.nextInt(5) == 0) {
             return plan;

@@ -96,6 +96,9 @@ public final class PlanGenerator {
         if (toleratesDoublePowerCuts(plan)) {
             plan = plan.withSettings(plan.settings().with(Map.of(RunSettings.LOG_COMPARISON_TIMEOUT, "3600000")));
             mix = mix.with(FaultKind.FAILOVER_CHAIN, 8 * SECOND);
+        } else if (mayAwaitAllLogEnds(plan) && plan.settings().flushedAcks() && mix.mean(FaultKind.BIT_ROT) > 0) {
+            // A replica whose corrupt log end was cut after a power failure must not lead without the other replicas.
+            plan = plan.withSettings(plan.settings().with(Map.of(RunSettings.LOG_COMPARISON_TIMEOUT, "3600000")));
         }
         List<Fault> faults =
                 new FaultGenerator(root.fork("faults"), mix, FaultTargets.of(plan)).generate(durationNanos);
@@ -141,9 +144,13 @@ public final class PlanGenerator {
     }
 
     /** With a balancer, a broker may be gone for good, and would never report its log ends. */
+    private static boolean mayAwaitAllLogEnds(Plan plan) {
+        return plan.topology().replicas() > 1 && !plan.topology().isMixed() && !BalancerGenerator.isIn(plan.topology())
+                && !plan.settings().beyondBudget();
+    }
+
     private static boolean toleratesDoublePowerCuts(Plan plan) {
-        return plan.topology().replicas() > 2 && !plan.topology().isMixed() && !BalancerGenerator.isIn(plan.topology())
-                && !plan.settings().beyondBudget() && !plan.settings().flushedAcks();
+        return mayAwaitAllLogEnds(plan) && plan.topology().replicas() > 2 && !plan.settings().flushedAcks();
     }
 
     /** Adds the configurations that the fault budget does not depend on. */

@@ -44,6 +44,11 @@ enum Mutant {
     /** The prefetch for a consumer accepts any checksum. */
     COLD_READ_UNVERIFIED(Bug.in("log.segment.BatchScan", "consumeIfCrcValid/0", PlantedBugs.Always.class),
             new Trait(seed -> PlanGenerator.generate(seed).has(FaultKind.BIT_ROT), 1_000, "corrupt")),
+    /** A replica whose log end was cut after a power failure leads without asking the other replicas. */
+    CUT_LOG_TRUSTED(Bug.in("log.integrity.CorruptRanges", "markEndUnverified/0", PlantedBugs.Nothing.class),
+            new Trait(seed -> PlanGenerator.generate(seed).settings().flushedAcks()
+                    && PlanGenerator.generate(seed).settings().awaitsAllLogEnds(), 1_000, "replicas-differ",
+                    "lost-write")),
     /** A failed flush counts as successful. */
     FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
             new Trait(seed -> PlanGenerator.generate(seed).has(FaultKind.FLUSH_ERROR), 1_000, "replicas-differ",
