@@ -7,6 +7,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Recovery cuts the log at corruption that is at or above the recovery point, or in the last batch below that point.
  * Before a restart, such corruption becomes lasting if the fault budget allows the broker to lose records. Otherwise
- * the bytes are restored. They are also restored before a power failure, unless the corruption is lasting. Until then,
- * the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not crash.
+ * the bytes are restored. The same holds after a power failure. Until the bytes are restored, the corrupt records may
+ * be unreadable, but clients must never see an incorrect record and the node must not crash.
  *
  * <p>The files in a log other than its segments, such as indexes, can be rebuilt from the segments, so a
  * {@link FileFault} may be injected into them at any time.
@@ -45,13 +46,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogCorruption {
 
-    /** How long corrupt bytes may still be in flight after the repair. */
-    static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
     private static final String SEGMENT_SUFFIX = ".log";
     private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
     private static final int SECTOR_BYTES = 512;
+    private static final int TAIL_BATCHES = 3;
     private static final int MAX_DRAWS = 5;
     private static final int DERIVED_ONE_IN = 3;
     private static final int BAD_SECTOR_ONE_IN = 2;
@@ -66,6 +66,8 @@ public final class LogCorruption {
     private final Recorder recorder;
     private final FaultBudget budget;
     private @Nullable Corruption corruption;
+    /** Set if the fault budget has already allowed the next start to cut the log at the current corruption. */
+    private boolean isCutAllowed;
 
     /** The position of a batch in its file. */
     private record Batch(long baseOffset, long nextOffset, int position, int sizeBytes) {
@@ -75,12 +77,12 @@ public final class LogCorruption {
     private record Segment(TopicPartition partition, String directory, String path, List<Batch> batches) {
 
         private Place place(Batch batch) {
-            return new Place(partition, directory, batch.baseOffset, batch.nextOffset);
+            return new Place(partition, directory, path, batch);
         }
     }
 
     /** The location of a corrupt batch. */
-    private record Place(TopicPartition partition, String directory, long baseOffset, long nextOffset) {
+    private record Place(TopicPartition partition, String directory, String path, Batch batch) {
     }
 
     /** The corrupt batches, and the action that restores them. */
@@ -110,6 +112,51 @@ public final class LogCorruption {
             return outcomeOf(() -> flipDerived(nanos, random));
         }
         return outcomeOf(() -> flipInSegment(nanos, random));
+    }
+
+    /**
+     * Flips a bit of one of a log's last batches, which another replica has too. The caller must cut the power
+     * immediately, so that recovery cannot tell the corruption from a torn write.
+     *
+     * @return false if there is no such batch, or the fault budget does not allow the broker to lose it
+     */
+    boolean tryFlipInTail(RandomSource random) {
+        if (corruption != null || !server.isServing() || !budget.allowsCutLog(server, true)) {
+            return false;
+        }
+        for (TopicPartition partition : FaultSite.rotated(recorder.partitions(), random)) {
+            String directory = server.directoryOf(partition);
+            List<String> names = directory == null ? List.of() : ReplicaLog.segments(disk(), directory);
+            if (directory != null && !names.isEmpty()) {
+                String path = directory + "/" + names.get(names.size() - 1);
+                if (tryFlipInTail(new Segment(partition, directory, path, batches(path)), random)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean tryFlipInTail(Segment segment, RandomSource random) {
+        List<Batch> tail = segment.batches.stream().skip(Math.max(0, segment.batches.size() - TAIL_BATCHES))
+                .filter(batch -> mayBeCut(segment.place(batch))
+                        && budget.isReplicated(server, segment.partition, batch.baseOffset))
+                .toList();
+        if (tail.isEmpty()) {
+            return false;
+        }
+        Batch batch = FaultSite.one(tail, random);
+        int place = place(random, batch.sizeBytes);
+        int mask = 1 << random.nextInt(Byte.SIZE);
+        if (hidesBatches(segment, batch, place, mask)) {
+            return false;
+        }
+        Runnable repair = disk().media().rot(segment.path, batch.position + place, mask);
+        begin(FaultKind.BIT_ROT, new CorruptBatches(List.of(segment.place(batch)), repair), true);
+        budget.logCut(server, segment.partition);
+        isCutAllowed = true;
+        watch(requireNonNull(corruption));
+        return true;
     }
 
     private FaultOutcome outcomeOf(Runnable attempt) {
@@ -159,7 +206,7 @@ public final class LogCorruption {
 
     private boolean isReplicated(CorruptBatches batches) {
         return batches.places.stream()
-                .allMatch(place -> budget.isReplicated(server, place.partition, place.baseOffset));
+                .allMatch(place -> budget.isReplicated(server, place.partition, place.batch.baseOffset));
     }
 
     private boolean isClosed(Segment segment) {
@@ -174,7 +221,7 @@ public final class LogCorruption {
                 return;
             }
             Place place = watched.batches.places.get(0);
-            boolean isDeleted = place.baseOffset < CheckpointLoss.checkpoint(disk(), place.directory,
+            boolean isDeleted = place.batch.baseOffset < CheckpointFiles.offset(disk(), place.directory,
                     LogFileNames.LOG_STARTS, place.partition);
             if (!CorruptFiles.isCorrupt(server, place.partition)) {
                 end(false);
@@ -301,7 +348,11 @@ public final class LogCorruption {
     }
 
     private void begin(FaultKind kind, CorruptBatches batches, boolean lasting) {
-        batches.places.forEach(place -> recorder.corrupted(place.partition, Long.MAX_VALUE));
+        for (Place place : batches.places) {
+            new WarmCorruption(site.world(), recorder).onCorrupted(server.node(), place.partition, place.path,
+                    place.batch.position, place.batch.sizeBytes,
+                    () -> corruption != null && corruption.batches == batches);
+        }
         if (!batches.places.isEmpty()) {
             budget.logCorrupt(server);
         }
@@ -334,7 +385,7 @@ public final class LogCorruption {
         return corruption != null;
     }
 
-    /** Restores the bytes before a power failure, unless the corruption is lasting. */
+    /** Restores the bytes before a broker loses records from its disk, unless the corruption is lasting. */
     public void restore() {
         if (corruption != null && !corruption.lasting) {
             end(true);
@@ -343,22 +394,26 @@ public final class LogCorruption {
 
     /** Restores the bytes before startup if recovery would cut the log at them, unless the records may be lost. */
     public void beforeStart() {
+        boolean wasCutAllowed = isCutAllowed;
+        isCutAllowed = false;
         if (corruption == null || corruption.batches.places.stream().noneMatch(this::mayBeCut)) {
             return;
         }
-        if (!budget.allowsLostDisk(server) || !isReplicated(corruption.batches)) {
+        boolean isAfterPowerCut = !server.node().powered();
+        if (!(wasCutAllowed || budget.allowsCutLog(server, isAfterPowerCut)) || !isReplicated(corruption.batches)) {
             end(true);
             return;
         }
-        budget.diskLost(server);
+        corruption.batches.places.forEach(place -> budget.logCut(server, place.partition));
         recorder.reached(RunSituation.CORRUPT_END_RECOVERED);
+        recorder.reachedIf(RunSituation.CORRUPT_END_AFTER_POWER_CUT, isAfterPowerCut);
         corruption = new Corruption(corruption.batches, corruption.loadedIncarnation, true, corruption.episode);
         watch(corruption);
     }
 
     /** Whether no flushed batch follows this batch. */
     private boolean mayBeCut(Place place) {
-        return place.nextOffset >= recoveryPoint(place.partition, place.directory);
+        return place.batch.nextOffset >= recoveryPoint(place.partition, place.directory);
     }
 
     /** After a crash, a broker ignores a checkpoint that may belong to a deleted topic with the same name. */
@@ -367,7 +422,7 @@ public final class LogCorruption {
         boolean isRecreated = disk().isDirectory(parent) && disk().names(parent, true).stream()
                 .filter(name -> name.startsWith(partition + ".") && name.endsWith(LogFileNames.DELETE_DIRECTORY))
                 .anyMatch(name -> !Arrays.equals(topicIdFile(parent + "/" + name), topicIdFile(directory)));
-        return isRecreated ? 0 : CheckpointLoss.checkpoint(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
+        return isRecreated ? 0 : CheckpointFiles.offset(disk(), directory, LogFileNames.RECOVERY_POINTS, partition);
     }
 
     private byte[] topicIdFile(String directory) {
@@ -382,12 +437,11 @@ public final class LogCorruption {
     private void end(boolean restores) {
         Corruption over = requireNonNull(corruption);
         corruption = null;
+        isCutAllowed = false;
         over.episode.end();
         if (restores) {
             over.batches.repair.run();
         }
-        long until = site.world().nowNanos() + ON_THE_WAY_NANOS;
-        over.batches.places.forEach(place -> recorder.corrupted(place.partition, until));
         boolean noticed = server.node().incarnation() != over.loadedIncarnation || over.batches.places.stream()
                 .anyMatch(place -> CorruptFiles.isMarked(disk(), server.directoryOf(place.partition)));
         boolean restarts = restores && noticed && server.node().running();

@@ -10,6 +10,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.quorum.storage.QuorumObserver.CommittedBatch;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.CheckpointFiles;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.CorruptFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -61,7 +62,6 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
         }
         CommittedBatch victim = FaultSite.one(candidates, random);
         tools.hosts().budget().setRecoveringFromDisaster(true);
-        recorder.corrupted(partition, Long.MAX_VALUE);
         for (ServerNode server : replicasOf(partition)) {
             Batch batch = batchesOf(server, partition).stream().filter(each -> each.id.equals(victim)).findFirst()
                     .orElseThrow();
@@ -69,6 +69,8 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
             server.node().disk().media().rot(batch.path,
                     batch.position + RecordBatch.HEADER_SIZE_BYTES + random.nextInt(recordBytes),
                     1 << random.nextInt(Byte.SIZE));
+            new WarmCorruption(tools.site().world(), recorder).onCorrupted(server.node(), partition, batch.path,
+                    batch.position, batch.sizeBytes, tools.hosts().budget()::isRecoveringFromDisaster);
         }
         tools.site().episodes().happened(FaultKind.CORRUPT_PARTITION);
         outcome.set(FaultOutcome.HIT);
@@ -111,7 +113,7 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
         if (!disk.isFile(checkpoint) || !Arrays.equals(disk.content(checkpoint), disk.flushedContent(checkpoint))) {
             return List.of();
         }
-        long recoveryPoint = CheckpointLoss.checkpoint(disk, directory, LogFileNames.RECOVERY_POINTS, partition);
+        long recoveryPoint = CheckpointFiles.offset(disk, directory, LogFileNames.RECOVERY_POINTS, partition);
         List<Batch> batches = batchesOf(server, partition);
         List<CommittedBatch> candidates = new ArrayList<>();
         for (int i = 0; i + 1 < batches.size() && batches.get(i + 1).id.nextOffset() <= recoveryPoint; i++) {
@@ -151,7 +153,6 @@ record PartitionCorruption(OfflineTools tools, ServerCluster cluster, ClusterEve
             if (repaired.size() == replicas.size()
                     && replicas.stream().noneMatch(each -> CorruptFiles.isCorrupt(each, partition))) {
                 tools.hosts().budget().setRecoveringFromDisaster(false);
-                recorder.corrupted(partition, tools.site().world().nowNanos() + LogCorruption.ON_THE_WAY_NANOS);
                 recorder.reachedIf(RunSituation.DISCARD_REPLICATED, replicas.size() > 1);
             } else if (repaired.isEmpty() && leader != null && leader.isServing()
                     && CorruptFiles.isMarked(leader.node().disk(), leader.directoryOf(partition))) {
