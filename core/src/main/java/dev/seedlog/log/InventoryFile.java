@@ -199,8 +199,8 @@ public final class InventoryFile {
         }
         long start = log.offsets.start();
         return new Inventory(start, log.epochs().epochOf(start - 1),
-                Math.max(log.offsets.gapsBelow(), requestedGapsBelow), expiration.agreedOffset(), epochsChecksum,
-                listed);
+                Math.max(log.offsets.gapsBelow(), requestedGapsBelow), expiration.compactedByAllBelow(),
+                epochsChecksum, listed);
     }
 
     private byte[] encode() {

@@ -8,9 +8,9 @@ package dev.seedlog.log;
  * So the replicas agree on an offset up to which all of them have compacted, and nothing expires beyond that offset.
  * Followers report their {@linkplain #cleanOffset clean offsets} in each fetch, and the leader returns the minimum.
  *
- * <p>Invariant: the log has no record that a tombstone or an abort marker below the {@linkplain #agreedOffset agreed
- * offset} has deleted. Any part of the log can therefore be continued from any other replica. The offset is kept in the
- * segment inventory, which a compaction writes before it replaces a segment. See {@code specs/tla/Tombstones.tla}.
+ * <p>Invariant: the log has no record that a tombstone or an abort marker below {@link #compactedByAllBelow} has
+ * deleted. Any part of the log can therefore be continued from any other replica. That offset is kept in the segment
+ * inventory, which a compaction writes before it replaces a segment. See {@code specs/tla/Tombstones.tla}.
  */
 public final class TombstoneExpiration {
 
@@ -33,7 +33,7 @@ public final class TombstoneExpiration {
 
     private final LogState log;
     private final InventoryFile inventory;
-    private long agreedOffset;
+    private long compactedByAllBelow;
     private Replicas replicas = Replicas.SINGLE;
     /** Whether this replica is in the ISR or the ELR. */
     private boolean isElectable = true;
@@ -46,14 +46,18 @@ public final class TombstoneExpiration {
     }
 
     void onRecovered(long storedOffset) {
-        agreedOffset = storedOffset;
+        compactedByAllBelow = storedOffset;
     }
 
     /** Applies the partition's metadata. */
     public void update(Replicas newReplicas, boolean mayBeElected, boolean isLeader) {
         replicas = newReplicas;
         isElectable = mayBeElected;
-        followsKafka &= !isLeader;
+        if (isLeader) {
+            followsKafka = false;
+            // After an unclean election, new records may get offsets that other replicas had compacted.
+            agreeOn(Math.min(compactedByAllBelow, log.offsets.end()));
+        }
     }
 
     /** Takes over from the log that a log directory move replaces. */
@@ -61,24 +65,24 @@ public final class TombstoneExpiration {
         replicas = source.replicas;
         isElectable = source.isElectable;
         followsKafka = source.followsKafka;
-        agreedOffset = source.agreedOffset;
+        compactedByAllBelow = source.compactedByAllBelow;
         inventory.onChanged();
     }
 
     /** The offset up to which all replicas are known to have compacted. */
-    public long agreedOffset() {
-        return agreedOffset;
+    public long compactedByAllBelow() {
+        return compactedByAllBelow;
     }
 
     /** The offset up to which this log is compacted, by its own cleaner or because it was copied from such a log. */
     public long cleanOffset() {
         long cleanedOffset = log.context.checkpoints().cleanedUpTo(log.partition);
-        return Math.max(agreedOffset, cleanedOffset <= log.offsets.end() ? cleanedOffset : 0);
+        return Math.max(compactedByAllBelow, cleanedOffset <= log.offsets.end() ? cleanedOffset : 0);
     }
 
     /** Called on the leader with the lowest clean offset of its followers. */
     public void onFollowersClean(long offset) {
-        if (offset > agreedOffset) {
+        if (offset > compactedByAllBelow) {
             agreeOn(Math.min(offset, cleanOffset()));
         }
     }
@@ -91,7 +95,7 @@ public final class TombstoneExpiration {
      */
     public boolean tryFollow(long leadersOffset) {
         followsKafka = leadersOffset == UNCOORDINATED;
-        if (followsKafka || leadersOffset == agreedOffset) {
+        if (followsKafka || leadersOffset == compactedByAllBelow) {
             return true;
         }
         long endOffset = log.offsets.end();
@@ -100,7 +104,7 @@ public final class TombstoneExpiration {
             return false;
         }
         // The records that follow the log end offset will only be as clean as the leader's log.
-        agreeOn(Math.max(Math.min(leadersOffset, cleanOffset), Math.min(agreedOffset, endOffset)));
+        agreeOn(Math.max(Math.min(leadersOffset, cleanOffset), Math.min(compactedByAllBelow, endOffset)));
         return true;
     }
 
@@ -119,14 +123,14 @@ public final class TombstoneExpiration {
             return new Limits(UNCOORDINATED, UNCOORDINATED);
         } else if (replicas == Replicas.SINGLE) {
             // The compaction writes the inventory.
-            agreedOffset = cleanOffset();
+            compactedByAllBelow = cleanOffset();
         }
-        return new Limits(agreedOffset, agreedOffset >= firstDirtyOffset ? firstDirtyOffset : 0);
+        return new Limits(compactedByAllBelow, compactedByAllBelow >= firstDirtyOffset ? firstDirtyOffset : 0);
     }
 
     private void agreeOn(long offset) {
-        if (offset != agreedOffset) {
-            agreedOffset = offset;
+        if (offset != compactedByAllBelow) {
+            compactedByAllBelow = offset;
             inventory.update();
         }
     }

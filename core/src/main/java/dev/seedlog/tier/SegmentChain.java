@@ -30,6 +30,9 @@ public final class SegmentChain {
                     .thenComparingLong(link -> link.segment.uploadedMs());
 
     private final List<Link> candidates = new ArrayList<>();
+    /** Finds the candidates that contain an offset, together with {@link #maxOffsetsPerSegment}. */
+    private final NavigableMap<Long, List<Link>> byBaseOffset = new TreeMap<>();
+    private long maxOffsetsPerSegment;
 
     /**
      * A candidate segment for the chain.
@@ -43,10 +46,6 @@ public final class SegmentChain {
 
         int lastEpoch() {
             return epochs.epochOf(segment.endOffset() - 1);
-        }
-
-        boolean contains(long offset) {
-            return segment.baseOffset() <= offset && offset < segment.endOffset();
         }
     }
 
@@ -80,7 +79,12 @@ public final class SegmentChain {
     /** Adds candidates whose start offset may not be the result of a deletion, and whose objects may be missing. */
     void add(RemoteSegments found, long deletedBelow, Predicate<RemoteSegment> isIntact) {
         LeaderEpochCache epochs = LeaderEpochCache.of(found.epochs());
-        found.all().forEach(segment -> candidates.add(new Link(segment, epochs, deletedBelow, isIntact.test(segment))));
+        for (RemoteSegment segment : found.all()) {
+            Link link = new Link(segment, epochs, deletedBelow, isIntact.test(segment));
+            candidates.add(link);
+            byBaseOffset.computeIfAbsent(segment.baseOffset(), offset -> new ArrayList<>(1)).add(link);
+            maxOffsetsPerSegment = Math.max(maxOffsetsPerSegment, segment.endOffset() - segment.baseOffset());
+        }
     }
 
     /**
@@ -138,7 +142,7 @@ public final class SegmentChain {
             Link link = before(offset, wanted);
             if (link == null) {
                 // If another history has the missing offset, the earlier segments may belong to that history too.
-                offset = isUploaded(offset - 1) ? 0 : endBefore(offset);
+                offset = containing(offset - 1).findAny().isPresent() ? 0 : endBefore(offset);
                 wanted = new Predecessor(-1, wanted.maxEpoch);
                 continue;
             }
@@ -155,8 +159,9 @@ public final class SegmentChain {
                 .startingAt(startOffset);
     }
 
-    private boolean isUploaded(long offset) {
-        return candidates.stream().anyMatch(link -> link.contains(offset));
+    private Stream<Link> containing(long offset) {
+        return byBaseOffset.subMap(offset - maxOffsetsPerSegment, true, offset, true).values().stream()
+                .flatMap(List::stream).filter(link -> offset < link.endOffset());
     }
 
     /** Returns the highest segment end offset below {@code offset}, or 0 if there is none. */
@@ -170,8 +175,7 @@ public final class SegmentChain {
      * segment, then the most recent upload.
      */
     private @Nullable Link before(long offset, Predecessor wanted) {
-        return candidates.stream()
-                .filter(link -> link.contains(offset - 1) && wanted.accepts(link.epochs.epochOf(offset - 1)))
+        return containing(offset - 1).filter(link -> wanted.accepts(link.epochs.epochOf(offset - 1)))
                 .max(Comparator.comparingInt((Link link) -> link.epochs.epochOf(offset - 1)).thenComparing(BY_UPLOAD))
                 .orElse(null);
     }

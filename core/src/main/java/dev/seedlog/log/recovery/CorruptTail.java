@@ -37,6 +37,7 @@ final class CorruptTail {
     private final int sharedPosition;
     private final long endOffset;
     private final String problem;
+    private final boolean isOnlyFlushedCopy;
     /** The segments that have not been examined completely. */
     private final ArrayDeque<Segment> left = new ArrayDeque<>();
     private final ArrayDeque<SegmentTailCopy> unfinishedCopies = new ArrayDeque<>(2);
@@ -56,9 +57,11 @@ final class CorruptTail {
      * @param sharedPosition the position of the log's end in its file
      * @param endOffset the offset after the last valid batch
      * @param problem why the log ends there
+     * @param recoveryPoint the checkpointed offset below which records were flushed
      */
     CorruptTail(RecoveringLog log, int firstWhole, @Nullable Segment shared, int sharedPosition, long endOffset,
-            String problem) {
+            String problem, long recoveryPoint) {
+        this.isOnlyFlushedCopy = !log.isReplicated && endOffset < recoveryPoint;
         this.log = log;
         this.shared = shared;
         this.sharedPosition = sharedPosition;
@@ -141,10 +144,16 @@ final class CorruptTail {
         left.removeFirst();
     }
 
-    /** A full disk often tears the last write. The node must still start, so that retention can free disk space. */
+    /**
+     * A full disk often tears the last write. The node must still start, so that retention can free disk space. The
+     * only copy of flushed records is never discarded for that reason.
+     */
     private void copyInvalidBytes() {
-        if (log.context.disk().usableBytes(log.directory) > invalidEnd - sharedPosition) {
+        if (isOnlyFlushedCopy || log.context.disk().usableBytes(log.directory) > invalidEnd - sharedPosition) {
             copy(sharedPosition, invalidEnd, endOffset, log.context.newStrayEnding(log.directory, "invalid"));
+        } else {
+            LOGGER.warn("Discarded {} invalid bytes after offset {} in {}, because the disk is too full for a copy",
+                    invalidEnd - sharedPosition, endOffset, log.directory);
         }
     }
 

@@ -259,8 +259,10 @@ final class SegmentRecovery {
         int number = log.segments.floor(segment.baseOffset());
         long endOffset = requireCheck().endOffset();
         String problem = requireNonNull(requireCheck().problem());
-        tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0, endOffset, problem)
-                : new CorruptTail(log, number + 1, segment, requireCheck().position(), endOffset, problem);
+        long recoveryPoint = hints.recoveryPoint();
+        tail = requireCheck().isMisplaced() ? new CorruptTail(log, number, null, 0, endOffset, problem, recoveryPoint)
+                : new CorruptTail(log, number + 1, segment, requireCheck().position(), endOffset, problem,
+                        recoveryPoint);
         firstCut = segment;
     }
 
@@ -289,7 +291,8 @@ final class SegmentRecovery {
             checkUnreadableEnd(segment);
         }
         missing.foundCorruptEnd(range.startOffset(), log.isReplicated);
-        tail = new CorruptTail(log, number + 1, segment, range.startPosition(), range.startOffset(), range.problem());
+        tail = new CorruptTail(log, number + 1, segment, range.startPosition(), range.startOffset(), range.problem(),
+                hints.recoveryPoint());
         firstCut = segment;
         return true;
     }

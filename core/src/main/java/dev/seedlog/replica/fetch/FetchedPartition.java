@@ -47,7 +47,7 @@ public final class FetchedPartition {
     private long lastStableOffset = UNKNOWN;
     private long logStartOffset = UNKNOWN;
     private long gapsBelow = UNKNOWN;
-    private long compactedBelow = UNKNOWN;
+    private long compactedByAllBelow = UNKNOWN;
 
     /**
      * Creates a partition result with an error. Pass {@link ErrorCode#NONE} for a partition that has not been read yet.
@@ -159,8 +159,8 @@ public final class FetchedPartition {
     }
 
     /** Tells a follower the offset up to which all replicas have compacted. */
-    void setCompactedBelow(long offset) {
-        compactedBelow = offset;
+    void setCompactedByAllBelow(long offset) {
+        compactedByAllBelow = offset;
     }
 
     /** Sets the offsets in the response. */
@@ -281,9 +281,9 @@ public final class FetchedPartition {
             data.divergingEpoch(FetchResponse.EpochEndOffset.builder().epoch(diverging.epoch())
                     .endOffset(diverging.endOffset()).build());
         }
-        if (compactedBelow != UNKNOWN) {
-            data.unknownTaggedFields(Extension.fields(gapsBelow == UNKNOWN ? null : new GapsField(gapsBelow),
-                    new CompactedField(compactedBelow)));
+        if (compactedByAllBelow != UNKNOWN) {
+            data.unknownTaggedFields(Extension.fields(new GapsField(gapsBelow),
+                    new CompactedField(compactedByAllBelow)));
         } else if (gapsBelow != UNKNOWN) {
             data.unknownTaggedFields(gapsBelow == 0 ? NO_GAPS : Extension.fields(new GapsField(gapsBelow)));
         }

@@ -319,8 +319,20 @@ public final class PartitionReader {
             if (partition.error() == ErrorCode.NONE) {
                 PartitionLog log = partition.requireServed().log();
                 partition.offsets(log.highWatermark(), log.lastStableOffset(), TieredLog.of(log).startOffset());
+                // A broker epoch implies a Fetch version that supports tagged fields.
+                if (request.reader().isFollower() && request.reader().brokerEpoch() >= 0) {
+                    describeCompaction(partition, log);
+                }
             }
             result.count(partition);
+        }
+    }
+
+    /** Applies even if no records were read, because a follower takes a leader without these fields for Kafka. */
+    private static void describeCompaction(FetchedPartition partition, PartitionLog log) {
+        partition.allowGapsBelow(partition.requested().wanted().fetchOffset() < log.gapsBelow() ? log.gapsBelow() : 0);
+        if (log.config().compacts()) {
+            partition.setCompactedByAllBelow(log.expiration().compactedByAllBelow());
         }
     }
 
@@ -429,17 +441,9 @@ public final class PartitionReader {
             boolean minOneBatch) {
         PartitionLeader leader = (PartitionLeader) partition.requireServed();
         long offset = partition.requested().wanted().fetchOffset();
-        // A broker epoch implies a Fetch version that supports tagged fields.
-        boolean hasTaggedFields = reader.brokerEpoch() >= 0;
-        if (hasTaggedFields && leader.log().config().compacts()) {
-            partition.setCompactedBelow(leader.log().expiration().agreedOffset());
-        }
         if (leader.isThrottled(reader.brokerId()) || leader.diskSpace().isPaused(reader.brokerId())) {
             partition.throttle();
             return leader.readNothing(offset);
-        }
-        if (hasTaggedFields) {
-            partition.allowGapsBelow(offset < leader.log().gapsBelow() ? leader.log().gapsBelow() : 0);
         }
         return leader.readForFollower(offset, maxBytes, minOneBatch);
     }

@@ -300,13 +300,18 @@ public final class FollowedPartition {
      * Applies the offset up to which all replicas have compacted. Returns false if the log is too old to be continued.
      * A repair then replaces the log, and the response must be ignored.
      */
-    boolean tryFollowCompaction(long compactedBelow) {
-        if (repair.isActive() || log.expiration().tryFollow(compactedBelow)) {
+    boolean tryFollowCompaction(long compactedByAllBelow) {
+        if (repair.isActive() || log.expiration().tryFollow(compactedByAllBelow)) {
             return true;
         }
         log.probes().report(LOG, new ReplicaEvent.FoundOutdatedLog(log.partition(), log.extent()));
         log.corruption().setOutdated(true);
         return false;
+    }
+
+    /** Whether the log has no records, and its last deleted record is from an epoch that the metadata has lost. */
+    boolean isEmptyAndAheadOfLeader() {
+        return log.logStartOffset() == log.logEndOffset() && log.leaderEpochs().latestEpoch() > leaderEpoch;
     }
 
     /** Whether this log is empty and is missing the producer state for earlier records in the object store. */

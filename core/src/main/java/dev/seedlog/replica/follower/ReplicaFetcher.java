@@ -347,7 +347,7 @@ final class ReplicaFetcher {
             locator.locateProducers(partition);
             return;
         }
-        if (partition.log().config().compacts() && !partition.tryFollowCompaction(compactedBelow(data))) {
+        if (partition.log().config().compacts() && !partition.tryFollowCompaction(compactedByAllBelow(data))) {
             return;
         }
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
@@ -368,7 +368,7 @@ final class ReplicaFetcher {
         touched.add(partition);
     }
 
-    private static long compactedBelow(FetchResponse.PartitionData data) {
+    private static long compactedByAllBelow(FetchResponse.PartitionData data) {
         CompactedField compacted = CompactedField.in(data);
         return compacted == null ? TombstoneExpiration.UNCOORDINATED : compacted.belowOffset();
     }

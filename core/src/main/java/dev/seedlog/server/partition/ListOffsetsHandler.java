@@ -58,6 +58,7 @@ public final class ListOffsetsHandler {
     /** The timestamp that asks for the record with the highest one. */
     public static final long MAX_TIMESTAMP = -3;
 
+    private static final short FIRST_FLEXIBLE_VERSION = 6;
     static final long EARLIEST = -2;
     static final long EARLIEST_LOCAL = -4;
     static final long LATEST_TIERED = -5;
@@ -269,7 +270,7 @@ public final class ListOffsetsHandler {
                 return respond(asked, ErrorCode.NONE, requireNonNull(find(source, end, EARLIEST_LOCAL, with)), version)
                         .toBuilder().unknownTaggedFields(LogStartFields.withProducers(leader.log())).build();
             }
-            if (request.replicaId() >= 0 && asked.timestamp() == EARLIEST) {
+            if (request.replicaId() >= 0 && asked.timestamp() == EARLIEST && version >= FIRST_FLEXIBLE_VERSION) {
                 OffsetFound start = requireNonNull(find(source, end, EARLIEST, with));
                 return respond(asked, ErrorCode.NONE, start, version).toBuilder()
                         .unknownTaggedFields(LogStartFields.withoutProducers(leader.log(), start.offset())).build();

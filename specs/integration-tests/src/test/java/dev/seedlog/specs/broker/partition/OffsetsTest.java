@@ -109,6 +109,21 @@ class OffsetsTest extends SingleNodeTest {
         assertEquals(15, DataPath.produce(client, "t", 0, DataPath.batch(1)).baseOffset());
     }
 
+    /** A client may leave the replica id at 0. Only flexible versions can carry the fields for followers. */
+    @Test
+    void everyVersionReturnsTheLogStartToAReplicaId() {
+        cluster.allowDeleteRecords("t");
+        assertDeleted(7, ErrorCode.NONE, 7);
+        var partition = ListOffsetsRequest.ListOffsetsPartition.builder().currentLeaderEpoch(-1).timestamp(EARLIEST);
+        var topic = ListOffsetsRequest.ListOffsetsTopic.builder().name("t").partitions(List.of(partition.build()));
+        var request = ListOffsetsRequest.builder().replicaId(0).topics(List.of(topic.build())).build();
+
+        for (int version = 1; version <= 7; version++) {
+            ListOffsetsResponse response = client.call(Api.LIST_OFFSETS, version, request, ListOffsetsResponse::read);
+            assertEquals(7, response.topics().get(0).partitions().get(0).offset(), "version " + version);
+        }
+    }
+
     @Test
     void aCompactedTopicKeepsItsRecords() {
         createTopic("compacted", 1, "cleanup.policy", "compact");

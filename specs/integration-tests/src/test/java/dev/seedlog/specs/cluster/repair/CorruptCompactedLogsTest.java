@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.event.RepairEvent.FoundCorruption;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.node.tool.DiscardCorruptProgram;
 import dev.seedlog.record.BatchBuilder;
@@ -22,11 +24,17 @@ import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.cluster.ReplicaFiles;
 import dev.seedlog.specs.cluster.TopicClient;
+import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.CompactedField;
+import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +43,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -222,6 +231,25 @@ class CorruptCompactedLogsTest {
 
         assertHealed();
         assertEquals(0, replica(3).quarantinedBytes());
+    }
+
+    /** Without these fields, the follower would take its leader for Kafka, and expire tombstones on its own. */
+    @Test
+    void aPartitionThatDoesNotFitInAResponseStillDescribesItsCompaction() {
+        start("compact", ALL);
+        fillTo(5);
+        MetadataImage image = cluster.node(1).metadata();
+        Uuid other =
+                cluster.createTopic(TopicSpec.named("other").replicas(1, 2, 3).config("cleanup.policy", "compact"));
+        var follower = FetchRequest.ReplicaState.builder().replicaId(2).replicaEpoch(image.cluster().brokerEpoch(2));
+        var topics = Stream.of(image.topics().topic("prices").id(), other).map(id -> FetchRequest.FetchTopic.builder()
+                .topicId(id).partitions(List.of(DataPath.from(0, 0))).build()).toList();
+        var request = FetchRequest.builder().replicaState(follower.build()).maxBytes(1).topics(topics).build();
+
+        var partitions = DataPath.partitions(cluster.node(1).call(Api.FETCH, 15, request, FetchResponse::read));
+
+        assertEquals(new CompactedField(0), CompactedField.in(partitions.get(1)));
+        assertEquals(new GapsField(0), GapsField.in(partitions.get(1)));
     }
 
     private void compactThreeTimes() {
