@@ -1,5 +1,6 @@
 package dev.seedlog.tier;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.ListedObject;
@@ -9,6 +10,7 @@ import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.tier.TieredLog;
+import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.PartitionObjects;
@@ -252,7 +254,28 @@ final class LeaderCatchUp {
             state = State.FLUSHING;
             TieredLog.of(log).installProducers(producers(), () -> state = State.DONE);
         }
-        return state == State.DONE;
+        return state == State.DONE && trySkipUsedOffsets();
+    }
+
+    /**
+     * Skips the offsets of flushed records that neither tier has, because consumers may have read them. The last offset
+     * gets an empty batch, so that the gap can be uploaded. Returns false while the log waits for the disk.
+     */
+    private boolean trySkipUsedOffsets() {
+        long endOffset = log.corruption().usedBelow();
+        if (log.logEndOffset() < endOffset && log.gapsBelow() < endOffset) {
+            log.allowGapsBelow(endOffset);
+        }
+        if (log.logEndOffset() < endOffset) {
+            if (log.gapsBelow() < endOffset || !log.isAppendable()) {
+                return false;
+            }
+            BufferSlice empty = MutableRecordBatch.empty(endOffset - 1, leaderEpoch);
+            log.appendAsFollower(empty.buffer(), empty.offset(), empty.lengthBytes());
+            log.write();
+        }
+        log.corruption().setUsedBelow(0);
+        return true;
     }
 
     private ProducerSnapshot producers() {

@@ -63,6 +63,7 @@ public final class CorruptRanges {
     private @Nullable CorruptRange unfillableHole;
     private boolean endMissing;
     private boolean endUnverified;
+    private long usedBelow;
     private boolean outdated;
     /** The latest loss of records that no other replica has; null if there was none since the log was loaded. */
     private @Nullable String lostRecords;
@@ -167,6 +168,15 @@ public final class CorruptRanges {
         if (segment.corruption().ranges().stream().noneMatch(known -> known.endOffset() == endOffset)) {
             add(segment, new CorruptRange(startOffset, endOffset, segment.sizeBytes(), segment.sizeBytes(), problem));
         }
+    }
+
+    /** The offset below which a tiered partition's only replica had flushed records before it lost them; or 0. */
+    public long usedBelow() {
+        return usedBelow;
+    }
+
+    public void setUsedBelow(long offset) {
+        usedBelow = offset;
     }
 
     /** Whether the log may have lost records at its tail without the controller knowing yet. */

@@ -286,7 +286,10 @@ public final class LogRecovery {
             log.corruption.onRecordsLost("offsets " + log.logEndOffset + " to " + (hints.heldUpTo() - 1)
                     + " are missing from the end of the log" + remains);
         }
-        if (log.logEndOffset < hints.recoveryPoint()) {
+        if (log.logEndOffset < hints.recoveryPoint() && log.config.tiering().isEnabled()) {
+            // The object store may still have some of these records, so the leader decides which offsets to skip.
+            log.corruption.setUsedBelow(hints.recoveryPoint());
+        } else if (log.logEndOffset < hints.recoveryPoint()) {
             segments.skipTo(hints.recoveryPoint());
         }
     }

@@ -4,6 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.plan.FaultKind;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +34,14 @@ final class CarelessOperator {
 
     /** {@code nodes} has the faults of the cluster's nodes, in their order. */
     CarelessOperator(FaultSite site, ServerCluster cluster, List<NodeFaults> nodes,
-            HostFaults machines) {
+            HostFaults machines, Recorder recorder) {
         this.site = site;
         this.machines = machines;
         for (int i = 0; i < nodes.size(); i++) {
             ServerNode server = cluster.nodes().get(i);
             if (server.isBroker()) {
                 brokers.add(new Broker(server, nodes.get(i).operator(),
-                        new OperatorMistakes(server, cluster.metadata(), machines.budget())));
+                        new OperatorMistakes(server, cluster.metadata(), machines.budget(), recorder)));
             }
         }
     }

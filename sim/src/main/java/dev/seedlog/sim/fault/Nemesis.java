@@ -97,7 +97,7 @@ public final class Nemesis {
         this.metadataCorruption = new MetadataCorruption(site, plan);
         this.clocks = new ClockFaults(site);
         this.clientKills = new ClientKills(site, clients.killable());
-        this.careless = new CarelessOperator(site, cluster, nodes, machines);
+        this.careless = new CarelessOperator(site, cluster, nodes, machines, recorder);
         this.network = new NetworkFaults(site, cluster, plan, recorder);
         this.wrongStores = new WrongStores(site, cluster, machine -> node(machine).operator().restart());
         this.store = new ObjectStoreFaults(site, cluster);

@@ -9,10 +9,13 @@ import dev.seedlog.log.directory.DirectoryEpoch;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.fault.file.FileFault;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,7 @@ final class OperatorMistakes {
     private final ServerNode server;
     private final CommittedMetadata metadata;
     private final FaultBudget budget;
+    private final Recorder recorder;
     private final Map<String, LogBackup> logBackups = new TreeMap<>();
     private final Map<String, DiskBackup> diskBackups = new TreeMap<>();
 
@@ -50,7 +54,8 @@ final class OperatorMistakes {
     private record DiskBackup(Runnable restore, int processes, @Nullable Uuid directoryId, long epoch) {
     }
 
-    OperatorMistakes(ServerNode server, CommittedMetadata metadata, FaultBudget budget) {
+    OperatorMistakes(ServerNode server, CommittedMetadata metadata, FaultBudget budget, Recorder recorder) {
+        this.recorder = recorder;
         this.server = server;
         this.metadata = metadata;
         this.budget = budget;
@@ -90,7 +95,11 @@ final class OperatorMistakes {
         }
         String any = FaultSite.one(logs, random);
         List<Runnable> mistakes = new ArrayList<>();
-        mistakes.add(inLog(any, random.nextInt(2) == 0 ? () -> disk().loseDirectory(any) : () -> delete(any, "")));
+        Runnable deletion = random.nextInt(2) == 0 ? () -> disk().loseDirectory(any) : () -> delete(any, "");
+        mistakes.add(inLog(any, () -> {
+            recordLossOfOnlyReplica(any);
+            deletion.run();
+        }));
         if (budget.isExceeded()) {
             return mistakes.get(0);
         }
@@ -140,6 +149,17 @@ final class OperatorMistakes {
             budget.logLost(server, requireNonNull(partitionOf(log)));
             mistake.run();
         };
+    }
+
+    /** A partition's only replica may skip the offsets of its lost records, instead of reusing them. */
+    private void recordLossOfOnlyReplica(String log) {
+        TopicPartition partition = requireNonNull(partitionOf(log));
+        TopicImage topic = metadata.newest().topics().topic(partition.topic());
+        PartitionImage state = topic == null ? null : topic.partition(partition.partition());
+        if (state != null && state.replicas().size() == 1 && recorder.isBeyondBudget()
+                && recorder.presentKey(partition) != null && disk().isDirectory(log) && endOffset(log) > 0) {
+            recorder.discards(partition, 0, endOffset(log));
+        }
     }
 
     private void delete(String log, String prefix) {

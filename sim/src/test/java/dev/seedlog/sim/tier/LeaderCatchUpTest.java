@@ -46,6 +46,34 @@ class LeaderCatchUpTest {
         }
     }
 
+    /**
+     * The only replica loses its flushed segments from an offset on. Offsets 20 to 29 are uploaded, and have a later
+     * epoch than any record that remains.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 20, 30})
+    void anOnlyReplicaServesItsUploadsAndSkipsOnlyTheOtherLostOffsets(long firstLostOffset) {
+        try (var t = TieredTopic.cluster(1, "log.flush.interval.messages", "1",
+                "log.flush.offset.checkpoint.interval.ms", "500").create("local.retention.bytes", "-2")) {
+            t.cluster.allowDataLoss();
+            t.produce(20).leader().restart().awaitServing();
+            t.produce(15).awaitUploaded(30).runFor(2_000);
+            SimulatedNode broker = t.leader().kill();
+            for (long offset = firstLostOffset; offset <= 30; offset += 10) {
+                broker.disk().overwrite(LogFileNames.file("/data/orders-0", offset, LogFileNames.LOG), new byte[0]);
+            }
+            t.acknowledged.tailMap(30L).clear();
+
+            broker.start().awaitServing();
+
+            assertEquals(35, t.produce(Batches.at(t.nowMs())));
+            t.produce(25).cluster.awaitUntil("the uploads continue", () -> t.manifest().segments().endOffset() > 45);
+            t.expectReadsFrom(0);
+            t.alter("local.retention.bytes", "1").cluster.awaitUntil(() -> t.localSegments(broker).get(0) > 45);
+            t.expectReadsFrom(0);
+        }
+    }
+
     /** Seed 928524882938. A move pauses the log's flushes while it waits for the target directory's checkpoint. */
     @Test
     void aLogDirectoryMoveWaitsUntilTheProducerStateIsInstalled() {

@@ -303,7 +303,7 @@ public final class Recorder {
         return admins.invoke(F.DELETE_RECORDS, new OpValue.Bounds(key, before, -1), Extras.NONE);
     }
 
-    /** Records that an operator or an unclean leader discards a range of records. The end offset is exclusive. */
+    /** Records that an operator discards a range of records. The end offset is exclusive. */
     public void discards(TopicPartition partition, long startOffset, long endOffset) {
         OpValue.Bounds range = new OpValue.Bounds(requireNonNull(presentKey(partition)), startOffset, endOffset);
         discarded.add(range);
