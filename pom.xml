@@ -28,6 +28,7 @@
     <module>net-real/plugins</module>
     <module>net-real/cli</module>
     <module>sim</module>
+    <module>sim/registry</module>
     <module>sim/cli</module>
     <module>sim/jvm</module>
     <module>sim/testkit</module>

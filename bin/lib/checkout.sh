@@ -4,7 +4,7 @@
 
 is_built() {
     [[ -f $1 && -d $home/net-real/cli/target/lib && -d $home/sim/cli/target/lib && -d $s3_path ]] || return 1
-    [[ -z $(find "$home"/{.,core,core/*,histories,net-real{,/*,/cli/*},net-sim,sim,sim/cli}/{pom.xml,src/main} \
+    [[ -z $(find "$home"/{.,core,core/*,histories,net-real{,/*,/cli/*},net-sim,sim,sim/{cli,registry}}/{pom.xml,src/main} \
         -newer "$1" -print -quit 2>/dev/null) ]]
 }
 

@@ -22,6 +22,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
+    <avro.version>1.12.2</avro.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <!-- Version 13 needs JDK 21. -->
     <checkstyle.version>12.3.1</checkstyle.version>
@@ -41,6 +42,7 @@
     <!-- The version that Kafka's jars use in our tests. -->
     <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <!-- The version that Kafka's jars use in our tests. -->
     <re2j.version>1.8</re2j.version>
     <!-- The version that Kafka's jars use in our tests. -->
@@ -49,6 +51,7 @@
     <snappy.version>1.1.10.13</snappy.version>
     <spring.version>7.1.1</spring.version>
     <spring-kafka.version>4.2.1</spring-kafka.version>
+    <wire.version>7.2.2</wire.version>
     <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
@@ -117,6 +120,11 @@
       <dependency>
         <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-sim-jvm</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-test-registry</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

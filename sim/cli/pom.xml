@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-test-registry</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-sim</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

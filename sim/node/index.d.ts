@@ -19,6 +19,8 @@ export interface ClusterOptions {
   config?: Config;
   /** A port for each broker; free ports by default. */
   ports?: number[];
+  /** Also starts a schema registry. Application processes get its URL as SCHEMA_REGISTRY_URL. */
+  schemaRegistry?: boolean;
 }
 
 export interface Timeout {
@@ -151,6 +153,8 @@ export interface ProcessOptions {
 export interface Cluster {
   /** The brokers' addresses, separated by commas. */
   readonly bootstrapServers: string;
+  /** Undefined without the `schemaRegistry` option. */
+  readonly schemaRegistryUrl: string | undefined;
   readonly brokers: Broker[];
   /** Runs one test, verifies it, and resets the cluster. A failure's message includes the report. */
   run(test: (kafka: Cluster) => unknown): Promise<void>;
@@ -185,6 +189,9 @@ export interface Cluster {
   awaitConsumed(group: string, topic: string, options?: Timeout): Promise<void>;
   /** Checks that each input has an output, in any of the output topics. Call `awaitConsumed` first. */
   assertPipeline(input: string, output: string | string[], options?: PipelineOptions): Promise<void>;
+  /** Registers a schema with a fixed id; an AVRO schema by default. The schema survives resets. */
+  preloadSchema(subject: string, id: number, schema: string | object,
+    options?: { type?: 'AVRO' | 'JSON' | 'PROTOBUF' }): Promise<void>;
   /** Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet. */
   process(command: string[], options?: ProcessOptions): Process;
   /** Returns the events that best explain a failure message, or all events of the test. */

@@ -71,6 +71,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- Only EmbeddedRegistry uses it. A user who wants a schema registry adds this module. -->
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-test-registry</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- Only FaultPlans uses jqwik. -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>

@@ -19,6 +19,7 @@ paths:
                 type: object
                 properties:
                   bootstrap_servers: { type: string }
+                  schema_registry_url: { type: [string, "null"], description: "Null without --schema-registry." }
                   brokers: { type: array, items: { $ref: "#/components/schemas/Broker" } }
         default: { $ref: "#/components/responses/Error" }
   /reset:
@@ -40,6 +41,23 @@ paths:
                 name: { type: string }
                 partitions: { type: integer, minimum: 1, description: "The default is --partitions." }
                 config: { type: object, description: "Topic settings, such as cleanup.policy." }
+      responses:
+        "200": { description: An empty object. }
+        default: { $ref: "#/components/responses/Error" }
+  /schemas/preload:
+    post:
+      summary: Adds a schema with a fixed id to the schema registry. The schema survives resets.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [subject, id, schema]
+              properties:
+                subject: { type: string }
+                id: { type: integer, minimum: 1 }
+                type: { type: string, enum: [AVRO, JSON, PROTOBUF], default: AVRO }
+                schema: { type: string }
       responses:
         "200": { description: An empty object. }
         default: { $ref: "#/components/responses/Error" }

@@ -38,6 +38,7 @@ class Cluster {
   constructor(api) {
     this.#api = api;
     this.bootstrapServers = api.addresses.bootstrap_servers;
+    this.schemaRegistryUrl = api.addresses.schema_registry_url ?? undefined;
     this.brokers = api.addresses.brokers.map((broker) => new Broker(api, broker));
   }
 
@@ -184,10 +185,16 @@ class Cluster {
       throw new Error('Application processes need POSIX signals. On Windows, run this test in WSL.');
     }
     if (!Array.isArray(command)) throw new TypeError('pass the program and its arguments as an array');
-    const variables = { ...process.env, KAFKA_BOOTSTRAP_SERVERS: this.bootstrapServers, ...env };
+    const registry = this.schemaRegistryUrl && { SCHEMA_REGISTRY_URL: this.schemaRegistryUrl };
+    const variables = { ...process.env, KAFKA_BOOTSTRAP_SERVERS: this.bootstrapServers, ...registry, ...env };
     const options = { cwd, env: environment(variables) };
     this.#processes.push(new Process(this, this.#api, name, command, options, this.#processes));
     return this.#processes.at(-1);
+  }
+
+  async preloadSchema(subject, id, schema, options) {
+    const text = typeof schema === 'string' ? schema : JSON.stringify(schema);
+    await this.#api.call('/schemas/preload', { ...named(options), subject, id, schema: text });
   }
 
   async report(options) {

@@ -31,7 +31,9 @@ function environment(variables) {
 }
 
 // The arguments of `seedlog test-cluster`.
-function clusterArguments({ brokers = 3, topics = [], partitions = 1, config = {}, ports = [], ...unknown } = {}) {
+function clusterArguments({
+  brokers = 3, topics = [], partitions = 1, config = {}, ports = [], schemaRegistry = false, ...unknown
+} = {}) {
   if (Object.keys(unknown).length > 0) throw new TypeError(`unknown options: ${Object.keys(unknown)}`);
   return [
     `--brokers=${brokers}`,
@@ -39,6 +41,7 @@ function clusterArguments({ brokers = 3, topics = [], partitions = 1, config = {
     ...[topics].flat().map((topic) => `--topic=${topic}`),
     ...Object.entries(config).map(([name, value]) => `--override=${name}=${value}`),
     ...ports.map((port) => `--ports=${port}`),
+    ...(schemaRegistry ? ['--schema-registry'] : []),
   ];
 }
 

@@ -120,12 +120,14 @@ class AsyncCluster:
     def __init__(self, cluster: Cluster) -> None:
         self._blocking = cluster
         self.bootstrap_servers = cluster.bootstrap_servers
+        self.schema_registry_url = cluster.schema_registry_url
         self.brokers = [AsyncBroker(broker) for broker in cluster.brokers]
 
     def __repr__(self) -> str:
         return repr(self._blocking)
 
     create_topics = _awaitable(Cluster.create_topics)
+    preload_schema = _awaitable(Cluster.preload_schema)
     produce = _awaitable(Cluster.produce)
     records = _awaitable(Cluster.records)
     fault = _returning(_rule, Cluster.fault)

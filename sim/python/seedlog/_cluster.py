@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import time
 from contextlib import suppress
@@ -104,6 +105,7 @@ class Cluster:
         partitions: int = 1,
         config: Mapping[str, Any] | None = None,
         ports: Sequence[int] = (),
+        schema_registry: bool = False,
     ) -> None:
         """`topics` exist at the start of every test, and `config` has Kafka broker settings."""
         self._api = Api(
@@ -111,9 +113,11 @@ class Cluster:
             + [f"--topic={topic}" for topic in ([topics] if isinstance(topics, str) else topics)]
             + [f"--override={name}={value}" for name, value in (config or {}).items()]
             + [f"--ports={port}" for port in ports]
+            + (["--schema-registry"] if schema_registry else [])
         )
         self._processes: list[Process] = []
         self.bootstrap_servers: str = self._api.addresses["bootstrap_servers"]
+        self.schema_registry_url: str | None = self._api.addresses.get("schema_registry_url")
         self.brokers = [Broker(each["id"], each["address"], self._api) for each in self._api.addresses["brokers"]]
 
     def __repr__(self) -> str:
@@ -145,6 +149,11 @@ class Cluster:
         """Creates topics with up to three replicas, and waits until they have leaders."""
         for name in names:
             self._api.call("/topics/create", name=name, partitions=partitions, config=config)
+
+    def preload_schema(self, subject: str, id: int, schema: str | Mapping[str, Any], *, type: str = "AVRO") -> None:
+        """Registers an AVRO, JSON or PROTOBUF schema with a fixed id. The schema survives resets."""
+        text = schema if isinstance(schema, str) else json.dumps(schema)
+        self._api.call("/schemas/preload", subject=subject, id=id, type=type, schema=text)
 
     def produce(self, topic: str, records: Iterable[Any], *, duration: Duration = 0) -> None:
         """Writes values or `Record`s exactly once. Data other than `str`, `bytes` and `None` is written as JSON.
@@ -283,6 +292,7 @@ class Cluster:
     ) -> Process:
         """Defines an application process, which gets KAFKA_BOOTSTRAP_SERVERS. It is not started yet.
 
+        With a schema registry, it also gets SCHEMA_REGISTRY_URL.
         Values in `env` can be strings, numbers, booleans or paths. `None` removes a variable.
         """
         if os.name != "posix":
@@ -290,6 +300,8 @@ class Cluster:
         if isinstance(command, str):
             raise TypeError("pass the program and its arguments as a list")
         environment = {**os.environ, "KAFKA_BOOTSTRAP_SERVERS": self.bootstrap_servers, "PYTHONUNBUFFERED": "1"}
+        if self.schema_registry_url:
+            environment["SCHEMA_REGISTRY_URL"] = self.schema_registry_url
         variables = {**environment, **(env or {})}.items()
         environment = {key: environment_value(key, value) for key, value in variables if value is not None}
         name = name or f"process-{len(self._processes) + 1}"

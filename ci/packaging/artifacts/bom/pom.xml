@@ -79,6 +79,11 @@
         <artifactId>seedlog-test</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-test-registry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param ports the client ports in broker order, possibly fewer than there are brokers; 0 selects a free port
  */
-record EmbeddedOptions(ClusterSpec spec, Security security, List<Integer> ports) {
+record EmbeddedOptions(ClusterSpec spec, Security security, List<Integer> ports, boolean hasSchemaRegistry) {
     private static final Pattern FIRST_PORT = Pattern.compile("\\s*listeners\\s*=[^,]*:(\\d+)");
 
     /**
@@ -42,7 +42,7 @@ record EmbeddedOptions(ClusterSpec spec, Security security, List<Integer> ports)
         String[] topics = Stream.of(annotation.topics()).map(placeholders).toArray(String[]::new);
         return new EmbeddedOptions(
                 ClusterSpec.of(brokers, topics, annotation.partitions(), config.toArray(String[]::new)),
-                annotation.security(), ports);
+                annotation.security(), ports, annotation.schemaRegistry());
     }
 
     /** Kafka has ignored {@code port} since 3.0, but many tests still have it. */

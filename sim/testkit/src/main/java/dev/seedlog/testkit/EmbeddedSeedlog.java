@@ -46,6 +46,12 @@ public @interface EmbeddedSeedlog {
     /** The security protocol, which determines whether clients must use TLS, SASL authentication or both. */
     Security security() default Security.PLAINTEXT;
 
+    /**
+     * Whether to start a {@linkplain SeedlogCluster#schemaRegistryUrl schema registry}. This needs the dependency
+     * {@code dev.seedlog:seedlog-test-registry}.
+     */
+    boolean schemaRegistry() default false;
+
     /** The client port for each broker. A free port is chosen if the entry is missing or 0. */
     int[] ports() default {};
 

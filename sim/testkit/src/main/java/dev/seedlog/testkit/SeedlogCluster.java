@@ -33,6 +33,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
 
     private final RealCluster driver;
     private final ClientListener listener;
+    private @Nullable EmbeddedRegistry registry;
 
     private SeedlogCluster(RealCluster driver, ClientListener listener, RuleSet rules) {
         super(driver, DriverAccess.DIRECT, rules);
@@ -63,7 +64,14 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
             return new Interception(rules, cluster::metadata, (host, request, effect) -> {})
                     .applyTo(node.id(), program, accepted -> accepted.local().port() == port);
         });
-        return new SeedlogCluster(builder.start(), listener, rules);
+        SeedlogCluster cluster = new SeedlogCluster(builder.start(), listener, rules);
+        try {
+            cluster.registry = options.hasSchemaRegistry() ? EmbeddedRegistry.start() : null;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+        return cluster;
     }
 
     @Override
@@ -85,14 +93,31 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
 
     /**
      * Returns the connection settings for a producer, consumer, admin client or Kafka Streams application:
-     * {@code bootstrap.servers} and the settings required by the cluster's {@link Security}.
+     * {@code bootstrap.servers}, the settings required by the cluster's {@link Security}, and
+     * {@code schema.registry.url} if the cluster has a schema registry.
      *
      * @return a new map that the caller may modify
      */
     public Map<String, Object> clientConfig() {
         Map<String, Object> config = new TreeMap<>(listener.clientConfig());
         config.put("bootstrap.servers", bootstrapServers());
+        if (registry != null) {
+            config.put("schema.registry.url", registry.url());
+        }
         return config;
+    }
+
+    /**
+     * Returns the URL of the schema registry, which has Confluent's REST API. Like topics, its subjects persist between
+     * tests.
+     *
+     * @throws IllegalStateException if the cluster was started without a schema registry
+     */
+    public String schemaRegistryUrl() {
+        if (registry == null) {
+            throw new IllegalStateException("the cluster was started without the schemaRegistry option");
+        }
+        return registry.url();
     }
 
     /** Clears all faults, and waits until all brokers are serving clients. */
@@ -112,6 +137,9 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
             rules().verifyFired();
         } finally {
             rules().clear();
+            if (registry != null) {
+                registry.stop().run();
+            }
         }
     }
 
@@ -128,6 +156,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         private int brokers = 1;
         private int partitions = 1;
         private Security security = Security.PLAINTEXT;
+        private boolean hasSchemaRegistry;
 
         private Builder() {
         }
@@ -162,6 +191,12 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
             return this;
         }
 
+        /** Also starts a schema registry. This needs the dependency {@code dev.seedlog:seedlog-test-registry}. */
+        public Builder schemaRegistry() {
+            hasSchemaRegistry = true;
+            return this;
+        }
+
         /**
          * Starts the cluster, and waits until all brokers are serving clients and all topics exist. The caller must
          * close the cluster.
@@ -169,8 +204,8 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
          * @throws IllegalArgumentException for an invalid count, an unknown setting or an invalid value
          */
         public SeedlogCluster start() {
-            return SeedlogCluster.start(
-                    new EmbeddedOptions(new ClusterSpec(brokers, topics, partitions, config), security, List.of()));
+            return SeedlogCluster.start(new EmbeddedOptions(new ClusterSpec(brokers, topics, partitions, config),
+                    security, List.of(), hasSchemaRegistry));
         }
     }
 }

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,6 +70,20 @@ class EmbeddedSeedlogTest {
         void hasItsOwnCluster(SeedlogCluster nested) {
             assertEquals("PLAINTEXT", cluster.clientConfig().get("security.protocol"));
             assertEquals("SASL_PLAINTEXT", nested.clientConfig().get("security.protocol"));
+        }
+    }
+
+    @Nested
+    @EmbeddedSeedlog(schemaRegistry = true)
+    class WithASchemaRegistry {
+
+        @Test
+        void clientsGetItsUrl(SeedlogCluster nested) throws IOException {
+            try (InputStream subjects = URI.create(nested.schemaRegistryUrl() + "/subjects").toURL().openStream()) {
+                assertEquals("[]", new String(subjects.readAllBytes(), StandardCharsets.UTF_8));
+            }
+            assertEquals(nested.schemaRegistryUrl(), nested.clientConfig().get("schema.registry.url"));
+            assertThrows(IllegalStateException.class, cluster::schemaRegistryUrl);
         }
     }
 

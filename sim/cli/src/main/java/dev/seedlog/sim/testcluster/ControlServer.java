@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.seedlog.base.json.JsonException;
 import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.registry.BrowserGuard;
 import dev.seedlog.sim.rule.JsonFields;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,6 +45,7 @@ final class ControlServer implements AutoCloseable {
 
     private final HttpServer server;
     private final String token;
+    private final BrowserGuard guard;
     private final Map<String, Route> routes = new TreeMap<>();
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
@@ -54,8 +56,9 @@ final class ControlServer implements AutoCloseable {
      * @param token the bearer token that calls need, or empty
      * @throws IllegalArgumentException if the address cannot be bound, or needs a token
      */
-    ControlServer(InetSocketAddress address, String token) {
+    ControlServer(InetSocketAddress address, String token, BrowserGuard guard) {
         this.token = token;
+        this.guard = guard;
         if (address.isUnresolved()) {
             throw new IllegalArgumentException("--host: failed to resolve " + address.getHostString());
         }
@@ -96,8 +99,9 @@ final class ControlServer implements AutoCloseable {
 
     private Reply replyTo(HttpExchange exchange) throws IOException {
         Headers headers = exchange.getRequestHeaders();
-        if (headers.containsKey("Origin")) {
-            return new Reply(403, "requests from web pages are not allowed");
+        String objection = guard.objection(headers.getFirst("Origin"), headers.getFirst("Host"));
+        if (objection != null) {
+            return new Reply(403, objection);
         }
         if (!token.isEmpty() && !MessageDigest.isEqual(("Bearer " + token).getBytes(StandardCharsets.UTF_8),
                 String.valueOf(headers.getFirst("Authorization")).getBytes(StandardCharsets.UTF_8))) {

@@ -55,6 +55,7 @@ final class ControlledCluster implements AutoCloseable {
     private final ClusterSpec spec;
     private final ClientAddresses addresses;
     private final RuleSet rules = new RuleSet();
+    private final ClusterRegistry registry = new ClusterRegistry();
     private final RealCluster driver;
     /** The current test's history. Null while the brokers start. */
     private volatile @Nullable TestHistory history;
@@ -123,6 +124,7 @@ final class ControlledCluster implements AutoCloseable {
         } finally {
             driver.recover();
             deleteTopics();
+            registry.reset();
             beginTest();
             rules.clear();
         }
@@ -174,6 +176,7 @@ final class ControlledCluster implements AutoCloseable {
 
     JsonObject describe() {
         return new JsonObject().put("bootstrap_servers", addresses.bootstrapServers())
+                .put("schema_registry_url", registry.url())
                 .put("brokers", driver.nodes().stream().map(this::describe).toList());
     }
 
@@ -190,6 +193,10 @@ final class ControlledCluster implements AutoCloseable {
         return driver;
     }
 
+    ClusterRegistry registry() {
+        return registry;
+    }
+
     RuleSet rules() {
         return rules;
     }
@@ -204,6 +211,7 @@ final class ControlledCluster implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        registry.close();
         client.close();
         driver.close();
     }

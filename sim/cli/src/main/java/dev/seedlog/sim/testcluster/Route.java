@@ -31,7 +31,7 @@ record Route(String path, List<String> fields, Function<JsonFields, JsonObject> 
     static List<Route> allOf(ControlledCluster cluster) {
         return Stream.of(
                 List.of(returning("/cluster", "", request -> cluster.describe()),
-                        running("/reset", "", request -> cluster.reset())),
+                        running("/reset", "", request -> cluster.reset()), cluster.registry().preloadRoute()),
                 new RuleRoutes(cluster).routes(), new BrokerRoutes(cluster).routes(), new GroupRoutes(cluster).routes(),
                 new RecordRoutes(cluster).routes(), new ReportRoutes(cluster).routes())
                 .flatMap(List::stream).toList();

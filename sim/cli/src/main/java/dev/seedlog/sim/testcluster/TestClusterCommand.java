@@ -6,6 +6,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.registry.BrowserGuard;
 import dev.seedlog.sim.driver.ClusterSpec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -69,6 +71,13 @@ public final class TestClusterCommand implements Callable<Integer> {
             description = "How clients reach the brokers: one HOST, or a HOST:PORT for each broker.")
     private List<String> advertised = new ArrayList<>();
 
+    @Option(names = "--schema-registry", description = "Also runs a schema registry for tests.")
+    private boolean hasRegistry;
+
+    @Option(names = "--schema-registry-port", paramLabel = "PORT",
+            description = "Runs the schema registry on this port (default: a free port).")
+    private int registryPort;
+
     @Option(names = "--exit-on-eof", description = "Exits when standard input closes, such as when the parent dies.")
     private boolean exitsOnEof;
 
@@ -100,9 +109,15 @@ public final class TestClusterCommand implements Callable<Integer> {
         }
         ClusterSpec clusterSpec = ClusterSpec.of(brokers, topics, partitions, settings);
         String token = System.getenv().getOrDefault(TOKEN_VARIABLE, "").strip();
-        try (ControlServer server = new ControlServer(new InetSocketAddress(host, httpPort), token);
+        BrowserGuard guard = new BrowserGuard(Stream.concat(Stream.of(host), advertised.stream())
+                .map(address -> address.replaceFirst(":\\d+$", "")).toList());
+        try (ControlServer server = new ControlServer(new InetSocketAddress(host, httpPort), token, guard);
                 ClientAddresses addresses = new ClientAddresses(brokers, host, ports, advertised);
                 ControlledCluster cluster = new ControlledCluster(clusterSpec, addresses)) {
+            if (hasRegistry || registryPort != 0) {
+                cluster.registry().start(new InetSocketAddress(host, registryPort), addresses.advertised(1).host(),
+                        guard, cluster);
+            }
             server.start(Route.allOf(cluster));
             HostPort api = new HostPort(addresses.advertised(1).host(), server.port());
             spec.commandLine().getOut().println(cluster.describe().put("url", "http://" + api));

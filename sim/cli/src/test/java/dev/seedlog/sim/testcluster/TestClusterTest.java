@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.registry.BrowserGuard;
 import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.driver.RealClusterNode;
 import dev.seedlog.sim.plan.Fault;
@@ -41,7 +42,8 @@ class TestClusterTest {
     private final ControlledCluster cluster =
             new ControlledCluster(new ClusterSpec(3, List.of("in", "out"), 1, Map.of()), addresses);
     private final ControlServer server =
-            new ControlServer(new InetSocketAddress(ClientAddresses.LOOPBACK, 0), "secret");
+            new ControlServer(new InetSocketAddress(ClientAddresses.LOOPBACK, 0), "secret",
+                    new BrowserGuard(List.of()));
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @BeforeAll
@@ -172,7 +174,8 @@ class TestClusterTest {
         expect(400, "", post("/groups/expire", "'group': '" + "x".repeat(40_000) + "'"));
         expect(400, "two different topics", post("/pipeline/check", "'input': 'in', 'output': 'in'"));
         write("in", "small");
-        assertThrows(IllegalArgumentException.class, () -> new ControlServer(new InetSocketAddress(0), ""));
+        assertThrows(IllegalArgumentException.class,
+                () -> new ControlServer(new InetSocketAddress(0), "", new BrowserGuard(List.of())));
     }
 
     @Test

@@ -23,7 +23,7 @@ final class Project {
     /** Modules that keep the rules of the module in whose folder they are. */
     private static final List<String> NESTED =
             List.of("core/wire", "net-real/cli", "net-real/s3", "net-real/plugins", "sim/cli", "sim/jvm", "sim/testkit",
-                    "sim/apps");
+                    "sim/registry", "sim/apps");
 
     private static final Map<String, Optional<String>> MODULES_BY_URI = new HashMap<>();
 

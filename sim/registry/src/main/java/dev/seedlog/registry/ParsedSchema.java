@@ -1,0 +1,24 @@
+package dev.seedlog.registry;
+
+import java.util.List;
+
+/** A valid schema whose references are resolved. */
+interface ParsedSchema {
+
+    /** The text that the registry returns. */
+    String text();
+
+    /** The text for a request with {@code format=serialized}. */
+    default String serialized() {
+        return text();
+    }
+
+    /** A text that is equal for schemas that differ only in their notation, such as in whitespace. */
+    String normalized();
+
+    /**
+     * Describes why this schema cannot read records of another schema of the same type; empty if it can. Only called
+     * if the type {@linkplain SchemaType#hasCompatibilityCheck has such a check}.
+     */
+    List<String> problemsReading(ParsedSchema writer);
+}
