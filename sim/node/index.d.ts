@@ -52,6 +52,11 @@ export interface CommittedRecord {
   partition: number;
   offset: number;
   timestamp: number;
+  /** With a schema registry, the value and the key that were written with a schema. */
+  decoded?: any;
+  decodedKey?: any;
+  /** Why the value or the key could not be decoded. */
+  decodeError?: string;
 }
 
 /** A request must match every field that is set. */
@@ -161,7 +166,11 @@ export interface Cluster {
   /** Creates topics with up to three replicas, and waits until they have leaders. */
   createTopics(names: string | string[], options?: { partitions?: number; config?: Config }): Promise<void>;
   /** Writes records exactly once. With a duration, returns immediately and spreads the records over that time. */
-  produce(topic: string, records: Array<Data | InputRecord>, options?: { durationMs?: number }): Promise<void>;
+  produce(topic: string, records: Array<Data | InputRecord>, options?: {
+    durationMs?: number;
+    /** Encodes each value with this subject's latest schema. */
+    subject?: string;
+  }): Promise<void>;
   /** Waits for at least `count` committed records, and returns all of them by partition and offset. */
   records(topic: string, options?: Timeout & { count?: number }): Promise<CommittedRecord[]>;
   /** Adds a fault rule for an API such as `Produce`, for any kind of `commit`, or with null for all requests. */

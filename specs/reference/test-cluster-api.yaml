@@ -73,6 +73,7 @@ paths:
               properties:
                 topic: { type: string }
                 records: { type: array, items: { $ref: "#/components/schemas/Record" } }
+                subject: { type: string, description: "Encodes each value, which is JSON, with this subject's schema." }
                 duration_ms: { type: integer, description: "Spreads the records over this time, in the background." }
       responses:
         "200": { description: An empty object. }
@@ -525,6 +526,10 @@ components:
         headers: { type: array, items: { $ref: "#/components/schemas/Header" } }
         partition: { type: integer, description: "By default, chosen by the key's murmur2 hash, or else round-robin." }
         timestamp: { type: integer, format: int64, description: "Milliseconds since the epoch." }
+        key_json: { type: string, readOnly: true, description: "The decoded key, if it was written with a schema." }
+        key_error: { type: string, readOnly: true, description: "Why the key could not be decoded." }
+        value_json: { type: string, readOnly: true }
+        value_error: { type: string, readOnly: true }
         topic: { type: string, readOnly: true }
         offset: { type: integer, format: int64, readOnly: true }
     Header:

@@ -33,6 +33,16 @@ for (const [type, schema] of Object.entries(SCHEMAS)) {
   });
 }
 
+test('the cluster encodes and decodes a value', async () => {
+  await kafka.createTopics('orders');
+  await kafka.preloadSchema('orders-value', 5, SCHEMAS.AVRO.replace('shop', 'cluster'));
+  await kafka.produce('orders', [{ value: ORDER }], { subject: 'orders-value' });
+
+  const [record] = await kafka.records('orders');
+  assert.deepEqual(record.decoded, ORDER);
+  assert.deepEqual({ ...await kafkajs().decode(record.value) }, ORDER);
+});
+
 for (const format of ['Avro', 'Json']) {
   test(`Confluent: ${format}`, async () => {
     const type = format.toUpperCase();

@@ -3,6 +3,7 @@
 import base64
 import json
 import sys
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryClient, SchemaRegistryError
@@ -43,14 +44,21 @@ def client(kafka):
 
 def test_avro(kafka, client):
     kafka.produce("orders", [AvroSerializer(client(), json.dumps(AVRO))(ORDER, ORDERS)])
+    kafka.produce("orders", [ORDER, None], subject="orders-value")
+    kafka.produce("orders", [b"\0\0\0\0\1"])
 
-    assert AvroDeserializer(client())(kafka.records("orders")[0].value, ORDERS) == ORDER
+    first, second, tombstone, unknown = kafka.records("orders")
+    assert AvroDeserializer(client())(first.value, ORDERS) == first.decoded == ORDER
+    assert second.value == first.value and tombstone.value is None
+    assert "Schema 1 not found" in unknown.decode_error
 
 
-def test_json(client):
+def test_json(kafka, client):
     data = JSONSerializer(json.dumps(JSON), client())(ORDER, ORDERS)
 
     assert JSONDeserializer(None, schema_registry_client=client())(data, ORDERS) == ORDER
+    kafka.produce("orders", [data])
+    assert kafka.records("orders")[0].decoded == ORDER
 
 
 def compile_with_registry(client):
@@ -66,7 +74,7 @@ def compile_with_registry(client):
     return message_factory.GetMessageClass(pool.FindMessageTypeByName("shop.Order"))
 
 
-def test_protobuf_with_a_reference(client):
+def test_protobuf_with_a_reference(kafka, client):
     order_class = compile_with_registry(client)
     order = order_class(item="book", prices={"net": {"cents": 999}}, time={"seconds": 1})
 
@@ -74,6 +82,22 @@ def test_protobuf_with_a_reference(client):
 
     assert ProtobufDeserializer(order_class, None, client())(data, ORDERS) == order
     assert client().get_latest_version("orders-value").schema_id == client().get_latest_version("order").schema_id
+    kafka.produce("orders", [data])
+    decoded = kafka.records("orders")[0].decoded
+    assert decoded == {"item": "book", "prices": {"net": {"cents": 999}}, "time": {"seconds": 1, "nanos": 0}}
+    kafka.produce("orders", [decoded], subject="orders-value")
+    assert ProtobufDeserializer(order_class, None, client())(kafka.records("orders")[1].value, ORDERS) == order
+
+
+def test_a_held_request_continues_after_its_release(kafka, client):
+    rule = kafka.fault("SchemaRegistry", action="hold")
+    with ThreadPoolExecutor() as threads:
+        subjects = threads.submit(client().get_subjects)
+        rule.wait()
+        assert not subjects.done()
+        rule.release()
+        assert isinstance(subjects.result(), list)
+    assert "GET /subjects is held" in kafka.report()
 
 
 def test_an_incompatible_schema_is_rejected_and_reported(kafka, client):

@@ -92,7 +92,8 @@ class Cluster {
 
   async produce(topic, records, options) {
     if (!Array.isArray(records)) throw new TypeError('pass an array of records, not a single value');
-    await this.#api.call('/records/write', { topic, records: records.map(toJson), ...named(options) });
+    const encoded = records.map((record) => toJson(record, options?.subject !== undefined));
+    await this.#api.call('/records/write', { topic, records: encoded, ...named(options) });
   }
 
   async records(topic, options) {

@@ -30,14 +30,16 @@ function encodeHeaders(headers) {
     .map(([name, value]) => ({ key: String(name), ...encode('value', value) }));
 }
 
-function toJson(record) {
-  if (record === null || typeof record !== 'object' || ArrayBuffer.isView(record)) return encode('value', record);
+// The cluster applies a schema to the value's JSON.
+function toJson(record, hasSchema) {
+  const encodeValue = (value) => encode('value', hasSchema && value != null ? JSON.stringify(value) : value);
+  if (record === null || typeof record !== 'object' || ArrayBuffer.isView(record)) return encodeValue(record);
   const { key, value, headers, ...others } = record;
   if (value === undefined) throw new TypeError('a record needs a value; to write JSON, use { value: { ... } }');
   return {
     ...others,
     ...encode('key', key),
-    ...encode('value', value),
+    ...encodeValue(value),
     headers: encodeHeaders(headers ?? []),
   };
 }
@@ -45,7 +47,11 @@ function toJson(record) {
 function fromJson(fields) {
   const { partition, offset, timestamp } = fields;
   const headers = fields.headers.map((header) => [header.key, decode('value', header)]);
-  return { key: decode('key', fields), value: decode('value', fields), headers, partition, offset, timestamp };
+  const record = { key: decode('key', fields), value: decode('value', fields), headers, partition, offset, timestamp };
+  if (fields.value_json) record.decoded = JSON.parse(fields.value_json);
+  if (fields.key_json) record.decodedKey = JSON.parse(fields.key_json);
+  if (fields.value_error ?? fields.key_error) record.decodeError = fields.value_error ?? fields.key_error;
+  return record;
 }
 
 // Formats a match function's result as the cluster formats keys and values, so that 7, '7' and its bytes match.

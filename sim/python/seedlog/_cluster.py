@@ -155,15 +155,17 @@ class Cluster:
         text = schema if isinstance(schema, str) else json.dumps(schema)
         self._api.call("/schemas/preload", subject=subject, id=id, type=type, schema=text)
 
-    def produce(self, topic: str, records: Iterable[Any], *, duration: Duration = 0) -> None:
+    def produce(self, topic: str, records: Iterable[Any], *, duration: Duration = 0, subject: str | None = None) -> None:
         """Writes values or `Record`s exactly once. Data other than `str`, `bytes` and `None` is written as JSON.
 
-        With a duration, returns immediately and spreads the records over that time.
+        With a duration, returns immediately and spreads the records over that time. With a subject, each value is
+        encoded with that subject's latest schema.
         """
         if isinstance(records, (str, bytes, Mapping, Record)):
             raise TypeError("pass a list of records, not a single value")
-        encoded = [to_json(each) for each in records]
-        self._api.call("/records/write", topic=topic, records=encoded, duration_ms=milliseconds("duration", duration))
+        encoded = [to_json(each, subject is not None) for each in records]
+        duration_ms = milliseconds("duration", duration)
+        self._api.call("/records/write", topic=topic, records=encoded, duration_ms=duration_ms, subject=subject)
 
     def records(self, topic: str, count: int = 0, *, timeout: Duration = 60) -> list[Record]:
         """Waits for at least `count` committed records, and returns all of them by partition and offset."""

@@ -17,6 +17,9 @@ class Record:
     In a record that was read, the key and the value are `bytes` or `None`, and the headers are a list of
     `(name, bytes or None)` in their original order. To write a record, you can also use `str` and JSON values, and a
     mapping for the headers.
+
+    With a schema registry, `decoded` and `decoded_key` have the data that was written with a schema, and
+    `decode_error` says why it could not be decoded.
     """
 
     value: Any
@@ -25,6 +28,9 @@ class Record:
     partition: int | None = None
     offset: int | None = None
     timestamp: int | None = None
+    decoded: Any = None
+    decoded_key: Any = None
+    decode_error: str | None = None
 
 
 def _encode(name: str, data: Any) -> dict[str, Any]:
@@ -46,8 +52,8 @@ def _encode_header(header: Any) -> dict[str, Any]:
     return {"key": name.decode() if isinstance(name, bytes) else name, **_encode("value", value)}
 
 
-def to_json(record: Any) -> dict[str, Any]:
-    """Encodes a `Record`, or a value without a key."""
+def to_json(record: Any, has_schema: bool = False) -> dict[str, Any]:
+    """Encodes a `Record`, or a value without a key. The cluster applies a schema to the value's JSON."""
     if isinstance(record, Mapping) and {"value"} < record.keys() <= {"value", "key", "headers"}:
         raise TypeError(f"{record!r} is ambiguous; use Record(**fields) for a record, or Record(fields) for JSON")
     if not isinstance(record, Record):
@@ -55,7 +61,7 @@ def to_json(record: Any) -> dict[str, Any]:
     headers = record.headers.items() if isinstance(record.headers, Mapping) else record.headers or ()
     return {
         **_encode("key", record.key),
-        **_encode("value", record.value),
+        **_encode("value", json.dumps(record.value) if has_schema and record.value is not None else record.value),
         **({} if record.timestamp is None else {"timestamp": record.timestamp}),
         "headers": [_encode_header(header) for header in headers],
         "partition": record.partition,
@@ -65,7 +71,12 @@ def to_json(record: Any) -> dict[str, Any]:
 def from_json(fields: dict[str, Any]) -> Record:
     headers = [(header["key"], _decode("value", header)) for header in fields["headers"]]
     position = {name: fields[name] for name in ("partition", "offset", "timestamp")}
-    return Record(_decode("value", fields), _decode("key", fields), headers, **position)
+    decoded = {
+        "decoded": json.loads(fields.get("value_json", "null")),
+        "decoded_key": json.loads(fields.get("key_json", "null")),
+        "decode_error": fields.get("value_error", fields.get("key_error")),
+    }
+    return Record(_decode("value", fields), _decode("key", fields), headers, **position, **decoded)
 
 
 def id_text(record_id: Any) -> str | None:

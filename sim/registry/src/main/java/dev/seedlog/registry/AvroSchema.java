@@ -1,5 +1,7 @@
 package dev.seedlog.registry;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +30,16 @@ record AvroSchema(String text, Schema schema, Map<String, Schema> namedTypes) im
     @Override
     public String normalized() {
         return Json.sorted(Json.parse(schema.toString())).toString();
+    }
+
+    @Override
+    public JsonNode decode(byte[] data) throws IOException {
+        return AvroValues.decode(schema, data);
+    }
+
+    @Override
+    public byte[] encode(JsonNode value) throws IOException {
+        return AvroValues.encode(schema, value);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.seedlog.registry;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.List;
 
 /** A valid schema whose references are resolved. */
@@ -15,6 +17,12 @@ interface ParsedSchema {
 
     /** A text that is equal for schemas that differ only in their notation, such as in whitespace. */
     String normalized();
+
+    /** Decodes the data that follows the schema id in a key or value. */
+    JsonNode decode(byte[] data) throws IOException;
+
+    /** The reverse of {@link #decode}. */
+    byte[] encode(JsonNode value) throws IOException;
 
     /**
      * Describes why this schema cannot read records of another schema of the same type; empty if it can. Only called

@@ -1,5 +1,6 @@
 package dev.seedlog.registry;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -18,6 +19,7 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -99,6 +101,16 @@ record ProtobufSchema(String text, FileDescriptor file) implements ParsedSchema 
     @Override
     public String normalized() {
         return ProtobufPrinter.print(file);
+    }
+
+    @Override
+    public JsonNode decode(byte[] data) throws IOException {
+        return ProtobufValues.decode(file, data);
+    }
+
+    @Override
+    public byte[] encode(JsonNode value) throws IOException {
+        return ProtobufValues.encode(file, value);
     }
 
     @Override

@@ -74,6 +74,14 @@ final class RegistryApi {
                 + request.method() + " /" + String.join("/", request.path()));
     }
 
+    synchronized Schema schema(int id) {
+        return ids.get(id);
+    }
+
+    synchronized Version latest(String subject) {
+        return subjects.require(subject, Subjects.LATEST, false);
+    }
+
     synchronized void reset() {
         subjects.reset();
         rules.reset();

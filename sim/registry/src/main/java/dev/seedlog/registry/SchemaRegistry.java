@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -22,17 +24,33 @@ import java.util.function.Consumer;
 public final class SchemaRegistry implements AutoCloseable {
 
     private static final int MAX_BODY_BYTES = 2 << 20;
-    private static final int THREADS = 16;
+    /** A delayed or held request keeps its thread. */
+    private static final int MAX_THREADS = 256;
     private static final int BACKLOG = 200;
 
     private final RegistryApi api;
     private final BrowserGuard guard;
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-        Thread thread = new Thread(task, "schema registry");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), task -> {
+                Thread thread = new Thread(task, "schema registry");
+                thread.setDaemon(true);
+                return thread;
+            });
+    private volatile Interceptor interceptor = request -> 0;
+
+    /** Injects faults into requests. */
+    @FunctionalInterface
+    public interface Interceptor {
+        /**
+         * Called before a request is served. It may block.
+         *
+         * @param request the method and path
+         * @return the HTTP status with which the request fails, or 0 to serve it
+         * @throws IOException to close the connection
+         */
+        int apply(String request) throws IOException;
+    }
 
     /**
      * Starts serving. Port 0 selects a free port.
@@ -53,6 +71,16 @@ public final class SchemaRegistry implements AutoCloseable {
         server.createContext("/", this::handle);
         server.setExecutor(threads);
         server.start();
+    }
+
+    /** Applies an interceptor to all later HTTP requests. */
+    public void intercept(Interceptor newInterceptor) {
+        interceptor = newInterceptor;
+    }
+
+    /** Returns a new codec for records with this registry's schemas. */
+    public FramedCodec codec() {
+        return new FramedCodec(api);
     }
 
     /** The port that the registry listens on. */
@@ -86,7 +114,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             try {
-                respond(exchange, 200, api.handle(read(exchange)));
+                serve(exchange, read(exchange));
             } catch (RegistryException e) {
                 fail(exchange, e);
             } catch (StackOverflowError e) {
@@ -94,6 +122,15 @@ public final class SchemaRegistry implements AutoCloseable {
             } catch (RuntimeException e) {
                 fail(exchange, new RegistryException(Code.INTERNAL_ERROR, "The registry has failed: " + e));
             }
+        }
+    }
+
+    private void serve(HttpExchange exchange, RegistryRequest request) throws IOException {
+        int status = interceptor.apply(request.method() + " " + exchange.getRequestURI().getRawPath());
+        if (status == 0) {
+            respond(exchange, 200, api.handle(request));
+        } else {
+            respond(exchange, status, errorOf(status, "A fault rule of the test has injected this error"));
         }
     }
 
@@ -114,8 +151,11 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     private static void fail(HttpExchange exchange, RegistryException error) throws IOException {
-        respond(exchange, error.code.httpStatus(),
-                Json.object().put("error_code", error.code.number).put("message", error.getMessage()).toString());
+        respond(exchange, error.code.httpStatus(), errorOf(error.code.number, String.valueOf(error.getMessage())));
+    }
+
+    private static String errorOf(int code, String message) {
+        return Json.object().put("error_code", code).put("message", message).toString();
     }
 
     private static void respond(HttpExchange exchange, int status, String body) throws IOException {

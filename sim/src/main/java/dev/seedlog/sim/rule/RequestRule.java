@@ -3,6 +3,8 @@ package dev.seedlog.sim.rule;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,8 @@ public final class RequestRule {
     private final RequestSelector selector;
     private final RuleAction action;
     private final ErrorCode error;
+    /** The error of a rule for the schema registry. */
+    private final int httpStatus;
     private final int delayMs;
     private final int skip;
     private final int times;
@@ -59,7 +63,9 @@ public final class RequestRule {
             throw new IllegalArgumentException("'error' is only for the actions error and error_after, and 'delay_ms'"
                     + " is only for the action delay");
         }
-        error = action.returnsError() ? ErrorNames.find(fields.text("error")) : ErrorCode.NONE;
+        httpStatus = selector.isForRegistry() ? findHttpStatus(action, fields) : 0;
+        error = action.returnsError() && !selector.isForRegistry() ? ErrorNames.find(fields.text("error"))
+                : ErrorCode.NONE;
         delayMs = action == RuleAction.DELAY ? fields.integer("delay_ms", 1) : 0;
         skip = fields.integer("skip", 0, 0);
         times = fields.integer("times", UNLIMITED, action == RuleAction.COUNT ? UNLIMITED : 1);
@@ -72,6 +78,15 @@ public final class RequestRule {
     private static RuleAction findAction(String id) {
         return Stream.of(RuleAction.values()).filter(action -> action.id().equals(id)).findFirst().orElseThrow(
                 () -> JsonFields.unknown("action", id, Stream.of(RuleAction.values()).map(RuleAction::id).toList()));
+    }
+
+    private static int findHttpStatus(RuleAction action, JsonFields fields) {
+        if (action == RuleAction.ERROR_AFTER || action == RuleAction.LOSE_RESPONSE) {
+            throw new IllegalArgumentException("the action " + action.id() + " applies only to brokers");
+        } else if (action == RuleAction.ERROR && !fields.text("error").matches("[45]\\d\\d")) {
+            throw new IllegalArgumentException("the 'error' of a schema registry is an HTTP status, such as 503");
+        }
+        return action == RuleAction.ERROR ? Integer.parseInt(fields.text("error")) : 0;
     }
 
     /** The rule's number, which is never reused in its cluster. */
@@ -87,6 +102,10 @@ public final class RequestRule {
         return error;
     }
 
+    int httpStatus() {
+        return httpStatus;
+    }
+
     int delayMs() {
         return delayMs;
     }
@@ -95,8 +114,8 @@ public final class RequestRule {
         return state;
     }
 
-    synchronized boolean tryClaim(InterceptedRequest request) {
-        if (state != State.ACTIVE || claimed == times || !selector.matches(request)) {
+    synchronized boolean tryClaim(Predicate<RequestSelector> matches) {
+        if (state != State.ACTIVE || claimed == times || !matches.test(selector)) {
             return false;
         }
         if (skipped < skip) {
@@ -123,11 +142,22 @@ public final class RequestRule {
     /** Ends the rule, and passes its held or delayed requests to the broker. */
     public synchronized void release() {
         state = state == State.ACTIVE ? State.RELEASED : state;
+        notifyAll();
     }
 
     /** Ends the rule, and closes the connections of its held or delayed requests. */
     public synchronized void discard() {
         state = state == State.ACTIVE ? State.DISCARDED : state;
+        notifyAll();
+    }
+
+    /** Waits until the rule has ended or the time has passed, and returns the rule's state. */
+    synchronized State awaitEnd(int timeoutMs) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (state == State.ACTIVE && deadlineNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        }
+        return state;
     }
 
     boolean isOptional() {

@@ -30,17 +30,25 @@ final class RequestSelector {
         transactionalId = fields.optionalText("transactional_id");
         brokerId = fields.integer("broker", 1, ANY);
         List<String> apis =
-                Stream.concat(Stream.of(COMMIT), Stream.of(Api.values()).filter(Api::onBroker).map(Api::apiName))
-                        .toList();
+                Stream.concat(Stream.of(COMMIT, RegistryRules.API),
+                        Stream.of(Api.values()).filter(Api::onBroker).map(Api::apiName)).toList();
         if (api != null && !apis.contains(api)) {
             throw JsonFields.unknown("API", api, apis);
         }
         if (group != null && api != null && List.of("Produce", "Fetch", "EndTxn").contains(api)) {
             throw new IllegalArgumentException(api + " requests do not name a group; select them by client id");
         }
+        if (isForRegistry() && Stream.of("topic", "group", "client_id", "transactional_id", "broker")
+                .anyMatch(fields::has)) {
+            throw new IllegalArgumentException("a rule for " + api + " applies to all of its requests");
+        }
         if (partition != ANY && topic == null) {
             throw new IllegalArgumentException("a rule with a 'partition' also needs a 'topic'");
         }
+    }
+
+    boolean isForRegistry() {
+        return RegistryRules.API.equals(api);
     }
 
     boolean matches(InterceptedRequest request) {

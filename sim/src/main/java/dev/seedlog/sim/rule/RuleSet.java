@@ -4,6 +4,7 @@ import dev.seedlog.base.json.JsonException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A test cluster's fault rules, in the order in which they were added. Any thread may use the set. */
@@ -36,11 +37,15 @@ public final class RuleSet {
 
     /** Updates all counting rules, and returns the first other rule that claims the request, or null. */
     @Nullable RequestRule claim(InterceptedRequest request) {
+        return claim(selector -> selector.matches(request));
+    }
+
+    @Nullable RequestRule claim(Predicate<RequestSelector> matches) {
         RequestRule first = null;
         for (RequestRule rule : rules) {
             if (rule.action() != RuleAction.COUNT) {
-                first = first == null && rule.tryClaim(request) ? rule : first;
-            } else if (rule.tryClaim(request)) {
+                first = first == null && rule.tryClaim(matches) ? rule : first;
+            } else if (rule.tryClaim(matches)) {
                 rule.onFired();
             }
         }

@@ -24,16 +24,16 @@ final class RecordIds {
      * @param source {@code key}, {@code value}, {@code header:NAME}, or {@code json:PATH} with dots between the names
      *     of nested fields
      */
-    static Function<CommittedRecord, @Nullable Object> parse(String source) {
+    static Function<CommittedRecord, @Nullable Object> parse(String source, SchemaDecoding decoding) {
         if (source.equals("key")) {
-            return record -> CommittedRecord.text(record.content().key());
+            return record -> decoding.text(record.content().key());
         } else if (source.equals("value")) {
-            return record -> CommittedRecord.text(record.content().value());
+            return record -> decoding.text(record.content().value());
         } else if (source.startsWith(HEADER)) {
             return record -> record.content().headers().stream().filter(header -> source.equals(HEADER + header.key()))
                     .reduce((earlier, later) -> later).map(header -> CommittedRecord.text(header.value())).orElse(null);
         } else if (source.startsWith(JSON)) {
-            return record -> jsonField(record, source.substring(JSON.length()));
+            return record -> jsonField(record, source.substring(JSON.length()), decoding);
         }
         throw JsonFields.unknown("way to match records by", source,
                 List.of("key", "value", "header:NAME", "json:PATH"));
@@ -66,15 +66,15 @@ final class RecordIds {
     }
 
     /** Returns text, so that the number 7 matches the key "7". */
-    private static @Nullable String jsonField(CommittedRecord record, String path) {
-        String text = CommittedRecord.text(record.content().value());
+    private static @Nullable String jsonField(CommittedRecord record, String path, SchemaDecoding decoding) {
         try {
+            String text = decoding.strictText(record.content().value());
             Object value = text == null ? null : JsonObject.parse(text);
             for (String name : path.split("\\.", -1)) {
                 value = value instanceof JsonObject object ? object.members().get(name) : null;
             }
             return value == null ? null : value.toString();
-        } catch (JsonException e) {
+        } catch (JsonException | IllegalArgumentException e) {
             throw new AssertionError("Failed to read the value of " + record.position() + ": " + e.getMessage(), e);
         }
     }

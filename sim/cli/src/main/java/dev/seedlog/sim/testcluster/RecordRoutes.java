@@ -1,10 +1,12 @@
 package dev.seedlog.sim.testcluster;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.records.RecordJson;
 import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.registry.FramedCodec;
 import dev.seedlog.sim.driver.ClusterSpec;
 import dev.seedlog.sim.journal.CommittedRecord;
 import dev.seedlog.sim.journal.Journal;
@@ -25,7 +27,7 @@ record RecordRoutes(ControlledCluster cluster) {
 
     List<Route> routes() {
         return List.of(Route.running("/topics/create", "name partitions config", this::createTopic),
-                Route.running("/records/write", "topic records duration_ms", this::write),
+                Route.running("/records/write", "topic records duration_ms subject", this::write),
                 Route.returning("/records/read", "topic count timeout_ms", this::read),
                 Route.running("/pipeline/check", "input output match output_match input_ids output_ids checks"
                         + " timeout_ms", this::check));
@@ -48,6 +50,10 @@ record RecordRoutes(ControlledCluster cluster) {
         int durationMs = request.integer("duration_ms", 0, 0);
         List<ProducerRecord> records = new ArrayList<>();
         request.list("records", JsonObject.class).forEach(each -> records.add(parse(topic, each, records.size())));
+        if (request.has("subject")) {
+            FramedCodec codec = cluster.registry().require().codec();
+            records.replaceAll(record -> encode(record, codec, request.text("subject")));
+        }
         RecordWriter writer = cluster.client().writer();
         TestHistory history = cluster.history();
         RecordWriter.Write write = new RecordWriter.Write(topic, records, Nanos.ofMillis(durationMs),
@@ -56,6 +62,12 @@ record RecordRoutes(ControlledCluster cluster) {
         if (durationMs == 0) {
             cluster.await(request, () -> writer.describePending(write));
         }
+    }
+
+    private static ProducerRecord encode(ProducerRecord record, FramedCodec codec, String subject) {
+        String json = CommittedRecord.text(record.value());
+        return json == null ? record : new ProducerRecord(record.number(), record.partition(), record.timestampMs(),
+                record.key(), BufferSlice.of(codec.encode(subject, json)), record.headers());
     }
 
     /** Records with neither a key nor a partition are distributed round-robin. */
@@ -78,8 +90,11 @@ record RecordRoutes(ControlledCluster cluster) {
         });
         cluster.driver().requirePartition(topic, 0);
         cluster.awaitHistory();
-        return new JsonObject().put("records", recordsOf(topic).stream()
-                .map(record -> RecordJson.write(record.partition(), record.offset(), record.content())).toList());
+        return new JsonObject().put("records", recordsOf(topic).stream().map(decoding()::toJson).toList());
+    }
+
+    private SchemaDecoding decoding() {
+        return new SchemaDecoding(cluster.registry().codec());
     }
 
     private List<CommittedRecord> recordsOf(String topic) {
@@ -120,9 +135,10 @@ record RecordRoutes(ControlledCluster cluster) {
         PipelineMatches.Side outputs = new PipelineMatches.Side(String.join(" or ", topics),
                 topics.stream().flatMap(topic -> recordsOf(topic).stream()).toList(),
                 request.has("output_ids") ? RecordIds.ofOutputs(request.object("output_ids"))
-                        : RecordIds.parse(request.text("output_match", inputId)));
+                        : RecordIds.parse(request.text("output_match", inputId), decoding()));
         PipelineMatches.Side inputs = new PipelineMatches.Side(request.text("input"), recordsOf(request.text("input")),
-                request.has("input_ids") ? RecordIds.ofInputs(request.object("input_ids")) : RecordIds.parse(inputId));
+                request.has("input_ids") ? RecordIds.ofInputs(request.object("input_ids"))
+                        : RecordIds.parse(inputId, decoding()));
         return new PipelineMatches(inputs, outputs, "the options match and output_match");
     }
 }
