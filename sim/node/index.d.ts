@@ -158,6 +158,8 @@ export interface ProcessOptions {
 export interface Cluster {
   /** The brokers' addresses, separated by commas. */
   readonly bootstrapServers: string;
+  /** Serves a fresh snapshot of the page that {@link writePage} writes. */
+  readonly pageUrl: string;
   /** Undefined without the `schemaRegistry` option. */
   readonly schemaRegistryUrl: string | undefined;
   readonly brokers: Broker[];
@@ -198,6 +200,8 @@ export interface Cluster {
   awaitConsumed(group: string, topic: string, options?: Timeout): Promise<void>;
   /** Checks that each input has an output, in any of the output topics. Call `awaitConsumed` first. */
   assertPipeline(input: string, output: string | string[], options?: PipelineOptions): Promise<void>;
+  /** Writes an HTML page with the test's events, records and offsets to SEEDLOG_PAGE_DIR, and returns its path. */
+  writePage(options?: { failure?: string; title?: string }): Promise<string>;
   /** Registers a schema with a fixed id; an AVRO schema by default. The schema survives resets. */
   preloadSchema(subject: string, id: number, schema: string | object,
     options?: { type?: 'AVRO' | 'JSON' | 'PROTOBUF' }): Promise<void>;

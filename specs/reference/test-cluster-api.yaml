@@ -461,6 +461,24 @@ paths:
       responses:
         "200": { description: An empty object. }
         default: { $ref: "#/components/responses/Error" }
+  /report/page:
+    post:
+      summary: Returns a self-contained HTML page with the test's events, committed records and offsets.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                failure: { type: string, description: "The failure message, at which the page opens." }
+                title: { type: string }
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { type: object, properties: { html: { type: string } } }
+        default: { $ref: "#/components/responses/Error" }
   /report:
     post:
       summary: Lists the faults, rebalances, commits and errors since the last reset, in order.

@@ -1,6 +1,10 @@
 'use strict';
 // The cluster, and handles for its brokers and fault rules. index.d.ts documents the API.
 
+const { randomBytes } = require('node:crypto');
+const fs = require('node:fs/promises');
+const { tmpdir } = require('node:os');
+const { join, resolve } = require('node:path');
 const { WaitTimeout } = require('./api');
 const { withReport } = require('./hooks');
 const { environment, named } = require('./options');
@@ -39,6 +43,7 @@ class Cluster {
     this.#api = api;
     this.bootstrapServers = api.addresses.bootstrap_servers;
     this.schemaRegistryUrl = api.addresses.schema_registry_url ?? undefined;
+    this.pageUrl = api.addresses.page_url;
     this.brokers = api.addresses.brokers.map((broker) => new Broker(api, broker));
   }
 
@@ -201,6 +206,16 @@ class Cluster {
   async report(options) {
     for (const each of this.#processes) await each.flushOutput();
     return (await this.#api.call('/report', options)).text;
+  }
+
+  async writePage(options) {
+    for (const each of this.#processes) await each.flushOutput();
+    const { html } = await this.#api.call('/report/page', options);
+    const folder = resolve(process.env.SEEDLOG_PAGE_DIR || tmpdir());
+    const file = join(folder, `seedlog-${randomBytes(6).toString('hex')}.html`);
+    await fs.mkdir(folder, { recursive: true });
+    await fs.writeFile(file, html, { flag: 'wx', mode: 0o600 });
+    return file;
   }
 
   async verify() {

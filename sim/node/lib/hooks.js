@@ -9,8 +9,11 @@ const messageOf = (error) => String(error?.message ?? error);
 // Returns the report for a failure, with a heading.
 async function explain(kafka, error) {
   const full = Boolean(process.env.SEEDLOG_FULL_REPORT);
-  const report = await kafka.report({ failure: messageOf(error).slice(0, 10_000), full });
-  return `Kafka events${full ? '' : ' (all: SEEDLOG_FULL_REPORT=1)'}:\n${report}`;
+  const failure = messageOf(error).slice(0, 10_000);
+  const report = await kafka.report({ failure, full });
+  const page = await kafka.writePage({ failure })
+    .then((file) => `page: ${file}`, (problem) => `Failed to write the page: ${messageOf(problem)}`);
+  return `Kafka events${full ? '' : ' (all: SEEDLOG_FULL_REPORT=1)'}:\n${report}\n${page}`;
 }
 
 async function withReport(kafka, cause) {

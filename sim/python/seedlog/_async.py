@@ -121,6 +121,7 @@ class AsyncCluster:
         self._blocking = cluster
         self.bootstrap_servers = cluster.bootstrap_servers
         self.schema_registry_url = cluster.schema_registry_url
+        self.page_url = cluster.page_url
         self.brokers = [AsyncBroker(broker) for broker in cluster.brokers]
 
     def __repr__(self) -> str:
@@ -144,6 +145,7 @@ class AsyncCluster:
     await_consumed = _awaitable(Cluster.await_consumed)
     assert_pipeline = _awaitable(Cluster.assert_pipeline)
     report = _awaitable(Cluster.report)
+    write_page = _awaitable(Cluster.write_page)
     verify = _awaitable(Cluster.verify)
     reset = _awaitable(Cluster.reset)
     close = _awaitable(Cluster.close)

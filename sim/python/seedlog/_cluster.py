@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import json
 import os
+import re
+import tempfile
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any, Callable, Iterable, Mapping, Sequence, Union
 
 from . import _event_loop
@@ -118,6 +121,7 @@ class Cluster:
         self._processes: list[Process] = []
         self.bootstrap_servers: str = self._api.addresses["bootstrap_servers"]
         self.schema_registry_url: str | None = self._api.addresses.get("schema_registry_url")
+        self.page_url: str = self._api.addresses["page_url"]
         self.brokers = [Broker(each["id"], each["address"], self._api) for each in self._api.addresses["brokers"]]
 
     def __repr__(self) -> str:
@@ -315,6 +319,21 @@ class Cluster:
         for process in list(self._processes):
             process._flush_output()
         return self._api.call("/report", failure=failure, full=full)["text"]
+
+    def write_page(self, failure: str = "", *, title: str = "Test") -> Path:
+        """Writes an HTML page with the test's events, records and offsets, which only this user can read.
+
+        The folder is SEEDLOG_PAGE_DIR, or the temporary directory. `page_url` serves a fresh snapshot.
+        """
+        for process in list(self._processes):
+            process._flush_output()
+        html = self._api.call("/report/page", failure=failure, title=title)["html"]
+        folder = os.path.abspath(os.environ.get("SEEDLOG_PAGE_DIR") or tempfile.gettempdir())
+        os.makedirs(folder, exist_ok=True)
+        descriptor, path = tempfile.mkstemp(".html", "seedlog-" + re.sub(r"\W+", "-", title)[:80] + "-", folder)
+        with open(descriptor, "w", encoding="utf-8") as file:
+            file.write(html)
+        return Path(path)
 
     def verify(self) -> None:
         """Fails if a process has crashed, or a rule has never fired. The pytest plugin calls this after each test."""

@@ -86,5 +86,10 @@ def pytest_runtest_makereport(item, call):
     if report.failed and call.excinfo and call.when != "teardown" and _CLUSTER in item.stash:
         full = item.config.getoption("kafka_full_report")
         with suppress(SeedlogError):
-            text = item.stash[_CLUSTER].report(str(call.excinfo.value)[:10_000], full=full)
+            cluster, failure = item.stash[_CLUSTER], str(call.excinfo.value)[:10_000]
+            text = cluster.report(failure, full=full)
+            try:
+                text += f"\npage: {cluster.write_page(failure, title=item.name)}"
+            except (OSError, AssertionError) as error:
+                text += f"\nFailed to write the page: {error}"
             report.sections.append(("Kafka events" if full else "Kafka events (all: --kafka-full-report)", text))

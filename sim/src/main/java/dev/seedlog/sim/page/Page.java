@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class Page {
 
-    private static final List<String> SCRIPTS = List.of("model.js", "chart.js", "panels.js", "main.js");
+    private static final List<String> SCRIPTS = List.of("model.js", "chart.js", "panels.js", "topics.js", "main.js");
     private static final int MARKS_PER_LINE = 1000;
 
     private final JsonObject head = new JsonObject();
@@ -104,14 +105,27 @@ public final class Page {
         evidence.add(mark);
     }
 
+    /** Sets the final topics and groups of a test. */
+    void setState(JsonObject state) {
+        head.put("state", state);
+    }
+
     /** Writes the timeline viewer's HTML file. */
     public void write(Path file) throws IOException {
-        StringBuilder scripts = new StringBuilder();
-        for (String script : SCRIPTS) {
-            scripts.append(resource(script));
+        Files.writeString(file, toHtml());
+    }
+
+    String toHtml() {
+        try {
+            StringBuilder scripts = new StringBuilder();
+            for (String script : SCRIPTS) {
+                scripts.append(resource(script));
+            }
+            return resource("page.html").replace("/*STYLE*/", resource("page.css")).replace("/*SCRIPTS*/", scripts)
+                    .replace("/*CONTENT*/", content());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        Files.writeString(file, resource("page.html").replace("/*STYLE*/", resource("page.css"))
-                .replace("/*SCRIPTS*/", scripts).replace("/*CONTENT*/", content()));
     }
 
     private String content() throws IOException {

@@ -17,7 +17,9 @@ class TimelinePage {
     this.filter();
     byId('detail').replaceChildren(facts(model.marks.length ? 'Click an event to see its details.' : ''));
     if (model.violations.length) this.zoomToViolation(model.violations[0]); else this.moveCursor(model.end);
-    if (model.application) byId('zoom-all').click();
+    if (model.state) this.topics = new TopicsPanel(this);
+    else if (model.application) byId('zoom-all').click();
+    if (model.state && !model.violations.length) byId('zoom-all').click();
   }
 
   showHead() {
@@ -27,7 +29,7 @@ class TimelinePage {
     byId('summary').textContent = byId('summary').title = model.summary;
     byId('verdict').textContent = model.verdict;
     byId('verdict').className = model.violations.length ? 'bad' : model.verdict === 'unknown' ? 'unknown' : '';
-    byId('notes').textContent = model.marks.length ? model.notes.join(' ') : 'The history has no operations and no faults.';
+    byId('notes').textContent = model.marks.length ? model.notes.join(' ') : model.state ? '' : 'The history has no operations and no faults.';
     byId('violations').replaceChildren(...model.violations.map(violation => element('button',
       {onclick: () => this.zoomToViolation(violation)},
       element('b', {}, `${violation.kind} at ${seconds(violation.end)}`), violation.what)));
@@ -37,7 +39,7 @@ class TimelinePage {
       byId(id).parentElement.hidden = !names.length;
       byId(id).onchange = () => this.filter();
     }
-    byId('brokers').checked = byId('brokers').parentElement.hidden = !model.application;
+    byId('brokers').checked = byId('brokers').parentElement.hidden = !model.application || Boolean(model.state);
     byId('brokers').onchange = () => this.filter();
   }
 
@@ -95,7 +97,7 @@ class TimelinePage {
 
   onKey(event) {
     const {chart, model} = this;
-    const isForControl = event.target.matches('select') || event.key === 'Enter' && event.target.matches('button');
+    const isForControl = event.target.matches('select, input[type=search]') || event.key === 'Enter' && event.target.matches('button');
     const zoomIn = () => chart.zoom(1 / ZOOM_STEP);
     const action = {
       '+': zoomIn,
@@ -136,7 +138,7 @@ class TimelinePage {
   filter() {
     const view = this.model.filtered(Object.fromEntries(FILTERS.map(id => [id, byId(id).value])), !byId('brokers').checked);
     byId('count').textContent = `${view.marks.length.toLocaleString('en')} of ${this.model.marks.length.toLocaleString('en')} events`;
-    byId('roles-of').textContent = this.model.nodes.length && byId('brokers').checked ? `of ${view.rolesOf.slice('partition '.length)}` : '';
+    byId('roles-of').textContent = this.model.states.length && byId('brokers').checked ? `of ${view.rolesOf.slice('partition '.length)}` : '';
     this.chart.show(view);
     this.moveCursor(this.chart.cursor);
   }

@@ -24,7 +24,8 @@ function toMark([kind, lane, begin, end, label, status, subjects, detail, data])
   const mark = {kind, lane, begin, end, label, status, subjects, detail, isOpen: end === -1, isEvidence: false};
   if (kind === 'operation') [mark.invocation] = data;
   if (kind === 'message') [mark.to, mark.isRequest, mark.exchange, mark.sizeBytes] = data;
-  if (kind === 'log' && data.length) [mark.isClassic, mark.members] = data;
+  if (kind === 'log' && status === 'records') mark.offsets = data;
+  else if (kind === 'log' && data.length) [mark.isClassic, mark.members] = data;
   if (kind === 'replica' && data.length) {
     const [start, highWatermark, logEnd, epochs, segments, holes] = data;
     mark.log = {start, highWatermark, end: logEnd, epochs, segments, holes};

@@ -15,16 +15,19 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the HTTP API. Each call has its own thread, because many calls wait.
  *
  * <p>A web page that the developer visits can send requests to loopback addresses. Browsers add an Origin header to
- * every POST request, also after DNS rebinding, so the server accepts only POST requests without that header.
+ * every POST request, also after DNS rebinding, so the server accepts only POST requests without that header. The
+ * exception is the read-only page, which has an unguessable path instead of the token.
  */
 final class ControlServer implements AutoCloseable {
 
@@ -46,6 +49,9 @@ final class ControlServer implements AutoCloseable {
     private final HttpServer server;
     private final String token;
     private final BrowserGuard guard;
+    /** A random UUID has 122 bits from a secure generator. */
+    private final String pagePath = "/page/" + UUID.randomUUID();
+    private Supplier<String> page = () -> "";
     private final Map<String, Route> routes = new TreeMap<>();
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
@@ -77,7 +83,9 @@ final class ControlServer implements AutoCloseable {
         }
     }
 
-    void start(List<Route> all) {
+    /** {@code snapshot} builds the HTML for {@link #pagePath}. */
+    void start(List<Route> all, Supplier<String> snapshot) {
+        page = snapshot;
         all.forEach(route -> routes.put(route.path(), route));
         server.createContext("/", this::handle);
         server.setExecutor(threads);
@@ -88,10 +96,14 @@ final class ControlServer implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
+    String pagePath() {
+        return pagePath;
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Reply reply = replyTo(exchange);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
+            Reply reply = replyTo(exchange);
             exchange.sendResponseHeaders(reply.status, reply.body.length);
             exchange.getResponseBody().write(reply.body);
         }
@@ -103,8 +115,10 @@ final class ControlServer implements AutoCloseable {
         if (objection != null) {
             return new Reply(403, objection);
         }
-        if (!token.isEmpty() && !MessageDigest.isEqual(("Bearer " + token).getBytes(StandardCharsets.UTF_8),
-                String.valueOf(headers.getFirst("Authorization")).getBytes(StandardCharsets.UTF_8))) {
+        if (exchange.getRequestMethod().equals("GET") && isSecret(pagePath, exchange.getRequestURI().getPath())) {
+            return page(exchange.getResponseHeaders());
+        }
+        if (!token.isEmpty() && !isSecret("Bearer " + token, headers.getFirst("Authorization"))) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
             return new Reply(401, "send " + TestClusterCommand.TOKEN_VARIABLE + " as a bearer token");
         }
@@ -127,6 +141,20 @@ final class ControlServer implements AutoCloseable {
             return new Reply(413, "the request exceeds 16 MiB; divide it into several requests");
         }
         return call(route, body.length == 0 ? "{}" : new String(body, StandardCharsets.UTF_8));
+    }
+
+    private static boolean isSecret(String secret, @Nullable String given) {
+        return MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8),
+                String.valueOf(given).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Builds one page at a time, because each needs a copy of the history. */
+    private synchronized Reply page(Headers headers) {
+        headers.set("Content-Type", "text/html; charset=utf-8");
+        headers.set("Cache-Control", "no-store");
+        headers.set("Referrer-Policy", "no-referrer");
+        headers.set("X-Frame-Options", "DENY");
+        return new Reply(200, page.get().getBytes(StandardCharsets.UTF_8));
     }
 
     private static Reply call(Route route, String body) {

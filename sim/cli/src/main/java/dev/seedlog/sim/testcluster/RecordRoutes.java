@@ -139,6 +139,8 @@ record RecordRoutes(ControlledCluster cluster) {
         PipelineMatches.Side inputs = new PipelineMatches.Side(request.text("input"), recordsOf(request.text("input")),
                 request.has("input_ids") ? RecordIds.ofInputs(request.object("input_ids"))
                         : RecordIds.parse(inputId, decoding()));
+        topics.forEach(topic -> cluster.history().setRecordIds(topic, outputs.id()));
+        cluster.history().setRecordIds(request.text("input"), inputs.id());
         return new PipelineMatches(inputs, outputs, "the options match and output_match");
     }
 }

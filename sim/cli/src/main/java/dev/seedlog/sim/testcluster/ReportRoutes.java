@@ -11,7 +11,8 @@ record ReportRoutes(ControlledCluster cluster) {
 
     List<Route> routes() {
         return List.of(Route.running("/report/add", "source lines times_us important", this::add),
-                Route.returning("/report", "failure full", this::report));
+                Route.returning("/report", "failure full", this::report),
+                Route.returning("/report/page", "failure title", this::page));
     }
 
     private void add(JsonFields request) {
@@ -30,6 +31,11 @@ record ReportRoutes(ControlledCluster cluster) {
         for (int i = 0; i < lines.size(); i++) {
             history.addPast(times.get(i), source, kind, lines.get(i));
         }
+    }
+
+    private JsonObject page(JsonFields request) {
+        return new JsonObject().put("html",
+                new ClusterSnapshot(cluster, request.text("title", "Test"), request.text("failure", "")).toHtml());
     }
 
     private JsonObject report(JsonFields request) {

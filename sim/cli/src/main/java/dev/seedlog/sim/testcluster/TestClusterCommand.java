@@ -118,9 +118,10 @@ public final class TestClusterCommand implements Callable<Integer> {
                 cluster.registry().start(new InetSocketAddress(host, registryPort), addresses.advertised(1).host(),
                         guard, cluster);
             }
-            server.start(Route.allOf(cluster));
+            server.start(Route.allOf(cluster), () -> new ClusterSnapshot(cluster, "Test cluster", "").toHtml());
             HostPort api = new HostPort(addresses.advertised(1).host(), server.port());
-            spec.commandLine().getOut().println(cluster.describe().put("url", "http://" + api));
+            spec.commandLine().getOut().println(cluster.describe().put("url", "http://" + api)
+                    .put("page_url", "http://" + api + server.pagePath()));
             spec.commandLine().getOut().flush();
             if (exitsOnEof) {
                 Thread reader = new Thread(this::awaitEof, "standard input");

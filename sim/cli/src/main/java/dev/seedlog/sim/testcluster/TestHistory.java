@@ -15,6 +15,7 @@ import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.driver.ClusterNode;
+import dev.seedlog.sim.journal.CommittedRecord;
 import dev.seedlog.sim.journal.CommittedRecords;
 import dev.seedlog.sim.journal.Highlights;
 import dev.seedlog.sim.journal.Journal;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -69,6 +71,8 @@ final class TestHistory {
     private final Set<Subject> committing = new HashSet<>();
     /** The last offset that each group tried to commit for each partition. */
     private final Map<Map.Entry<String, TopicPartition>, Long> commits = new HashMap<>();
+    /** How the last pipeline check of each topic identified its records. */
+    private final Map<String, Function<CommittedRecord, @Nullable Object>> recordIds = new ConcurrentHashMap<>();
     private long sizeBytes;
     /** Why some committed records were not copied, or null if all were. */
     private @Nullable String incompleteReason;
@@ -82,7 +86,7 @@ final class TestHistory {
         return "broker-" + node.id();
     }
 
-    private long nowNanos() {
+    long nowNanos() {
         return System.nanoTime() - startNanos;
     }
 
@@ -175,6 +179,33 @@ final class TestHistory {
             throw new AssertionError("The test cluster cannot check the records, because " + incompleteReason + ".");
         }
         return query.apply(journal.records());
+    }
+
+    void setRecordIds(String topic, Function<CommittedRecord, @Nullable Object> ids) {
+        recordIds.put(topic, ids);
+    }
+
+    /** Null if no pipeline check has read the topic. */
+    @Nullable Function<CommittedRecord, @Nullable Object> recordIdsOf(String topic) {
+        return recordIds.get(topic);
+    }
+
+    synchronized List<Journal.Entry> entries() {
+        return journal.entries(kind -> true);
+    }
+
+    /** An event's text depends on the member names, which the brokers keep adding. */
+    synchronized String textOf(Journal.Entry entry) {
+        return entry.text().get();
+    }
+
+    synchronized long droppedCount() {
+        return journal.droppedCount();
+    }
+
+    /** The time at which the record in a failure message was first touched; 0 if the message names no record. */
+    synchronized long focusNanos(String failure) {
+        return new Highlights(journal, failure).focusNanos().orElse(0L);
     }
 
     synchronized List<Line> allLines() {

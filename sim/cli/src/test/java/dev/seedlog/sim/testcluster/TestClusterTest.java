@@ -48,7 +48,7 @@ class TestClusterTest {
 
     @BeforeAll
     void start() {
-        server.start(Route.allOf(cluster));
+        server.start(Route.allOf(cluster), () -> "");
     }
 
     @AfterAll
