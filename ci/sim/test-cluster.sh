@@ -113,7 +113,8 @@ packages() {
         (
             cd "$work/$kind"
             bin/pip install --quiet --no-index "$root/target/packages/$kind"/*.whl
-            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@20 jest@29 vitest@3
+            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@20 jest@29 vitest@3 \
+                kafkajs@2.2.4
             npx tsc --strict --noEmit --module nodenext test/types.mts
             env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
             env -u JAVA_HOME PATH="$path" node --test-reporter=spec --test test/*.test.js

@@ -19,6 +19,25 @@ export interface ClusterOptions {
   config?: Config;
   /** A port for each broker; free ports by default. */
   ports?: number[];
+  /** The clients' protocol; PLAINTEXT by default. SASL also enables ACLs. */
+  security?: 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL';
+  /** Adds a listener for containers, which reach this host by this name or IP address. */
+  containerHost?: string;
+}
+
+/** Only for a cluster with SASL. */
+export interface Credentials {
+  /** The super user `test` (default), or `app`, which needs ACLs. */
+  user?: 'test' | 'app';
+  /** PLAIN by default. */
+  mechanism?: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
+}
+
+export interface KafkaJsConfig {
+  brokers: string[];
+  ssl?: { ca: string[] };
+  sasl?: { username: string; password: string }
+    & ({ mechanism: 'plain' } | { mechanism: 'scram-sha-256' } | { mechanism: 'scram-sha-512' });
 }
 
 export interface Timeout {
@@ -151,7 +170,13 @@ export interface ProcessOptions {
 export interface Cluster {
   /** The brokers' addresses, separated by commas. */
   readonly bootstrapServers: string;
+  /** The addresses for applications in containers, if `containerHost` is set. */
+  readonly containerBootstrapServers: string | undefined;
   readonly brokers: Broker[];
+  /** The connection settings for KafkaJS. */
+  kafkajsConfig(credentials?: Credentials): KafkaJsConfig;
+  /** The connection settings for Confluent's client and node-rdkafka. */
+  librdkafkaConfig(credentials?: Credentials): Record<string, string>;
   /** Runs one test, verifies it, and resets the cluster. A failure's message includes the report. */
   run(test: (kafka: Cluster) => unknown): Promise<void>;
   /** Creates topics with up to three replicas, and waits until they have leaders. */
@@ -191,7 +216,7 @@ export interface Cluster {
   report(options?: { failure?: string; full?: boolean }): Promise<string>;
   /** Fails if a process has crashed, or a rule has never fired. */
   verify(): Promise<void>;
-  /** Kills all processes, and removes all topics, groups, transactions, rules and faults. */
+  /** Kills all processes, and removes all topics, groups, transactions, ACLs, rules and faults. */
   reset(): Promise<void>;
   /** Kills all processes and brokers, and deletes the brokers' data. */
   close(): Promise<void>;

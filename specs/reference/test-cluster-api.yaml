@@ -9,7 +9,7 @@ security: [{}, { token: [] }]
 paths:
   /cluster:
     post:
-      summary: Returns the brokers' addresses.
+      summary: Returns the brokers' addresses, and the clients' security settings.
       responses:
         "200":
           description: The result.
@@ -19,11 +19,22 @@ paths:
                 type: object
                 properties:
                   bootstrap_servers: { type: string }
+                  container_bootstrap_servers: { type: string, description: "Only with --container-host." }
+                  security:
+                    type: object
+                    properties:
+                      protocol: { enum: [PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL] }
+                      ca_pem: { type: string, description: "With TLS, the CA certificate that clients must trust." }
+                      ca_file: { type: string, description: "A file with ca_pem, which exists while the cluster runs." }
+                      passwords:
+                        type: object
+                        additionalProperties: { type: string }
+                        description: With SASL, the PLAIN and SCRAM passwords of the super user test and the user app.
                   brokers: { type: array, items: { $ref: "#/components/schemas/Broker" } }
         default: { $ref: "#/components/responses/Error" }
   /reset:
     post:
-      summary: Removes all topics, groups, transactions, rules, faults and events, and creates the --topic topics again.
+      summary: Removes all topics, groups, transactions, ACLs, rules, faults and events. Recreates the --topic topics.
       responses:
         "200": { description: An empty object. }
         default: { $ref: "#/components/responses/Error" }

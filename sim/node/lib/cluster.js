@@ -6,6 +6,7 @@ const { withReport } = require('./hooks');
 const { environment, named } = require('./options');
 const { Process } = require('./process');
 const { fromJson, idText, toJson } = require('./records');
+const { kafkajsConfig, librdkafkaConfig } = require('./settings');
 
 const WAIT_STEP_MS = 250;
 
@@ -38,7 +39,16 @@ class Cluster {
   constructor(api) {
     this.#api = api;
     this.bootstrapServers = api.addresses.bootstrap_servers;
+    this.containerBootstrapServers = api.addresses.container_bootstrap_servers;
     this.brokers = api.addresses.brokers.map((broker) => new Broker(api, broker));
+  }
+
+  kafkajsConfig(options) {
+    return kafkajsConfig(this.#api.addresses, options);
+  }
+
+  librdkafkaConfig(options) {
+    return librdkafkaConfig(this.#api.addresses, options);
   }
 
   // Waits in short steps, so that a crashed application fails the test immediately. `refresh` computes additional

@@ -31,11 +31,14 @@ function environment(variables) {
 }
 
 // The arguments of `seedlog test-cluster`.
-function clusterArguments({ brokers = 3, topics = [], partitions = 1, config = {}, ports = [], ...unknown } = {}) {
+function clusterArguments({ brokers = 3, topics = [], partitions = 1, config = {}, ports = [], ...others } = {}) {
+  const { security = 'PLAINTEXT', containerHost, ...unknown } = others;
   if (Object.keys(unknown).length > 0) throw new TypeError(`unknown options: ${Object.keys(unknown)}`);
   return [
     `--brokers=${brokers}`,
     `--partitions=${partitions}`,
+    `--security=${security}`,
+    ...containerHost ? [`--container-host=${containerHost}`] : [],
     ...[topics].flat().map((topic) => `--topic=${topic}`),
     ...Object.entries(config).map(([name, value]) => `--override=${name}=${value}`),
     ...ports.map((port) => `--ports=${port}`),

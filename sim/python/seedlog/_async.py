@@ -120,6 +120,7 @@ class AsyncCluster:
     def __init__(self, cluster: Cluster) -> None:
         self._blocking = cluster
         self.bootstrap_servers = cluster.bootstrap_servers
+        self.container_bootstrap_servers = cluster.container_bootstrap_servers
         self.brokers = [AsyncBroker(broker) for broker in cluster.brokers]
 
     def __repr__(self) -> str:
@@ -145,6 +146,14 @@ class AsyncCluster:
     verify = _awaitable(Cluster.verify)
     reset = _awaitable(Cluster.reset)
     close = _awaitable(Cluster.close)
+
+    def librdkafka_config(self, *, user: str | None = None, mechanism: str | None = None) -> dict[str, Any]:
+        """Like `Cluster.librdkafka_config`. It does not call the cluster, so it is not awaited."""
+        return self._blocking.librdkafka_config(user=user, mechanism=mechanism)
+
+    def aiokafka_config(self, *, user: str | None = None, mechanism: str | None = None) -> dict[str, Any]:
+        """Like `Cluster.aiokafka_config`. It does not call the cluster, so it is not awaited."""
+        return self._blocking.aiokafka_config(user=user, mechanism=mechanism)
 
     def process(self, command: Any, **options: Any) -> AsyncProcess:
         """Like `Cluster.process`. It only defines the process, so it is not awaited."""

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Callable, Iterable, Mapping, Sequence, Union
 
-from . import _event_loop
+from . import _event_loop, _settings
 from ._api import Api
 from ._arguments import Duration, environment_value, error_name, milliseconds, seconds
 from ._errors import SeedlogError, WaitTimeout
@@ -104,20 +104,40 @@ class Cluster:
         partitions: int = 1,
         config: Mapping[str, Any] | None = None,
         ports: Sequence[int] = (),
+        security: str = "PLAINTEXT",
+        container_host: str | None = None,
     ) -> None:
-        """`topics` exist at the start of every test, and `config` has Kafka broker settings."""
+        """`topics` exist at the start of every test, and `config` has Kafka broker settings.
+
+        `security` is the clients' protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. SASL also enables ACLs.
+        `container_host` adds a listener for containers, which reach this host by that name or IP address.
+        """
         self._api = Api(
-            [f"--brokers={brokers}", f"--partitions={partitions}"]
+            [f"--brokers={brokers}", f"--partitions={partitions}", f"--security={security}"]
+            + ([f"--container-host={container_host}"] if container_host else [])
             + [f"--topic={topic}" for topic in ([topics] if isinstance(topics, str) else topics)]
             + [f"--override={name}={value}" for name, value in (config or {}).items()]
             + [f"--ports={port}" for port in ports]
         )
         self._processes: list[Process] = []
         self.bootstrap_servers: str = self._api.addresses["bootstrap_servers"]
+        self.container_bootstrap_servers: str | None = self._api.addresses.get("container_bootstrap_servers")
         self.brokers = [Broker(each["id"], each["address"], self._api) for each in self._api.addresses["brokers"]]
 
     def __repr__(self) -> str:
         return f"<Seedlog at {self.bootstrap_servers}>"
+
+    def librdkafka_config(self, *, user: str | None = None, mechanism: str | None = None) -> dict[str, Any]:
+        """Returns the connection settings for confluent-kafka.
+
+        With SASL, `user` is the super user "test" (default), or "app", which needs ACLs. `mechanism` is "PLAIN"
+        (default), "SCRAM-SHA-256" or "SCRAM-SHA-512".
+        """
+        return _settings.librdkafka(self._api.addresses, user, mechanism)
+
+    def aiokafka_config(self, *, user: str | None = None, mechanism: str | None = None) -> dict[str, Any]:
+        """Like `librdkafka_config`, but returns the keyword arguments for aiokafka and kafka-python."""
+        return _settings.aiokafka(self._api.addresses, user, mechanism)
 
     def _wait(self, path: str, timeout: Duration, refresh: Callable[[], dict[str, Any]] = dict, **fields: Any) -> Any:
         """Waits in short steps, so that a crashed application fails the test immediately.
@@ -312,7 +332,7 @@ class Cluster:
             self._processes.pop()._end()
 
     def reset(self) -> None:
-        """Kills all processes, and removes all topics, groups, transactions, rules and faults."""
+        """Kills all processes, and removes all topics, groups, transactions, ACLs, rules and faults."""
         self._end_processes()
         self._api.call("/reset")
 

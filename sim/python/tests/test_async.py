@@ -20,7 +20,8 @@ def anyio_backend(request):
 def test_the_awaitable_api_has_the_same_calls(name):
     blocking, awaitable = getattr(seedlog, name), getattr(seedlog, f"Async{name}")
     calls = {call for call, _ in inspect.getmembers(blocking, inspect.isfunction) if not call.startswith("_")}
-    assert {call for call in calls if not inspect.iscoroutinefunction(getattr(awaitable, call))} <= {"process"}
+    not_awaited = {call for call in calls if not inspect.iscoroutinefunction(getattr(awaitable, call))}
+    assert not_awaited <= {"process", "librdkafka_config", "aiokafka_config"}
 
 
 @pytest.mark.asyncio

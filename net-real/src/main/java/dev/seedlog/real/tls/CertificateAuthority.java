@@ -42,8 +42,9 @@ public final class CertificateAuthority {
     public static CertificateAuthority at(Path store, String password) throws IOException {
         CertificateAuthority authority = new CertificateAuthority(store, password);
         if (!Files.exists(store)) {
+            // Strict verifiers, such as Python 3.13, reject an authority without a key usage.
             authority.generate(ALIAS, "CN=Seedlog local authority", List.of("-ext", "bc:critical=ca:true",
-                    "-validity", "3650"));
+                    "-ext", "ku:critical=keyCertSign,cRLSign", "-validity", "3650"));
         }
         return authority;
     }

@@ -4,6 +4,7 @@ import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.feature.ClusterFeatures;
 import dev.seedlog.node.Topology;
@@ -31,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The test may set {@code listeners}, for example for TLS or SASL. The cluster replaces each port 0 with a free
  * port, and {@link #bootstrapServers} returns the first listener's addresses. {@link #createTopic} and
- * {@link #coordinatorOf} send requests to that listener, so they only work if its protocol is PLAINTEXT.
+ * {@link #coordinatorOf} send requests to that listener, so they only work if its protocol is PLAINTEXT, or with
+ * {@link Builder#decorateClients}.
  */
 public final class RealCluster extends AbstractCluster<RealClusterNode> {
 
@@ -60,6 +63,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     private final Topology topology;
     private final ClusterFeatures features;
     private final Decorator decorator;
+    private final UnaryOperator<ShardEnv> clientDecorator;
     private final String clusterId = newClusterId();
     private final Path directory;
     private final ReservedPorts ports = new ReservedPorts();
@@ -75,6 +79,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     public static final class Builder extends ClusterBuilder<Builder> {
 
         private Decorator decorator = (cluster, node, program) -> program;
+        private UnaryOperator<ShardEnv> clientDecorator = env -> env;
 
         Builder() {
         }
@@ -82,6 +87,12 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         /** Wraps each node's program whenever the node starts. */
         public Builder decorate(Decorator wrapper) {
             decorator = wrapper;
+            return this;
+        }
+
+        /** Wraps the environment of all the cluster's own clients, for example to authenticate them with SASL. */
+        public Builder decorateClients(UnaryOperator<ShardEnv> wrapper) {
+            clientDecorator = wrapper;
             return this;
         }
 
@@ -120,6 +131,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         topology = builder.topology();
         features = builder.features();
         decorator = builder.decorator;
+        clientDecorator = builder.clientDecorator;
         try {
             directory = Files.createTempDirectory("seedlog-cluster-");
         } catch (IOException e) {
@@ -273,7 +285,14 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
 
     @Override
     Runnable runClient(NodeProgram program) {
-        return RealNode.start(RealNodeOptions.named("test-client"), program, new NodeStatus())::close;
+        return startClient(program)::close;
+    }
+
+    /** Runs a client on its own event loop, which the caller must close. */
+    public RealNode startClient(NodeProgram program) {
+        return RealNode.start(RealNodeOptions.named("test-client"),
+                program.wrappedBy((env, control) -> program.createShard(clientDecorator.apply(env), control)),
+                new NodeStatus());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
-import java.util.Locale;
+import dev.seedlog.sim.driver.BrokerCertificate;
+import dev.seedlog.sim.driver.SaslSettings;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,8 +15,8 @@ record ClientListener(Security security) {
     /** The principal used by brokers and the test kit, and the SASL principal used by {@link #clientConfig}. */
     static final String SUPER_USERS = "User:ANONYMOUS;User:test";
 
-    private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
-    private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required;";
+    private static final String USER = "test";
+    private static final String PASSWORD = "test-secret";
 
     String name() {
         return security.name();
@@ -36,16 +37,10 @@ record ClientListener(Security security) {
                 "INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT," + name() + ":" + security);
         config.put("inter.broker.listener.name", "INTERNAL");
         if (security.hasTls()) {
-            config.put("ssl.keystore.type", "PEM");
-            config.put("ssl.keystore.key", LocalhostCertificate.get().key());
-            config.put("ssl.keystore.certificate.chain", LocalhostCertificate.get().chain());
+            config.putAll(BrokerCertificate.localhost().brokerConfig());
         }
         if (security.hasSasl()) {
-            String prefix = "listener.name." + name().toLowerCase(Locale.ROOT);
-            config.put("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
-            config.put(prefix + ".plain.sasl.jaas.config", PLAIN + " user_test=\"test-secret\";");
-            config.put(prefix + ".scram-sha-256.sasl.jaas.config", SCRAM);
-            config.put(prefix + ".scram-sha-512.sasl.jaas.config", SCRAM);
+            config.putAll(SaslSettings.forClients(name(), Map.of(USER, PASSWORD)));
         }
         return config;
     }
@@ -55,11 +50,11 @@ record ClientListener(Security security) {
         config.put("security.protocol", security.name());
         if (security.hasTls()) {
             config.put("ssl.truststore.type", "PEM");
-            config.put("ssl.truststore.certificates", LocalhostCertificate.get().authority());
+            config.put("ssl.truststore.certificates", BrokerCertificate.localhost().authority());
         }
         if (security.hasSasl()) {
             config.put("sasl.mechanism", "PLAIN");
-            config.put("sasl.jaas.config", PLAIN + " username=\"test\" password=\"test-secret\";");
+            config.put("sasl.jaas.config", SaslSettings.clientJaasConfig(USER, PASSWORD));
         }
         return config;
     }

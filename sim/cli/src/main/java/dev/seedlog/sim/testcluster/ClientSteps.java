@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what clients fetch, produce and try to commit, and the errors that they get, to the current test's history. */
@@ -30,6 +31,13 @@ record ClientSteps(Supplier<@Nullable TestHistory> history) implements TrafficOb
     private static final Set<Api> APIS = EnumSet.of(Api.PRODUCE, Api.FETCH, Api.OFFSET_COMMIT, Api.TXN_OFFSET_COMMIT,
             Api.ADD_PARTITIONS_TO_TXN, Api.ADD_OFFSETS_TO_TXN, Api.END_TXN, Api.JOIN_GROUP, Api.SYNC_GROUP,
             Api.HEARTBEAT, Api.CONSUMER_GROUP_HEARTBEAT, Api.SHARE_GROUP_HEARTBEAT, Api.SHARE_ACKNOWLEDGE);
+    /** Only the security errors of these APIs are reported. Their other errors are routine. */
+    private static final Set<Api> SETUP_APIS = EnumSet.of(Api.SASL_HANDSHAKE, Api.SASL_AUTHENTICATE, Api.METADATA,
+            Api.FIND_COORDINATOR, Api.INIT_PRODUCER_ID, Api.OFFSET_FETCH, Api.LIST_OFFSETS);
+    private static final Set<ErrorCode> SECURITY_ERRORS = EnumSet.of(ErrorCode.UNSUPPORTED_SASL_MECHANISM,
+            ErrorCode.SASL_AUTHENTICATION_FAILED, ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            ErrorCode.GROUP_AUTHORIZATION_FAILED, ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+            ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
     /** Healthy clients get these errors too. */
     private static final Set<ErrorCode> ROUTINE = EnumSet.of(ErrorCode.MEMBER_ID_REQUIRED,
             ErrorCode.CONCURRENT_TRANSACTIONS, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
@@ -65,12 +73,14 @@ record ClientSteps(Supplier<@Nullable TestHistory> history) implements TrafficOb
 
     @Override
     public boolean wantsResponses(Api api) {
-        return APIS.contains(api);
+        return APIS.contains(api) || SETUP_APIS.contains(api);
     }
 
     @Override
     public void onResponse(InterceptedRequest request, WireMessage response) {
-        ClientMessages.errorsIn(response).forEach(error -> add(request,
+        Stream<ErrorCode> errors = ClientMessages.errorsIn(response).stream()
+                .filter(error -> APIS.contains(request.api()) || SECURITY_ERRORS.contains(error));
+        errors.forEach(error -> add(request,
                 ROUTINE.contains(error) ? Kind.DETAIL : request.api() == Api.FETCH ? Kind.STEP : Kind.TURNING_POINT,
                 "gets " + error + " for its " + request.api().apiName() + " request" + RequestRecords.describe(request),
                 null));

@@ -10,9 +10,7 @@ import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.AdminClient;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import dev.seedlog.real.NodeStatus;
 import dev.seedlog.real.RealNode;
-import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.sim.cluster.ClientProgram;
 import dev.seedlog.sim.driver.AdminResult;
 import dev.seedlog.sim.driver.PendingAdminCall;
@@ -50,8 +48,7 @@ final class ControlClient {
 
     ControlClient(RealCluster cluster) {
         this.cluster = cluster;
-        loop = RealNode.start(RealNodeOptions.named("test-client"),
-                new ClientProgram(cluster.brokerAddresses(), SETTINGS, this::onStart), new NodeStatus());
+        loop = cluster.startClient(new ClientProgram(cluster.brokerAddresses(), SETTINGS, this::onStart));
     }
 
     private void onStart(ShardEnv env, ClusterClient client) {

@@ -67,10 +67,11 @@ final class ControlledCluster implements AutoCloseable {
         this.addresses = addresses;
         RealCluster.Builder builder = ClusterDriver.real().configs(ClusterSpec.REAL_TIMEOUTS).configs(TIMEOUTS);
         new ClusterSpec(spec.brokers(), List.of(), spec.partitions(), spec.config()).applyTo(builder);
-        addresses.applyTo(builder);
+        addresses.applyTo(builder, spec.config());
         driver = builder.decorate(this::decorate).start();
         client = new ControlClient(driver);
         try {
+            addresses.security().createScramUsers(driver, client);
             beginTest();
         } catch (RuntimeException | Error e) {
             close();
@@ -79,11 +80,11 @@ final class ControlledCluster implements AutoCloseable {
     }
 
     private NodeProgram decorate(RealCluster starting, RealClusterNode node, NodeProgram broker) {
-        int port = addresses.boundPort(node.id());
         NodeProgram intercepted = new Interception(rules, starting::metadata, new ClientSteps(() -> history))
-                .applyTo(node.id(), broker, accepted -> accepted.local().port() == port);
+                .applyTo(node.id(), broker, addresses::isFromApplication);
         BrokerProbes probes = new BrokerProbes(TestHistory.nameOf(node), () -> history);
-        return intercepted.wrappedBy((env, control) -> intercepted.createShard(probes.in(env), control));
+        return intercepted.wrappedBy((env, control) -> intercepted.createShard(
+                probes.in(ProtocolCheckNetwork.wrap(env, addresses, () -> history)), control));
     }
 
     private void beginTest() {
@@ -107,9 +108,9 @@ final class ControlledCluster implements AutoCloseable {
     }
 
     /**
-     * Ends all faults, and deletes all topics. Deleting the coordinators' topics removes all groups and transactions,
-     * even if they are still in use. Producer ids are never reused, so a client from an earlier test cannot make a new
-     * producer's records look like duplicates.
+     * Ends all faults, and deletes all topics and ACLs. Deleting the coordinators' topics removes all groups and
+     * transactions, even if they are still in use. Producer ids are never reused, so a client from an earlier test
+     * cannot make a new producer's records look like duplicates.
      */
     synchronized void reset() {
         rules.clear();
@@ -123,6 +124,7 @@ final class ControlledCluster implements AutoCloseable {
         } finally {
             driver.recover();
             deleteTopics();
+            TestClusterSecurity.deleteAcls(driver, client);
             beginTest();
             rules.clear();
         }
@@ -173,7 +175,7 @@ final class ControlledCluster implements AutoCloseable {
     }
 
     JsonObject describe() {
-        return new JsonObject().put("bootstrap_servers", addresses.bootstrapServers())
+        return addresses.describe()
                 .put("brokers", driver.nodes().stream().map(this::describe).toList());
     }
 

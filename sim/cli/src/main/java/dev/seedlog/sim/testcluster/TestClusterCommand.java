@@ -3,6 +3,7 @@ package dev.seedlog.sim.testcluster;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.SecurityProtocol;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.help.Examples;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -69,6 +71,14 @@ public final class TestClusterCommand implements Callable<Integer> {
             description = "How clients reach the brokers: one HOST, or a HOST:PORT for each broker.")
     private List<String> advertised = new ArrayList<>();
 
+    @Option(names = "--security", paramLabel = "PROTOCOL", description = "The clients' protocol: PLAINTEXT (default),"
+            + " SSL, SASL_PLAINTEXT or SASL_SSL. SASL also enables ACLs.")
+    private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
+
+    @Option(names = "--container-host", paramLabel = "HOST", description = "Adds a listener for containers, which"
+            + " reach this host as HOST. Unless HOST is an IP address, it listens on all interfaces.")
+    private @Nullable String containerHost;
+
     @Option(names = "--exit-on-eof", description = "Exits when standard input closes, such as when the parent dies.")
     private boolean exitsOnEof;
 
@@ -101,7 +111,8 @@ public final class TestClusterCommand implements Callable<Integer> {
         ClusterSpec clusterSpec = ClusterSpec.of(brokers, topics, partitions, settings);
         String token = System.getenv().getOrDefault(TOKEN_VARIABLE, "").strip();
         try (ControlServer server = new ControlServer(new InetSocketAddress(host, httpPort), token);
-                ClientAddresses addresses = new ClientAddresses(brokers, host, ports, advertised);
+                ClientAddresses addresses = new ClientAddresses(brokers, host, ports, advertised, containerHost,
+                        security);
                 ControlledCluster cluster = new ControlledCluster(clusterSpec, addresses)) {
             server.start(Route.allOf(cluster));
             HostPort api = new HostPort(addresses.advertised(1).host(), server.port());

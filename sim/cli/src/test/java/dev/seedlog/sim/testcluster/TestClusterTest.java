@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TestClusterTest {
 
-    private final ClientAddresses addresses = new ClientAddresses(3, ClientAddresses.LOOPBACK, List.of(), List.of());
+    private final ClientAddresses addresses = new ClientAddresses(3);
     private final ControlledCluster cluster =
             new ControlledCluster(new ClusterSpec(3, List.of("in", "out"), 1, Map.of()), addresses);
     private final ControlServer server =
