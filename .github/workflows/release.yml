@@ -100,9 +100,37 @@ jobs:
           awk -v version="${GITHUB_REF_NAME#v}" '/^## / { wanted = $2 == version; next } wanted' CHANGELOG.md >notes.md
           options=(--verify-tag --notes-file notes.md)
           [[ $GITHUB_REF_NAME != *-* ]] || options+=(--prerelease)
-          gh release create "$GITHUB_REF_NAME" "${options[@]}" target/release/{seedlog-*,SHA256SUMS*}
+          gh release create "$GITHUB_REF_NAME" "${options[@]}" target/release/{seedlog-*,python/*,SHA256SUMS*}
         env:
           GH_TOKEN: ${{ github.token }}
+
+  # A separate job can be repeated after a failure, without uploading the other artifacts again.
+  packages:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment: release
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: release
+          path: release
+      - name: Publish the pytest plugin
+        uses: pypa/gh-action-pypi-publish@ed0c53931b1dc9bd32cbe73a98c7f6766f8a527e # v1.13.0
+        with:
+          packages-dir: release/python
+          skip-existing: true
+      - name: Publish the npm package
+        run: |
+          tag=latest
+          [[ $GITHUB_REF_NAME != *-* ]] || tag=next
+          registry=$(npm config get registry)
+          npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
+          npm publish --tag "$tag" "./release/seedlog-test-${GITHUB_REF_NAME#v}.tgz"
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
 
   site:
     needs: publish

@@ -42,6 +42,13 @@ for part in image.tar:index.json chart.tgz:seedlog/Chart.yaml site.tar.gz:./inde
     tar -tf "$release/seedlog-$version-${part%:*}" "${part#*:}" >/dev/null || fail "${part%:*} is incomplete"
 done
 
+for package in "$release/seedlog-test-$version"{,-linux-x64}.tgz; do
+    tar -tf "$package" "package/bundle/lib/seedlog-core-$version.jar" >/dev/null || fail "$package is incomplete"
+done
+for platform in any manylinux_2_17_x86_64; do
+    [[ -s $release/python/pytest_seedlog-$version-py3-none-$platform.whl ]] || fail "the $platform wheel is missing"
+done
+
 while read -r checksum jar; do
     grep -q "$checksum" "$release/seedlog-$version.cdx.json" || fail "the SBOM is missing ${jar##*/}"
 done < <(find "$work/seedlog-$version/lib" -name '*.jar' -exec sha256sum {} +)

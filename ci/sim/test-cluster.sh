@@ -26,6 +26,12 @@ use_conda_python() {
         pytest-asyncio anyio trio
 }
 
+# conda-forge only has aiokafka for Python 3.10, so it needs its own environment. Use its programs by their paths.
+clients_bin=$root/target/python-clients/bin
+install_python_clients() {
+    (use_conda python-clients aiokafka=0.10.0 kafka-python=2.3.0 python-confluent-kafka pytest pytest-asyncio)
+}
+
 build_examples() {
     cp -r sim/examples/node "$work/"
     (cd "$work/node" && npm install "$root/sim/node")
@@ -49,7 +55,7 @@ quick() {
     need_package python3-pytest
     need_package python3-confluent-kafka
     use_checkout
-    expect '^1 failed, 1 passed, 4 deselected in' '^FAILED.*faulty' 'order-8 .* has 2 outputs' 'shipping +killed' \
+    expect '^1 failed, 1 passed, 6 deselected in' '^FAILED.*faulty' 'order-8 .* has 2 outputs' 'shipping +killed' \
         -- /usr/bin/python3 -m pytest sim/examples/python -k shipped
 }
 
@@ -57,10 +63,14 @@ examples() {
     local run
     build_examples
     use_conda_python
+    install_python_clients
     use_checkout
     for ((run = 1; run <= ${1:-20}; run++)); do
-        expect '^3 failed, 3 passed in' '^FAILED.*'{once,receipt,rebalance}'.faulty' 'order-8 .* has 2 outputs' \
-            'payment-3 .* has no output' '^E .*REBALANCE_IN_PROGRESS' -- pytest sim/examples/python
+        "$clients_bin/pytest" sim/examples/python-basics
+        env -C "$work/node" node --test-reporter=dot round-trip.test.js
+        expect '^4 failed, 4 passed in' '^FAILED.*'{once,receipt,rebalance,id}'.faulty' 'order-8 .* has 2 outputs' \
+            'payment-3 .* has no output' '^E .*REBALANCE_IN_PROGRESS' 'assert first.key == second.key' \
+            -- pytest sim/examples/python
         expect '^not ok.*faulty' '^ok.*fixed' 'order-1 .* has 2 outputs' \
             -- env -C "$work/node" node --test-reporter=tap shipping.test.js
         expect 'FAIL.*faulty' 'PASS.*fixed' 'order-1 .* has no output' -- "$work/shipping.test" -test.v

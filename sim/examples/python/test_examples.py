@@ -1,4 +1,6 @@
+import sqlite3
 import sys
+from contextlib import closing
 
 
 def test_every_order_is_shipped_once(kafka):
@@ -29,3 +31,19 @@ def test_the_audit_survives_a_rebalance(kafka):
     kafka.fault("OffsetCommit", group="audit", error="REBALANCE_IN_PROGRESS", skip=3)
     kafka.process([sys.executable, "audit.py"], name="audit").start()
     kafka.await_consumed("audit", "logins")
+
+
+def test_a_repeated_outbox_event_keeps_its_id(kafka, tmp_path):
+    with closing(sqlite3.connect(tmp_path / "shop.db")) as database, database:
+        database.execute("CREATE TABLE outbox (id INTEGER PRIMARY KEY AUTOINCREMENT, event TEXT)")
+        database.execute("INSERT INTO outbox (event) VALUES ('order-1 was placed')")
+    kafka.create_topics("events")
+    relay = kafka.process([sys.executable, "relay.py"], name="relay", env={"DATABASE": tmp_path / "shop.db"})
+    write = kafka.fault("Produce", topic="events", action="hold")
+    relay.start()
+    write.wait()
+    relay.kill()
+    write.release()
+    relay.start().wait()
+    first, second = kafka.records("events", count=2)
+    assert first.key == second.key
