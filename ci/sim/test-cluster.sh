@@ -4,7 +4,7 @@
 #   quick              the README's Python example, from the checkout
 #   packages           installs each built package into a clean environment, and runs the package's tests
 #   examples [RUNS]    every faulty example fails, and every fixed example passes, in each of 20 runs
-#   clients [SEEDS]    each client runs through random faults and retriable errors, with 2 seeds
+#   clients [SEEDS]    each client connects to secured clusters, and runs through random faults with 2 seeds
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -78,12 +78,31 @@ examples() {
     done
 }
 
+# The npm package would download a binary from outside npm, so build its binding against conda-forge's librdkafka.
+build_confluent_node() {
+    local prefix=$root/target/pytest node_home
+    node_home=$(dirname "$(readlink -f "$(command -v node)")")/..
+    need_package g++
+    need_package make
+    (
+        cd "$work/node"
+        npm install --ignore-scripts @confluentinc/kafka-javascript@1.9.0
+        cd node_modules/@confluentinc/kafka-javascript
+        BUILD_LIBRDKAFKA=0 CXXFLAGS="-O0 -I$prefix/include/librdkafka" LDFLAGS="-L$prefix/lib -Wl,-rpath,$prefix/lib" \
+            npm_config_nodedir=$node_home npm run install -- --build-from-source &>"$work/out"
+    ) || fail "failed to build Confluent's Node client: $(cat "$work/out")"
+}
+
 clients() {
     need_package python3-confluent-kafka
     build_examples
     use_conda_python
+    install_python_clients
+    build_confluent_node
     use_checkout
-    EXAMPLES=$work SEEDS=${1:-2} pytest ci/clients/faults "${@:2}"
+    export NODE_PATH=$work/node/node_modules
+    "$clients_bin/pytest" ci/clients/faults/test_secured_clients.py
+    EXAMPLES=$work CLIENTS_PYTHON=$clients_bin/python SEEDS=${1:-2} pytest ci/clients/faults/test_clients.py "${@:2}"
 }
 
 # count_cached COMMAND...: prints whether a command's cluster loads its own classes from a class cache, as 1 or 0

@@ -1,7 +1,7 @@
 """Runs each client's consumer, producer and transactions through random faults and retriable errors.
 
-The applications are from sim/examples. They exit after an error that their client does not retry, and are restarted.
-Run this with `ci/sim/test-cluster.sh clients`.
+The applications are in sim/examples and applications/. They exit after an error that their client does not retry, and
+are restarted. Run this with `ci/sim/test-cluster.sh clients`.
 """
 
 import os
@@ -14,12 +14,20 @@ from seedlog import Record
 
 BUILT = Path(os.environ["EXAMPLES"])
 PYTHON = Path(__file__).parents[3] / "sim/examples/python"
+OWN = Path(__file__).parent / "applications"
+AIOKAFKA = [os.environ["CLIENTS_PYTHON"], OWN / "aiokafka_shipping.py"]
 SUPERVISOR = ["sh", "-c", 'while true; do "$@"; echo "exited with status $?"; sleep 0.5; done', "-"]
 EXACTLY_ONCE = ["loss", "duplicates", "order"]
 APPLICATIONS = {
     "python-idempotent": ([sys.executable, PYTHON / "faulty/shipping.py"], ["loss", "order"]),
     # Debian's librdkafka 2.0.2 predates a hang in send_offsets_to_transaction; see specs/testing/bugs-found.md.
     "python-transactional": (["/usr/bin/python3", PYTHON / "fixed/shipping.py"], EXACTLY_ONCE),
+    "aiokafka-idempotent": (AIOKAFKA, ["loss", "order"]),
+    "aiokafka-transactional": ([*AIOKAFKA, "transactional"], EXACTLY_ONCE),
+    # Transactions hang after any TxnOffsetCommit error; see specs/testing/bugs-found.md.
+    "kafka-python-idempotent": ([os.environ["CLIENTS_PYTHON"], OWN / "kafka_python_shipping.py"], ["loss", "order"]),
+    # This client is built with librdkafka 2.14, whose transactions can hang.
+    "confluent-node-idempotent": (["node", OWN / "confluent-shipping.js"], ["loss", "order"]),
     "kafkajs-plain": (["node", BUILT / "node/faulty.js"], ["loss", "order"]),
     "kafkajs-transactional": (["node", BUILT / "node/fixed.js"], EXACTLY_ONCE),
     # Debian's Sarama has no transactions.
