@@ -4,7 +4,7 @@
 #   quick              the README's Python example, from the checkout
 #   packages           installs each built package into a clean environment, and runs the package's tests
 #   examples [RUNS]    every faulty example fails, and every fixed example passes, in each of 20 runs
-#   clients [SEEDS]    each client runs through random faults and retriable errors, with 2 seeds
+#   clients [SEEDS]    each client connects to secured clusters, and runs through random faults with 2 seeds
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -24,6 +24,12 @@ use_checkout() {
 use_conda_python() {
     use_conda pytest "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest pytest-xdist pip setuptools wheel \
         pytest-asyncio anyio trio
+}
+
+# conda-forge only has aiokafka for Python 3.10, so it needs its own environment. Use its programs by their paths.
+clients_bin=$root/target/python-clients/bin
+install_python_clients() {
+    (use_conda python-clients aiokafka=0.10.0 kafka-python=2.3.0 python-confluent-kafka pytest pytest-asyncio)
 }
 
 build_examples() {
@@ -49,7 +55,7 @@ quick() {
     need_package python3-pytest
     need_package python3-confluent-kafka
     use_checkout
-    expect '^1 failed, 1 passed, 4 deselected in' '^FAILED.*faulty' 'order-8 .* has 2 outputs' 'shipping +killed' \
+    expect '^1 failed, 1 passed, 6 deselected in' '^FAILED.*faulty' 'order-8 .* has 2 outputs' 'shipping +killed' \
         -- /usr/bin/python3 -m pytest sim/examples/python -k shipped
 }
 
@@ -57,10 +63,14 @@ examples() {
     local run
     build_examples
     use_conda_python
+    install_python_clients
     use_checkout
     for ((run = 1; run <= ${1:-20}; run++)); do
-        expect '^3 failed, 3 passed in' '^FAILED.*'{once,receipt,rebalance}'.faulty' 'order-8 .* has 2 outputs' \
-            'payment-3 .* has no output' '^E .*REBALANCE_IN_PROGRESS' -- pytest sim/examples/python
+        "$clients_bin/pytest" sim/examples/python-basics
+        env -C "$work/node" node --test-reporter=dot round-trip.test.js
+        expect '^4 failed, 4 passed in' '^FAILED.*'{once,receipt,rebalance,id}'.faulty' 'order-8 .* has 2 outputs' \
+            'payment-3 .* has no output' '^E .*REBALANCE_IN_PROGRESS' 'assert first.key == second.key' \
+            -- pytest sim/examples/python
         expect '^not ok.*faulty' '^ok.*fixed' 'order-1 .* has 2 outputs' \
             -- env -C "$work/node" node --test-reporter=tap shipping.test.js
         expect 'FAIL.*faulty' 'PASS.*fixed' 'order-1 .* has no output' -- "$work/shipping.test" -test.v
@@ -68,12 +78,31 @@ examples() {
     done
 }
 
+# The npm package would download a binary from outside npm, so build its binding against conda-forge's librdkafka.
+build_confluent_node() {
+    local prefix=$root/target/pytest node_home
+    node_home=$(dirname "$(readlink -f "$(command -v node)")")/..
+    need_package g++
+    need_package make
+    (
+        cd "$work/node"
+        npm install --ignore-scripts @confluentinc/kafka-javascript@1.9.0
+        cd node_modules/@confluentinc/kafka-javascript
+        BUILD_LIBRDKAFKA=0 CXXFLAGS="-O0 -I$prefix/include/librdkafka" LDFLAGS="-L$prefix/lib -Wl,-rpath,$prefix/lib" \
+            npm_config_nodedir=$node_home npm run install -- --build-from-source &>"$work/out"
+    ) || fail "failed to build Confluent's Node client: $(cat "$work/out")"
+}
+
 clients() {
     need_package python3-confluent-kafka
     build_examples
     use_conda_python
+    install_python_clients
+    build_confluent_node
     use_checkout
-    EXAMPLES=$work SEEDS=${1:-2} pytest ci/clients/faults "${@:2}"
+    export NODE_PATH=$work/node/node_modules
+    "$clients_bin/pytest" ci/clients/faults/test_secured_clients.py
+    EXAMPLES=$work CLIENTS_PYTHON=$clients_bin/python SEEDS=${1:-2} pytest ci/clients/faults/test_clients.py "${@:2}"
 }
 
 # count_cached COMMAND...: prints whether a command's cluster loads its own classes from a class cache, as 1 or 0
@@ -113,7 +142,8 @@ packages() {
         (
             cd "$work/$kind"
             bin/pip install --quiet --no-index "$root/target/packages/$kind"/*.whl
-            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@20 jest@29 vitest@3
+            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@20 jest@29 vitest@3 \
+                kafkajs@2.2.4
             npx tsc --strict --noEmit --module nodenext test/types.mts
             env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
             env -u JAVA_HOME PATH="$path" node --test-reporter=spec --test test/*.test.js

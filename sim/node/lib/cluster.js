@@ -10,6 +10,7 @@ const { withReport } = require('./hooks');
 const { environment, named } = require('./options');
 const { Process } = require('./process');
 const { fromJson, idText, toJson } = require('./records');
+const { kafkajsConfig, librdkafkaConfig } = require('./settings');
 
 const WAIT_STEP_MS = 250;
 
@@ -44,7 +45,16 @@ class Cluster {
     this.bootstrapServers = api.addresses.bootstrap_servers;
     this.schemaRegistryUrl = api.addresses.schema_registry_url ?? undefined;
     this.pageUrl = api.addresses.page_url;
+    this.containerBootstrapServers = api.addresses.container_bootstrap_servers;
     this.brokers = api.addresses.brokers.map((broker) => new Broker(api, broker));
+  }
+
+  kafkajsConfig(options) {
+    return kafkajsConfig(this.#api.addresses, options);
+  }
+
+  librdkafkaConfig(options) {
+    return librdkafkaConfig(this.#api.addresses, options);
   }
 
   // Waits in short steps, so that a crashed application fails the test immediately. `refresh` computes additional
