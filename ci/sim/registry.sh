@@ -12,7 +12,7 @@ source ci/lib/common.sh
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export SEEDLOG_HOME=$PWD PYTHONPATH=$PWD/sim/python PYTEST_PLUGINS=seedlog.plugin
-export PYTHONDONTWRITEBYTECODE=1 PYTEST_ADDOPTS='-q -p no:cacheprovider --tb=short'
+export SEEDLOG_PAGE_DIR=$work PYTHONDONTWRITEBYTECODE=1 PYTEST_ADDOPTS='-q -p no:cacheprovider --tb=short'
 export npm_config_audit=false npm_config_fund=false npm_config_loglevel=error
 use_conda registry-clients "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest attrs authlib cachetools fastavro \
     googleapis-common-protos httpx jsonschema orjson protobuf

@@ -14,7 +14,7 @@ root=$PWD
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 unset KAFKA_HEAP_OPTS
-export PYTHONDONTWRITEBYTECODE=1 PYTEST_ADDOPTS='-q -p no:cacheprovider --tb=short'
+export SEEDLOG_PAGE_DIR=$work PYTHONDONTWRITEBYTECODE=1 PYTEST_ADDOPTS='-q -p no:cacheprovider --tb=short'
 export npm_config_audit=false npm_config_fund=false npm_config_loglevel=error
 
 use_checkout() {

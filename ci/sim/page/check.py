@@ -1,7 +1,10 @@
 """Uses timeline pages as a reader does. ci/sim/check-page.sh installs the browser and runs this."""
+import os
 import pathlib
 import shutil
+import stat
 import subprocess
+import sys
 import tempfile
 import unittest
 
@@ -209,6 +212,49 @@ class PageTest(unittest.TestCase):
         self.assertLess(self.chart('chart.hits.length'), 20_000)
         frames_ms = sorted(self.chart('(t => (chart.draw(), performance.now() - t))(performance.now())') for _ in range(9))
         print(f'a frame takes {frames_ms[4]:.0f} ms', end=' ', flush=True)
+
+    def start_test_cluster(self):
+        sys.path.insert(0, 'sim/python')
+        os.environ.update(SEEDLOG_HOME=os.getcwd(), SEEDLOG_PAGE_DIR=str(self.work))
+        import seedlog
+        kafka = seedlog.Cluster(topics=['orders', 'shipments'], schema_registry=True)
+        self.addCleanup(kafka.close)
+        return kafka
+
+    def test_a_failed_test_opens_at_its_record(self):
+        kafka = self.start_test_cluster()
+        fields = [{'name': 'id', 'type': 'string'}, {'name': 'note', 'type': 'string'}]
+        kafka.preload_schema('orders-value', 1, {'type': 'record', 'name': 'Order', 'fields': fields})
+        kafka.produce('orders', [{'id': f'order-{i}', 'note': HTML} for i in range(3)], subject='orders-value')
+        kafka.produce('shipments', ['order-0', 'order-1', 'order-1', 'order-2'])
+        kafka.process([sys.executable, '-c', f'print({HTML!r})'], name=HTML[:20]).start().wait()
+        with self.assertRaises(AssertionError) as failure:
+            kafka.assert_pipeline('orders', 'shipments', match='json:id', output_match='value')
+
+        page = kafka.write_page(str(failure.exception), title=HTML)
+        self.load(page)
+
+        self.assertEqual(0o600, stat.S_IMODE(page.stat().st_mode))
+        self.assertEqual(HTML, self.text('#title'))
+        self.assertIn('"id":"order-1"', self.text('#detail pre'))
+        self.assertEqual(['orders-0@1', 'shipments-0@1', 'shipments-0@2'], self.texts('#detail .on-path .facts'))
+        self.assertEqual(2, self.chart('timeline.model.marks.filter(mark => mark.isEvidence).length'))
+        self.find('#records .record').click()
+        self.assertEqual(['orders-0@0', 'shipments-0@0'], self.texts('#detail .on-path .facts'))
+        self.assertIsNone(self.browser.execute_script('return window.attacked'))
+        self.find('#theme').click()
+
+    def test_a_running_test_cluster_serves_snapshots(self):
+        kafka = self.start_test_cluster()
+        for count, summary in (1, 'orders (1)'), (1500, 'orders (1501)'):
+            kafka.produce('orders', [b'\0\0\0\0\7'] * count)
+            self.browser.get(kafka.page_url)
+            WebDriverWait(self.browser, PATIENCE_SECONDS).until(lambda _: self.text('#title') != 'Loading…')
+            self.assertEqual(summary, self.text('#topic option'))
+
+        self.assertIn("1000 of the topic's 1501 records", self.text('#records'))
+        self.find('#records .record').click()
+        self.assertIn('Schema 7 not found', self.text('#detail'))
 
 
 if __name__ == '__main__':

@@ -206,8 +206,11 @@ class Chart {
       case 'operation': return [mark.status, rowTop, ROW - 1];
       case 'role': return [STATUS_COLORS[mark.status] ?? mark.status, lane.top + 4, ROW];
       case 'outage': return ['muted', lane.top, lane.height - 1];
-      case 'fault': return lane.type === 'faults' ? ['fault', rowTop, ROW - 1]
-        : ['fault', lane.type === 'node' ? lane.top + (lane.hasRoles ? 21 : 4) : lane.top, lane.type === 'node' ? 13 : 7];
+      case 'fault':
+        if (lane.type === 'faults') return ['fault', rowTop, ROW - 1];
+        // The clients of a real test have no operations, which leaves space for a label.
+        if (lane.type === 'node' || this.model.state) return ['fault', lane.top + (lane.hasRoles ? 21 : 4), 13];
+        return ['fault', lane.top, 7];
       case 'flush': return [mark.status || 'flush', lane.middle + 6, 4];
       case 'message': return [mark.status || 'message', lane.middle - 2, 4];
       default: return ['ink', lane.middle - 4, 8];

@@ -17,9 +17,8 @@ class TimelinePage {
     this.filter();
     byId('detail').replaceChildren(facts(model.marks.length ? 'Click an event to see its details.' : ''));
     if (model.violations.length) this.zoomToViolation(model.violations[0]); else this.moveCursor(model.end);
+    if (model.application) byId('zoom-all').click();
     if (model.state) this.topics = new TopicsPanel(this);
-    else if (model.application) byId('zoom-all').click();
-    if (model.state && !model.violations.length) byId('zoom-all').click();
   }
 
   showHead() {

@@ -17,6 +17,10 @@ class TopicsPanel {
     const positions = page.model.violations[0]?.what.match(/[\w.-]+@\d+/g) ?? [];
     const failed = positions.map(position => this.records.find(record => positionOf(record) === position)).find(Boolean);
     if (failed) this.select(failed);
+    const failure = page.model.violations[0];
+    if (failure) page.chart.zoomTo(Math.max(failure.begin, page.model.begin), failure.end, 0.05);
+    // A test on real brokers has no roles, operations or flushes.
+    byId('legend').replaceChildren(element('i', {className: 'fault'}), 'fault or rebalance ', element('i', {className: 'line'}), 'event', byId('roles-of'), byId('keys'));
   }
 
   showOffsets(offsets) {
