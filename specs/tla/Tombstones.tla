@@ -12,7 +12,7 @@ EXTENDS Integers, TLC
 CONSTANTS Brokers, FirstLeader, None, MaxRecords, RemovedRules
 
 VARIABLES
-    logs,       \* by broker: the offsets present, the last offset, the end of the last compaction, the agreed offset
+    logs,       \* by broker: the offsets present, the last offset, and the cleaned, agreed and expired offsets
     running,    \* by broker: the running compaction's range and expiration limit, or None
     reported,   \* by broker: the clean offset that the leader knows
     assigned, isr, leader,
@@ -24,7 +24,7 @@ Tombstone == 2
 Has(rule) == rule \notin RemovedRules
 Min(a, b) == IF a < b THEN a ELSE b
 Max(a, b) == IF a > b THEN a ELSE b
-Empty == [offsets |-> {}, last |-> 0, cleaned |-> 0, agreed |-> 0]
+Empty == [offsets |-> {}, last |-> 0, cleaned |-> 0, agreed |-> 0, expired |-> 0]
 Clean(log) == Max(log.cleaned, log.agreed)
 
 Init ==
@@ -47,7 +47,8 @@ Fetch(f) ==
     LET own == logs[f]
         source == logs[leader]
         clean == IF own.last = 0 THEN source.agreed ELSE Clean(own)
-        isOutdated == Has("RefetchOutdatedLogs") /\ source.agreed > Max(clean, own.last) /\ f \notin isr
+        expired == Min(source.expired, source.agreed)
+        isOutdated == Has("RefetchOutdatedLogs") /\ expired > Max(clean, own.last) /\ f \notin isr
         next == Min(own.last + 1, source.last)
     IN  /\ f \in assigned \ {leader}
         /\ reported' = [reported EXCEPT ![f] = Clean(own)]
@@ -55,6 +56,7 @@ Fetch(f) ==
         /\ logs' = [logs EXCEPT ![f] = IF isOutdated THEN Empty ELSE
                 [own EXCEPT !.last = next,
                             !.offsets = @ \cup (source.offsets \cap (own.last + 1 .. next)),
+                            !.expired = IF expired > own.last THEN Max(@, expired) ELSE @,
                             !.agreed = Max(Min(source.agreed, clean), Min(own.agreed, own.last))]]
         /\ UNCHANGED <<assigned, isr, leader, backup>>
 
@@ -76,7 +78,8 @@ EndCompaction(b) ==
     /\ LET deletes == Tombstone \in logs[b].offsets /\ Tombstone <= running[b].last
            expires == Tombstone <= Min(logs[b].cleaned, running[b].limit)
            removed == (IF deletes THEN {Value} ELSE {}) \cup (IF expires THEN {Tombstone} ELSE {})
-       IN  logs' = [logs EXCEPT ![b].offsets = @ \ removed, ![b].cleaned = running[b].last]
+       IN  logs' = [logs EXCEPT ![b].offsets = @ \ removed, ![b].cleaned = running[b].last,
+                                ![b].expired = IF expires THEN Tombstone ELSE @]
     /\ running' = [running EXCEPT ![b] = None]
     /\ UNCHANGED <<reported, assigned, isr, leader, backup>>
 

@@ -59,7 +59,7 @@ public final class InventoryFile {
 
     void onRecovered(RecoveredState recovered) {
         written = recovered.inventory();
-        expiration.onRecovered(written == null ? 0 : written.compactedByAllBelow());
+        expiration.onRecovered(Objects.requireNonNullElse(written, Inventory.EMPTY));
         epochsChecksum = recovered.epochsChecksum();
     }
 
@@ -200,7 +200,7 @@ public final class InventoryFile {
         long start = log.offsets.start();
         return new Inventory(start, log.epochs().epochOf(start - 1),
                 Math.max(log.offsets.gapsBelow(), requestedGapsBelow), expiration.compactedByAllBelow(),
-                epochsChecksum, listed);
+                expiration.expiredBelow(), epochsChecksum, listed);
     }
 
     private byte[] encode() {

@@ -193,8 +193,8 @@ final class PageCacheTracker implements PageCache.ReadGuard {
             verify(segmentNumber, from, position, baseOffset, (long) batchBytes + RecordBatch.HEADER_SIZE_BYTES);
             throw new NotLoadedException();
         }
-        // Verification takes longer than a plain prefetch, so it starts earlier.
-        if (end - position < 2 * AHEAD_BYTES) {
+        // Reading further ahead would be wasted with many partitions, because the ranges expire before they are used.
+        if (end - position < AHEAD_BYTES / 2) {
             verifyNext(segmentNumber, end, endOffset);
         }
         return end - position;

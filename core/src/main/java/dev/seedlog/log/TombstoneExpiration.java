@@ -1,5 +1,7 @@
 package dev.seedlog.log;
 
+import dev.seedlog.log.integrity.Inventory;
+
 /**
  * Decides which tombstones and transaction markers of a log may expire, so that no replica can miss them.
  *
@@ -34,6 +36,8 @@ public final class TombstoneExpiration {
     private final LogState log;
     private final InventoryFile inventory;
     private long compactedByAllBelow;
+    /** The offset after the last tombstone or marker that this log, or a log that it was copied from, has removed. */
+    private long expiredBelow;
     private Replicas replicas = Replicas.SINGLE;
     /** Whether this replica is in the ISR or the ELR. */
     private boolean isElectable = true;
@@ -45,8 +49,9 @@ public final class TombstoneExpiration {
         this.inventory = inventory;
     }
 
-    void onRecovered(long storedOffset) {
-        compactedByAllBelow = storedOffset;
+    void onRecovered(Inventory stored) {
+        compactedByAllBelow = stored.compactedByAllBelow();
+        expiredBelow = stored.expiredBelow();
     }
 
     /** Applies the partition's metadata. */
@@ -66,12 +71,26 @@ public final class TombstoneExpiration {
         isElectable = source.isElectable;
         followsKafka = source.followsKafka;
         compactedByAllBelow = source.compactedByAllBelow;
+        expiredBelow = source.expiredBelow;
         inventory.onChanged();
     }
 
     /** The offset up to which all replicas are known to have compacted. */
     public long compactedByAllBelow() {
         return compactedByAllBelow;
+    }
+
+    /**
+     * The offset below which this log may be missing expired tombstones and markers. What has expired beyond
+     * {@link #compactedByAllBelow}, under a Kafka leader, does not count, because no copy could ever be clean enough.
+     */
+    public long expiredBelow() {
+        return Math.min(expiredBelow, compactedByAllBelow);
+    }
+
+    /** Called when a compaction removes a tombstone or marker below an offset, before it replaces the segment. */
+    public void onExpired(long belowOffset) {
+        expiredBelow = Math.max(expiredBelow, belowOffset);
     }
 
     /** The offset up to which this log is compacted, by its own cleaner or because it was copied from such a log. */
@@ -88,23 +107,29 @@ public final class TombstoneExpiration {
     }
 
     /**
-     * Called on a follower with the leader's agreed offset, before the records in the same response are appended.
+     * Called on a follower with the leader's offsets, before the records in the same response are appended.
      *
-     * @return false if the leader may have removed tombstones that this log still needs, as after a restore from an old
+     * @param leadersCompactedBelow the leader's {@link #compactedByAllBelow}, or {@link #UNCOORDINATED}
+     * @return false if the leader has removed tombstones that this log may still need, as after a restore from an old
      *     backup. The log must then be fetched again. A replica that can be elected keeps its log
      */
-    public boolean tryFollow(long leadersOffset) {
-        followsKafka = leadersOffset == UNCOORDINATED;
-        if (followsKafka || leadersOffset == compactedByAllBelow) {
+    public boolean tryFollow(long leadersCompactedBelow, long leadersExpiredBelow) {
+        followsKafka = leadersCompactedBelow == UNCOORDINATED;
+        long endOffset = log.offsets.end();
+        boolean inheritsExpiry = leadersExpiredBelow > Math.max(endOffset, expiredBelow);
+        if (followsKafka || (leadersCompactedBelow == compactedByAllBelow && !inheritsExpiry)) {
             return true;
         }
-        long endOffset = log.offsets.end();
-        long cleanOffset = endOffset == log.offsets.start() ? leadersOffset : cleanOffset();
-        if (leadersOffset > Math.max(cleanOffset, endOffset) && !isElectable) {
+        long cleanOffset = endOffset == log.offsets.start() ? leadersCompactedBelow : cleanOffset();
+        if (leadersExpiredBelow > Math.max(cleanOffset, endOffset) && !isElectable) {
             return false;
         }
+        if (inheritsExpiry) {
+            expiredBelow = leadersExpiredBelow;
+            inventory.update();
+        }
         // The records that follow the log end offset will only be as clean as the leader's log.
-        agreeOn(Math.max(Math.min(leadersOffset, cleanOffset), Math.min(compactedByAllBelow, endOffset)));
+        agreeOn(Math.max(Math.min(leadersCompactedBelow, cleanOffset), Math.min(compactedByAllBelow, endOffset)));
         return true;
     }
 

@@ -99,7 +99,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A replica's log is left over from an earlier assignment, or is older than the other replicas' compaction. */
+    /** A replica's log is left over from an earlier assignment, or ends before an expired tombstone. */
     record FoundOutdatedLog(TopicPartition partition, LogExtent log) implements ReplicaEvent, WithExtent {
         @Override
         public void log(Logger to) {

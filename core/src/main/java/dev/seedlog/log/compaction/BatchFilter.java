@@ -75,6 +75,7 @@ final class BatchFilter {
     private long nowMs;
     /** A delete horizon at or before this timestamp has expired. */
     private long expiryMs;
+    private @Nullable TombstoneExpiration expiration;
     private TombstoneExpiration.Limits limits = new TombstoneExpiration.Limits(0, 0);
     private long deleteRetentionMs;
     private int previousLeaderEpoch;
@@ -111,13 +112,15 @@ final class BatchFilter {
         rangeEndOffset = range.endOffset();
         nowMs = log.context().clock().epochMillis();
         expiryMs = log.context().clock().expiryMillis();
-        limits = log.expiration().beginCompaction(range.firstDirtyOffset());
+        expiration = log.expiration();
+        limits = expiration.beginCompaction(range.firstDirtyOffset());
         deleteRetentionMs = log.config().compaction().deleteRetentionMs();
     }
 
     /** Releases the memory of rewritten batches, until the next {@link #begin}. */
     void release() {
         builder = null;
+        expiration = null;
         codecs.abandonCompression();
         reader.release();
     }
@@ -174,6 +177,7 @@ final class BatchFilter {
         boolean drops = discarded
                 && (!batch.isControl() || isExpired(batch));
         if (isExpired(batch)) {
+            requireNonNull(expiration).onExpired(batch.nextOffset());
             if (batch.isControl()) {
                 probes.hit("log.cleaner.marker-expired");
             } else {

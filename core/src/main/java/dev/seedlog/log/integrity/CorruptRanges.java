@@ -235,10 +235,9 @@ public final class CorruptRanges {
     }
 
     /**
-     * Sets whether the log is left over from an earlier replica assignment, or ends before the offset up to which all
-     * replicas have compacted. Such a log may have missed tombstones and transaction markers that have since expired,
-     * so a single range covers all of its records. No marker file is needed, because both conditions can be detected
-     * again.
+     * Sets whether the log is left over from an earlier replica assignment, or ends before a tombstone that has
+     * expired. Such a log may have missed tombstones and transaction markers, so a single range covers all of its
+     * records. No marker file is needed, because both conditions can be detected again.
      */
     public void setOutdated(boolean isOutdated) {
         if (outdated != isOutdated) {

@@ -7,6 +7,7 @@ import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.env.FetchProbes;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.log.TombstoneExpiration;
 import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.tier.TieredLog;
@@ -15,6 +16,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.CompactedField;
+import dev.seedlog.wire.extension.ExpiredField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.message.FetchResponse;
@@ -48,6 +50,7 @@ public final class FetchedPartition {
     private long logStartOffset = UNKNOWN;
     private long gapsBelow = UNKNOWN;
     private long compactedByAllBelow = UNKNOWN;
+    private long expiredBelow;
 
     /**
      * Creates a partition result with an error. Pass {@link ErrorCode#NONE} for a partition that has not been read yet.
@@ -158,9 +161,10 @@ public final class FetchedPartition {
         gapsBelow = offset;
     }
 
-    /** Tells a follower the offset up to which all replicas have compacted. */
-    void setCompactedByAllBelow(long offset) {
-        compactedByAllBelow = offset;
+    /** Tells a follower how far all replicas have compacted, and how far tombstones have expired. */
+    void describe(TombstoneExpiration expiration) {
+        compactedByAllBelow = expiration.compactedByAllBelow();
+        expiredBelow = expiration.expiredBelow();
     }
 
     /** Sets the offsets in the response. */
@@ -283,7 +287,7 @@ public final class FetchedPartition {
         }
         if (compactedByAllBelow != UNKNOWN) {
             data.unknownTaggedFields(Extension.fields(new GapsField(gapsBelow),
-                    new CompactedField(compactedByAllBelow)));
+                    new CompactedField(compactedByAllBelow), new ExpiredField(expiredBelow)));
         } else if (gapsBelow != UNKNOWN) {
             data.unknownTaggedFields(gapsBelow == 0 ? NO_GAPS : Extension.fields(new GapsField(gapsBelow)));
         }

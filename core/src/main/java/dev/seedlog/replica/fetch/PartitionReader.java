@@ -332,7 +332,7 @@ public final class PartitionReader {
     private static void describeCompaction(FetchedPartition partition, PartitionLog log) {
         partition.allowGapsBelow(partition.requested().wanted().fetchOffset() < log.gapsBelow() ? log.gapsBelow() : 0);
         if (log.config().compacts()) {
-            partition.setCompactedByAllBelow(log.expiration().compactedByAllBelow());
+            partition.describe(log.expiration());
         }
     }
 

@@ -300,8 +300,8 @@ public final class FollowedPartition {
      * Applies the offset up to which all replicas have compacted. Returns false if the log is too old to be continued.
      * A repair then replaces the log, and the response must be ignored.
      */
-    boolean tryFollowCompaction(long compactedByAllBelow) {
-        if (repair.isActive() || log.expiration().tryFollow(compactedByAllBelow)) {
+    boolean tryFollowCompaction(long compactedByAllBelow, long expiredBelow) {
+        if (repair.isActive() || log.expiration().tryFollow(compactedByAllBelow, expiredBelow)) {
             return true;
         }
         log.probes().report(LOG, new ReplicaEvent.FoundOutdatedLog(log.partition(), log.extent()));

@@ -20,6 +20,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.extension.CompactedField;
+import dev.seedlog.wire.extension.ExpiredField;
 import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.frame.PeerConnector;
 import dev.seedlog.wire.frame.ResponseHandler;
@@ -347,7 +348,7 @@ final class ReplicaFetcher {
             locator.locateProducers(partition);
             return;
         }
-        if (partition.log().config().compacts() && !partition.tryFollowCompaction(compactedByAllBelow(data))) {
+        if (partition.log().config().compacts() && !tryFollowCompaction(partition, data)) {
             return;
         }
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
@@ -368,9 +369,12 @@ final class ReplicaFetcher {
         touched.add(partition);
     }
 
-    private static long compactedByAllBelow(FetchResponse.PartitionData data) {
+    private static boolean tryFollowCompaction(FollowedPartition partition, FetchResponse.PartitionData data) {
         CompactedField compacted = CompactedField.in(data);
-        return compacted == null ? TombstoneExpiration.UNCOORDINATED : compacted.belowOffset();
+        ExpiredField expired = ExpiredField.in(data);
+        return partition.tryFollowCompaction(
+                compacted == null ? TombstoneExpiration.UNCOORDINATED : compacted.belowOffset(),
+                expired == null ? 0 : expired.belowOffset());
     }
 
     private static long gapsBelow(FetchResponse.PartitionData data) {

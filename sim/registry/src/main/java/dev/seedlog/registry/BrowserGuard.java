@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps web pages that a developer visits away from a local HTTP server. A page can send requests to a loopback
- * address, but they carry its {@code Origin}. After DNS rebinding, they carry the attacker's name as their {@code Host}.
+ * address, but they carry its {@code Origin}. After DNS rebinding, they carry the attacker's name in {@code Host}.
  */
 public final class BrowserGuard {
 

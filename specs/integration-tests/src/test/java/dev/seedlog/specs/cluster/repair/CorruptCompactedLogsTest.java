@@ -206,6 +206,24 @@ class CorruptCompactedLogsTest {
         assertHealed();
     }
 
+    @Test
+    void aRestoredLogCatchesUpIfNoTombstoneHasExpired() {
+        start("compact", ALL);
+        fillTo(10);
+        cluster.node(3).stop();
+        Runnable restore = cluster.node(3).disk().backUp("/data");
+        cluster.node(3).start().awaitServing();
+        cluster.awaitIsr("prices", 0, ALL);
+        compactThreeTimes();
+
+        cluster.node(3).stop();
+        restore.run();
+        cluster.node(3).start().awaitServing();
+
+        assertHealed();
+        assertEquals(0, cluster.world().probes().count("replica.repair.truncated"));
+    }
+
     /** Neither a new leader nor continuous compaction makes the new replica start again. */
     @Test
     void aThrottledCopyContinuesAfterLeaderChanges() {
