@@ -30,17 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class AvroValues {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    /** Limits the values that take no space in the encoding. */
-    private static final int MAX_VALUES_PER_BYTE = 16;
 
     private final ByteArrayInputStream bytes;
     private final BinaryDecoder in;
-    private long valuesLeft;
+    private final DecodingBudget budget;
 
     private AvroValues(byte[] data) {
         bytes = new ByteArrayInputStream(data);
         in = DecoderFactory.get().directBinaryDecoder(bytes, null);
-        valuesLeft = MAX_VALUES_PER_BYTE * (data.length + 1_000L);
+        budget = new DecodingBudget(data.length);
     }
 
     static JsonNode decode(Schema schema, byte[] data) throws IOException {
@@ -53,9 +51,6 @@ final class AvroValues {
     }
 
     private JsonNode read(Schema schema) throws IOException {
-        if (--valuesLeft < 0) {
-            throw new IOException("it has too many values for its size");
-        }
         return switch (schema.getType()) {
             case NULL -> NODES.nullNode();
             case BOOLEAN -> NODES.booleanNode(in.readBoolean());
@@ -65,7 +60,7 @@ final class AvroValues {
             case STRING -> NODES.textNode(readString());
             case BYTES -> NODES.binaryNode(readBytes(in.readLong()));
             case FIXED -> NODES.binaryNode(readBytes(schema.getFixedSize()));
-            case ENUM -> NODES.textNode(schema.getEnumSymbols().get(in.readEnum()));
+            case ENUM -> readEnum(schema);
             case UNION -> read(schema.getTypes().get(in.readIndex()));
             case RECORD -> readRecord(schema);
             case ARRAY -> readArray(schema.getElementType());
@@ -73,9 +68,16 @@ final class AvroValues {
         };
     }
 
+    private JsonNode readEnum(Schema schema) throws IOException {
+        String symbol = schema.getEnumSymbols().get(in.readEnum());
+        budget.charge(symbol);
+        return NODES.textNode(symbol);
+    }
+
     private JsonNode readRecord(Schema schema) throws IOException {
         ObjectNode fields = NODES.objectNode();
         for (Schema.Field field : schema.getFields()) {
+            budget.charge(field.name());
             fields.set(field.name(), read(field.schema()));
         }
         return fields;
@@ -84,6 +86,7 @@ final class AvroValues {
     private JsonNode readArray(Schema type) throws IOException {
         ArrayNode items = NODES.arrayNode();
         for (long left = in.readArrayStart(); left > 0; left = left > 1 ? left - 1 : in.arrayNext()) {
+            budget.charge("");
             items.add(read(type));
         }
         return items;

@@ -22,7 +22,10 @@ import java.util.Map;
  */
 final class ProtobufValues {
 
-    private ProtobufValues() {
+    private final DecodingBudget budget;
+
+    private ProtobufValues(DecodingBudget budget) {
+        this.budget = budget;
     }
 
     static JsonNode decode(FileDescriptor file, byte[] data) throws IOException {
@@ -32,12 +35,13 @@ final class ProtobufValues {
         for (int i = 1; i < indexCount; i++) {
             type = type.getNestedTypes().get(in.readSInt32());
         }
-        return toJson(DynamicMessage.parseFrom(type, in));
+        return new ProtobufValues(new DecodingBudget(data.length)).toJson(DynamicMessage.parseFrom(type, in));
     }
 
-    private static JsonNode toJson(Message message) {
+    private JsonNode toJson(Message message) {
         ObjectNode fields = Json.object();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            budget.charge(field.getName());
             if (field.isMapField()) {
                 ObjectNode entries = fields.putObject(field.getName());
                 for (Object each : (List<?>) message.getField(field)) {
@@ -54,7 +58,8 @@ final class ProtobufValues {
         return fields;
     }
 
-    private static JsonNode toJson(FieldDescriptor field, Object value) {
+    private JsonNode toJson(FieldDescriptor field, Object value) {
+        budget.charge(value instanceof EnumValueDescriptor symbol ? symbol.getName() : "");
         return switch (field.getType()) {
             case MESSAGE, GROUP -> toJson((Message) value);
             case ENUM -> Json.of(((EnumValueDescriptor) value).getName());

@@ -11,6 +11,8 @@ import java.util.Map;
  */
 final class Schema {
 
+    private static final int MAX_REFERENCED = 200;
+
     /** Names the version of another subject that a schema imports. */
     record Reference(String name, String subject, int version, int id, Schema target) {
     }
@@ -41,12 +43,18 @@ final class Schema {
 
     /** Parses each schema once, however many others reference it. */
     private ParsedSchema parse(Map<Schema, ParsedSchema> parsed) {
-        if (!parsed.containsKey(this)) {
+        ParsedSchema result = parsed.get(this);
+        if (result == null) {
             Map<String, ParsedSchema> imports = new LinkedHashMap<>();
             references.forEach(reference -> imports.put(reference.name, reference.target.parse(parsed)));
-            parsed.put(this, type.parse(source, imports));
+            if (parsed.size() > MAX_REFERENCED) {
+                throw new RegistryException(RegistryException.Code.INVALID_SCHEMA,
+                        "A schema can reference at most " + MAX_REFERENCED + " others, including indirect references");
+            }
+            result = type.parse(source, imports);
+            parsed.put(this, result);
         }
-        return parsed.get(this);
+        return result;
     }
 
     /** Roughly the memory that the schema occupies. */

@@ -154,6 +154,19 @@ class SchemaRegistryTest {
     }
 
     @Test
+    void aChainOfReferencesHasALimit() {
+        int length = 1;
+        client.register("s0", schema("JSON", "{}"));
+        while (length < 300
+                && client.register("s" + length, referencing(schema("JSON", "{}"), "a", "s" + (length - 1)))
+                        .status() == 200) {
+            length++;
+        }
+
+        assertEquals(201, length);
+    }
+
+    @Test
     void theSchemasHaveASizeLimit() {
         int count = 0;
         String padding = "x".repeat(1 << 20);
