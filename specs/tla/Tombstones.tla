@@ -15,9 +15,8 @@ VARIABLES
     logs,       \* by broker: the offsets present, the last offset, and the cleaned, agreed and expired offsets
     running,    \* by broker: the running compaction's range and expiration limit, or None
     reported,   \* by broker: the clean offset that the leader knows
-    assigned, isr, leader,
-    backup      \* an earlier state of some replica's log, or None
-vars == <<logs, running, reported, assigned, isr, leader, backup>>
+    assigned, isr, leader
+vars == <<logs, running, reported, assigned, isr, leader>>
 
 Value == 1
 Tombstone == 2
@@ -34,13 +33,12 @@ Init ==
     /\ assigned \in {s \in SUBSET Brokers : FirstLeader \in s}
     /\ isr = assigned
     /\ leader = FirstLeader
-    /\ backup = None
 
 Produce ==
     /\ logs[leader].last < MaxRecords
     /\ logs' = [b \in Brokers |->
             IF b \in isr THEN [logs[b] EXCEPT !.last = @ + 1, !.offsets = @ \cup {logs[b].last + 1}] ELSE logs[b]]
-    /\ UNCHANGED <<running, reported, assigned, isr, leader, backup>>
+    /\ UNCHANGED <<running, reported, assigned, isr, leader>>
 
 \* The follower reports its clean offset, applies the leader's agreed offset, and copies one offset.
 Fetch(f) ==
@@ -58,20 +56,20 @@ Fetch(f) ==
                             !.offsets = @ \cup (source.offsets \cap (own.last + 1 .. next)),
                             !.expired = IF expired > own.last THEN Max(@, expired) ELSE @,
                             !.agreed = Max(Min(source.agreed, clean), Min(own.agreed, own.last))]]
-        /\ UNCHANGED <<assigned, isr, leader, backup>>
+        /\ UNCHANGED <<assigned, isr, leader>>
 
 Agree(offset) ==
     /\ offset > logs[leader].agreed
     /\ offset <= Clean(logs[leader])
     /\ \A f \in assigned \ {leader} : offset <= reported[f]
     /\ logs' = [logs EXCEPT ![leader].agreed = offset]
-    /\ UNCHANGED <<running, reported, assigned, isr, leader, backup>>
+    /\ UNCHANGED <<running, reported, assigned, isr, leader>>
 
 BeginCompaction(b) ==
     LET limit == IF isr # assigned THEN 0 ELSE IF Has("AgreeOnCompaction") THEN logs[b].agreed ELSE MaxRecords
     IN  /\ b \in assigned /\ \A other \in Brokers : running[other] = None
         /\ running' = [running EXCEPT ![b] = [last |-> logs[b].last, limit |-> limit]]
-        /\ UNCHANGED <<logs, reported, assigned, isr, leader, backup>>
+        /\ UNCHANGED <<logs, reported, assigned, isr, leader>>
 
 EndCompaction(b) ==
     /\ running[b] # None
@@ -81,39 +79,34 @@ EndCompaction(b) ==
        IN  logs' = [logs EXCEPT ![b].offsets = @ \ removed, ![b].cleaned = running[b].last,
                                 ![b].expired = IF expires THEN Tombstone ELSE @]
     /\ running' = [running EXCEPT ![b] = None]
-    /\ UNCHANGED <<reported, assigned, isr, leader, backup>>
+    /\ UNCHANGED <<reported, assigned, isr, leader>>
 
 Assign(b) ==
     /\ b \notin assigned
     /\ assigned' = assigned \cup {b}
-    /\ UNCHANGED <<logs, running, reported, isr, leader, backup>>
+    /\ UNCHANGED <<logs, running, reported, isr, leader>>
 
 ChangeIsr(f) ==
     /\ f \in assigned \ {leader}
     /\ logs[f].last = logs[leader].last
     /\ isr' = IF f \in isr THEN isr \ {f} ELSE isr \cup {f}
-    /\ UNCHANGED <<logs, running, reported, assigned, leader, backup>>
+    /\ UNCHANGED <<logs, running, reported, assigned, leader>>
 
 Elect(b) ==
     /\ b \in isr \ {leader}
     /\ leader' = b
     /\ reported' = [f \in Brokers |-> 0]
-    /\ UNCHANGED <<logs, running, assigned, isr, backup>>
+    /\ UNCHANGED <<logs, running, assigned, isr>>
 
-TakeBackup ==
-    /\ backup = None
-    /\ backup' = logs[leader]
-    /\ UNCHANGED <<logs, running, reported, assigned, isr, leader>>
-
-\* A replica that detects the restore leaves the ISR first.
+\* The log returns to a state before any compaction. A replica that detects the restore leaves the ISR first.
 Restore(f) ==
-    /\ backup # None /\ f \in assigned \ isr
-    /\ logs' = [logs EXCEPT ![f] = backup]
+    /\ f \in assigned \ isr
+    /\ \E last \in 1 .. logs[f].last : logs' = [logs EXCEPT ![f] = [Empty EXCEPT !.offsets = 1 .. last, !.last = last]]
     /\ running' = [running EXCEPT ![f] = None]
-    /\ UNCHANGED <<reported, assigned, isr, leader, backup>>
+    /\ UNCHANGED <<reported, assigned, isr, leader>>
 
 Next ==
-    \/ Produce \/ TakeBackup
+    \/ Produce
     \/ \E offset \in 1 .. MaxRecords : Agree(offset)
     \/ \E b \in Brokers :
             Fetch(b) \/ BeginCompaction(b) \/ EndCompaction(b) \/ Assign(b) \/ ChangeIsr(b) \/ Elect(b) \/ Restore(b)
