@@ -240,4 +240,6 @@ export interface Cluster {
   reset(): Promise<void>;
   /** Kills all processes and brokers, and deletes the brokers' data. */
   close(): Promise<void>;
+  /** Closes the cluster at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
 }

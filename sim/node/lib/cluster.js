@@ -246,6 +246,10 @@ class Cluster {
     await this.#endProcesses();
     await this.#api.close();
   }
+
+  [Symbol.asyncDispose ?? Symbol.for('nodejs.asyncDispose')]() {
+    return this.close();
+  }
 }
 
 module.exports = { Cluster };

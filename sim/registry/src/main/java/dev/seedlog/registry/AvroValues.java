@@ -119,7 +119,8 @@ final class AvroValues {
     }
 
     private static @Nullable Object toDatum(Schema schema, JsonNode value, String path) throws IOException {
-        if (!hasShape(schema, value)) {
+        // A record explains which of its fields is wrong.
+        if (!hasShape(schema, value) && !(schema.getType() == Schema.Type.RECORD && value.isObject())) {
             throw new IOException(path + " is not a valid " + schema.getName());
         }
         return switch (schema.getType()) {
@@ -167,6 +168,11 @@ final class AvroValues {
     }
 
     private static Object toRecord(Schema schema, JsonNode value, String path) throws IOException {
+        for (Map.Entry<String, JsonNode> field : value.properties()) {
+            if (schema.getField(field.getKey()) == null) {
+                throw new IOException(path + "." + field.getKey() + " is not a field of " + schema.getName());
+            }
+        }
         GenericData.Record datum = new GenericData.Record(schema);
         for (Schema.Field field : schema.getFields()) {
             String fieldPath = path + "." + field.name();

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -53,6 +54,11 @@ record ProtobufSchema(String text, FileDescriptor file) implements ParsedSchema 
 
     private static FileDescriptor link(FileDescriptorProto proto, Map<String, ParsedSchema> imports)
             throws DescriptorValidationException {
+        checkNames(proto.getPackage(), proto.getMessageTypeList());
+        if (Set.copyOf(imports.values()).size() < imports.size()
+                || Set.copyOf(proto.getDependencyList()).size() < proto.getDependencyCount()) {
+            throw new IllegalArgumentException("it imports the same schema twice");
+        }
         List<FileDescriptor> dependencies = new ArrayList<>();
         boolean hasUnknownTypes = false;
         for (String name : proto.getDependencyList()) {
@@ -70,6 +76,11 @@ record ProtobufSchema(String text, FileDescriptor file) implements ParsedSchema 
             }
         }
         return FileDescriptor.buildFrom(proto, dependencies.toArray(FileDescriptor[]::new), hasUnknownTypes);
+    }
+
+    private static void checkNames(String scope, List<DescriptorProto> messages) {
+        SchemaType.checkName(scope);
+        messages.forEach(message -> checkNames(scope + "." + message.getName(), message.getNestedTypeList()));
     }
 
     /** This file under the name by which another file imports it. */

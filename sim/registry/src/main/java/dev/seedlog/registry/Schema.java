@@ -32,9 +32,13 @@ final class Schema {
         this.type = type;
         this.source = source;
         this.references = List.copyOf(references);
-        this.identity = type + Json.of(references.stream()
-                .map(each -> List.of(each.name, each.subject, each.version, each.id).toString()).sorted().toList())
-                .toString() + parse().normalized();
+        List<String> imports = references.stream()
+                .map(each -> List.of(each.name, each.subject, each.version, each.id).toString()).sorted().toList();
+        try {
+            this.identity = type + Json.of(imports).toString() + parse().normalized();
+        } catch (RuntimeException e) {
+            throw new RegistryException(RegistryException.Code.INVALID_SCHEMA, String.valueOf(e.getMessage()));
+        }
     }
 
     ParsedSchema parse() {

@@ -117,8 +117,8 @@ public final class SchemaRegistry implements AutoCloseable {
                 serve(exchange, read(exchange));
             } catch (RegistryException e) {
                 fail(exchange, e);
-            } catch (StackOverflowError e) {
-                fail(exchange, new RegistryException(Code.INVALID_SCHEMA, "The schema is nested too deeply"));
+            } catch (StackOverflowError | OutOfMemoryError e) {
+                fail(exchange, new RegistryException(Code.INVALID_SCHEMA, "The schema is too complex: " + e));
             } catch (RuntimeException e) {
                 fail(exchange, new RegistryException(Code.INTERNAL_ERROR, "The registry has failed: " + e));
             }

@@ -11,10 +11,19 @@ enum SchemaType {
     JSON,
     PROTOBUF;
 
+    private static final int MAX_NAME_LENGTH = 500;
+
     static SchemaType named(String name) {
         return Stream.of(values()).filter(type -> type.name().equals(name)).findFirst()
                 .orElseThrow(() -> new RegistryException(Code.INVALID_SCHEMA,
                         "Invalid schema type '" + name + "'. Valid values are " + List.of(values())));
+    }
+
+    /** The libraries repeat a namespace in the full name of every type, so a long name could exhaust the heap. */
+    static void checkName(String name) {
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw new IllegalArgumentException("a name has more than " + MAX_NAME_LENGTH + " characters");
+        }
     }
 
     boolean hasCompatibilityCheck() {

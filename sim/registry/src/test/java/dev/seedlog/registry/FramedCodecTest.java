@@ -72,6 +72,7 @@ class FramedCodecTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             avro  | {'n':1,'tags':{}}                       | value.state is missing
             avro  | {'n':'1','tags':{},'state':'NEW'}       | value.n is not a valid long
+            avro  | {'m':1}                                 | value.m is not a field of A
             proto | {'m':1}                                 | no field 'm'
             none  | 1                                       | not found
             """)

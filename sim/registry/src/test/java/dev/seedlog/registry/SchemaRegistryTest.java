@@ -145,12 +145,38 @@ class SchemaRegistryTest {
     void badSchemasGetAnErrorAndTheRegistryKeepsServing() {
         for (ObjectNode bad : List.of(schema("AVRO", "{'type':'nothing'}"), schema("AVRO", "[".repeat(100_000)),
                 schema("JSON", "[]"), schema("XML", "<a/>"), schema("PROTOBUF", "message A {".repeat(100_000)),
+                schema("PROTOBUF", "package " + "p".repeat(501) + ";"),
+                schema("AVRO", "{'type':'fixed','name':'F','size':1,'namespace':'" + "n".repeat(501) + "'}"),
                 schema("PROTOBUF", "AAAA"), schema("PROTOBUF", "import '/etc/passwd';"))) {
             assertEquals(42201, client.register("a", bad).error());
         }
         assertEquals(400, client.call("POST /subjects/a/versions", "{").status());
         assertEquals(413, client.register("a", schema("JSON", " ".repeat(3 << 20))).status());
         assertEquals(200, client.register("a", order("{'name':'next','type':['null','Order']}")).status());
+    }
+
+    @Test
+    void typesThatExpandExponentiallyAreStoredButNotCompared() {
+        for (String leaf : List.of("'int'", "'string'")) {
+            String type = "{'type':'record','name':'L0','fields':[{'name':'a','type':" + leaf + "}]}";
+            for (int level = 1; level < 40; level++) {
+                type = "{'type':'record','name':'L" + level + "','fields':[{'name':'a','type':" + type
+                        + "},{'name':'b','type':'L" + (level - 1) + "'}]}";
+            }
+            assertEquals(leaf.equals("'int'") ? 0 : 42205, client.register("a", schema("AVRO", type)).error());
+        }
+    }
+
+    @Test
+    void layeredReferencesAreParsedOnce() {
+        client.register("C0", schema("AVRO", "{'type':'fixed','name':'C0','size':1}"));
+        client.register("C1", schema("AVRO", "{'type':'fixed','name':'C1','size':1}"));
+        for (int i = 2; i < 60; i++) {
+            ObjectNode layer = schema("AVRO", ("{'type':'record','name':'C%d','fields':[{'name':'a','type':'C%d'},"
+                    + "{'name':'b','type':'C%d'}]}").formatted(i, i - 1, i - 2));
+            referencing(referencing(layer, "a", "C" + (i - 1)), "b", "C" + (i - 2));
+            assertEquals(200, client.register("C" + i, layer).status());
+        }
     }
 
     @Test

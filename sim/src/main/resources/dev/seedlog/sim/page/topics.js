@@ -18,7 +18,9 @@ class TopicsPanel {
     const failed = positions.map(position => this.records.find(record => positionOf(record) === position)).find(Boolean);
     if (failed) this.select(failed);
     const failure = page.model.violations[0];
-    if (failure) page.chart.zoomTo(Math.max(failure.begin, page.model.begin), failure.end, 0.05);
+    // The view ends at the last event, because a failing check usually waits for many seconds first.
+    const end = page.model.marks.at(-1)?.begin ?? page.model.end;
+    if (failure) page.chart.zoomTo(Math.min(Math.max(failure.begin, page.model.begin), end - 1e6), end, 0.1);
     // A test on real brokers has no roles, operations or flushes.
     byId('legend').replaceChildren(element('i', {className: 'fault'}), 'fault or rebalance ', element('i', {className: 'line'}), 'event', byId('roles-of'), byId('keys'));
   }
