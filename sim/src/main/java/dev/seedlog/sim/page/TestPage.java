@@ -12,6 +12,9 @@ import java.util.Set;
 /** Builds the timeline viewer for a test on real brokers, with the test's final topics and groups. */
 public final class TestPage {
 
+    /** The viewer shows a test's failure like a violation of this kind. */
+    private static final String FAILURE = "failure";
+
     private final Page page;
     private final Set<String> clients = new LinkedHashSet<>();
 
@@ -24,7 +27,7 @@ public final class TestPage {
      */
     public TestPage(String title, String failure, long focusNanos, long nowNanos, List<String> brokers) {
         List<Violation> failures = failure.isEmpty() ? List.of()
-                : List.of(new Violation("failure", Scope.CLUSTER, failure, focusNanos, nowNanos, List.of()));
+                : List.of(new Violation(FAILURE, Scope.CLUSTER, failure, focusNanos, nowNanos, List.of()));
         page = new Page(title, failure.isEmpty() ? "snapshot" : "failed", "after " + Report.seconds(nowNanos),
                 failures);
         brokers.forEach(broker -> page.addNode(broker, ""));
