@@ -128,6 +128,9 @@ class SlowStorageTest {
         node.connect().send(Api.FETCH, DataPath.FETCH_VERSION, request.build());
 
         assertWritesContinue();
+        // The first fetch has located the batches. It returned before it had requested the verification of all of them.
+        node.connect().send(Api.FETCH, DataPath.FETCH_VERSION, request.build());
+        assertWritesContinue();
         assertEquals(Collections.nCopies(PARTITIONS, List.of(0L)), DataPath
                 .partitions(DataPath.fetch(node.connect(), request)).stream().map(DataPath::baseOffsets).toList());
     }
