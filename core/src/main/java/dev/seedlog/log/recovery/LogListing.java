@@ -141,7 +141,8 @@ final class LogListing {
      * missing-records marker is used to detect a loss.
      */
     private long expectedStart(long firstBaseOffset) {
-        boolean wasDeleted = log.epochs.beginFrom(firstBaseOffset);
+        // Leader epochs that were rebuilt while the first segments were missing also start at the remaining segments.
+        boolean wasDeleted = log.epochs.beginFrom(firstBaseOffset) && corruption.firstMarkedHole() >= firstBaseOffset;
         if (hints.startKnown() || hasLostPowerBeforeFirstFlush()) {
             return wasDeleted ? firstBaseOffset : hints.logStartOffset();
         }

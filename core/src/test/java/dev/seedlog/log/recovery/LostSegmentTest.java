@@ -69,6 +69,24 @@ class LostSegmentTest {
                 "the later segments must be quarantined");
     }
 
+    /** Seed 487745859039: the rebuilt epochs started after the hole, which made the hole look like a deletion. */
+    @Test
+    void aLostFirstSegmentStaysMissingAfterTheLeaderEpochsAreRebuilt() {
+        fourSegments();
+        String directory = compacted.log.directory();
+        compacted.world.stop();
+        disk.delete(LogFileNames.file(directory, 0, LogFileNames.LOG));
+        disk.delete(directory + "/" + LogFileNames.LEADER_EPOCHS);
+        compacted.restart();
+        compacted.turns(20);
+        compacted.world.stop();
+
+        compacted.restart();
+
+        assertEquals(0, compacted.log.logStartOffset());
+        assertTrue(compacted.log.corruption().has(0));
+    }
+
     @Test
     void aProducerSnapshotShowsThatAPowerCutDidNotLoseTheFirstSegment() {
         fourSegments();
