@@ -83,6 +83,8 @@ final class LimitGenerator {
             List<WorkerPlan> workers = work.clients(WorkerPlan.class);
             node.put(LimitProgram.SHARE_SIZE, atLeast(limit, largestGroup(workers.stream().map(WorkerPlan::groupId))));
             node.put(LimitProgram.SHARE_SESSIONS, atLeast(limit, workers.size()));
+            // As in Kafka, a half-open connection keeps its share sessions until the broker closes it as idle.
+            node.put(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS.name(), "30000");
         }
         if (features.containsKey(SupportedFeatures.STREAMS)) {
             boolean hasStreams = OptionalClient.of(plan).contains(OptionalClient.STREAMS);

@@ -178,6 +178,16 @@ class ShareSessionTest {
         assertEquals("", workers.get(3).atEpoch(0).fetch());
     }
 
+    /** The broker cannot tell a half-open connection from an idle connection. */
+    @Test
+    void anIdleConnectionKeepsItsSessionUntilTheBrokerClosesIt() {
+        q = WorkQueue.simple("group.share.max.share.sessions", "1", "connections.max.idle.ms", "30000");
+        assertEquals("", q.worker("silent").fetch());
+
+        assertEquals("SHARE_SESSION_LIMIT_REACHED", q.pass(25_000).worker("a").fetch());
+        assertEquals("", q.pass(10_000).worker("b").fetch());
+    }
+
     @Test
     void aPartitionWithoutAStateIsNotServed() {
         q = WorkQueue.cluster(1).create(1).produce(1);
