@@ -73,7 +73,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     private MetadataImage image = MetadataImage.EMPTY;
     private PartitionIndex partitions = new PartitionIndex(image.topics());
     private @Nullable MetadataImage beforeTransaction;
-    private MetadataUsage usage = MetadataUsage.EMPTY;
+    private MetadataUsage usage = new MetadataUsage();
     @LateInit
     private MetadataUsage usageBeforeTransaction;
     private boolean active;
@@ -133,7 +133,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     public void reset() {
         image = MetadataImage.EMPTY;
         partitions = new PartitionIndex(image.topics());
-        usage = MetadataUsage.EMPTY;
+        usage = new MetadataUsage();
         beforeTransaction = null;
         sessions.clear();
         balancer.reset();
@@ -149,7 +149,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         switch (record.type()) {
             case BEGIN_TRANSACTION -> {
                 beforeTransaction = image;
-                usageBeforeTransaction = usage;
+                usageBeforeTransaction = usage.copy();
             }
             case END_TRANSACTION -> beforeTransaction = null;
             case ABORT_TRANSACTION -> {
@@ -160,7 +160,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
             }
             default -> {
                 image = applier.apply(before, record, offset);
-                usage = usage.after(before, record);
+                usage.apply(before, record);
                 partitions.onApplied(record, image.topics());
             }
         }

@@ -132,7 +132,7 @@ public final class MetadataBudget {
 
     /** Reports the fullest account of each kind. */
     public void report(MetricReport report, MetadataImage image, MetadataUsage usage) {
-        budgets.forEach((kind, budget) -> usage.byAccount().keySet().stream().filter(account -> account.kind() == kind)
+        budgets.forEach((kind, budget) -> usage.accounts().filter(account -> account.kind() == kind)
                 .max(Comparator.comparingDouble(account -> (double) usage.of(account) / limitOf(account, image)))
                 .ifPresentOrElse(account -> budget.report(report, usage.of(account), limitOf(account, image)),
                         () -> budget.report(report, 0, limitOf(kind, image))));
@@ -140,14 +140,14 @@ public final class MetadataBudget {
 
     /** Returns a sentence for each kind of account that is nearly full. */
     public List<String> warnings(MetadataImage image, MetadataUsage usage) {
-        return usage.byAccount().keySet().stream().flatMap(account -> requireNonNull(budgets.get(account.kind()))
+        return usage.accounts().flatMap(account -> requireNonNull(budgets.get(account.kind()))
                 .warning(usage.of(account), limitOf(account, image)).stream()).distinct().toList();
     }
 
     /** Returns a warning for each limit that the image exceeds. Other brokers' replica limits are ignored. */
     public List<String> excesses(MetadataImage image, int brokerId) {
         MetadataUsage usage = MetadataUsage.ofImage(image);
-        return usage.byAccount().keySet().stream()
+        return usage.accounts()
                 .filter(account -> account.kind() != MetadataAccount.Kind.REPLICAS
                         || account.equals(MetadataAccount.replicasOf(brokerId)))
                 .flatMap(account -> requireNonNull(budgets.get(account.kind()))

@@ -56,10 +56,15 @@ final class MetadataCharges {
     /** The change of each account if a record is applied to an image; negative if the account shrinks. */
     static Map<MetadataAccount, Long> of(MetadataImage image, MetadataRecord record) {
         Map<MetadataAccount, Long> sums = new TreeMap<>();
-        MetadataCharges charges = new MetadataCharges(image, (account, size) -> sums.merge(account, size, Long::sum));
+        forEach(image, record, (account, size) -> sums.merge(account, size, Long::sum));
+        return sums;
+    }
+
+    /** Like {@link #of}, but an account's change may be reported in several parts. */
+    static void forEach(MetadataImage image, MetadataRecord record, ObjLongConsumer<MetadataAccount> consumer) {
+        MetadataCharges charges = new MetadataCharges(image, consumer);
         charges.chargeTopics(record.value());
         charges.chargeSecurity(record.value());
-        return sums;
     }
 
     private void chargeTopics(WireMessage record) {

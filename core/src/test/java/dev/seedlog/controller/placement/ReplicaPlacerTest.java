@@ -184,7 +184,7 @@ class ReplicaPlacerTest {
     @Test
     void aBrokerThatFillsUpDuringARequestGetsNoMoreReplicas() {
         IntStream.range(0, 3).forEach(id -> add(id, null, false));
-        var headroom = new ReplicaCapacity(broker -> broker == 0 ? 16 : 1_000, MetadataUsage.EMPTY, broker -> false);
+        var headroom = new ReplicaCapacity(broker -> broker == 0 ? 16 : 1_000, new MetadataUsage(), broker -> false);
         ReplicaPlacer placer = placer(headroom);
         placer.place(List.of(), 3, 2);
         placer.reserve(IntList.of(0, 1));
@@ -201,7 +201,7 @@ class ReplicaPlacerTest {
     }
 
     private static ReplicaCapacity headroom() {
-        return new ReplicaCapacity(broker -> broker == FULL ? 0 : Long.MAX_VALUE, MetadataUsage.EMPTY,
+        return new ReplicaCapacity(broker -> broker == FULL ? 0 : Long.MAX_VALUE, new MetadataUsage(),
                 broker -> broker == FULL_DISK);
     }
 
