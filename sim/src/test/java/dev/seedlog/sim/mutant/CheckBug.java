@@ -372,8 +372,7 @@ enum CheckBug {
     boolean mayShow(long seed) {
         Plan plan = PlanGenerator.generate(seed, Focus.EVERYTHING);
         return switch (this) {
-            case INDEXES_NOT_TRUNCATED -> plan.topology().replicas() > 1;
-            case CAUGHT_UP_FOLLOWER_DROPPED -> plan.topology().replicas() > 1 && plan.faults().isEmpty();
+            case INDEXES_NOT_TRUNCATED, CAUGHT_UP_FOLLOWER_DROPPED -> plan.topology().replicas() > 1;
             case FETCHED_EPOCH_UNTOLD -> plan.settings().beyondBudget();
             case PEER_NOT_VERIFIED -> !plan.topology().isSole() && !plan.topology().isMixed()
                     && plan.faults().stream().anyMatch(
