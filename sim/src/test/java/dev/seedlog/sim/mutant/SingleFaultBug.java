@@ -4,6 +4,7 @@ import dev.seedlog.log.recovery.PlantedRecoveryBugs;
 import dev.seedlog.sim.plan.Focus;
 import dev.seedlog.sim.plan.OptionalClient;
 import dev.seedlog.sim.plan.PlanGenerator;
+import dev.seedlog.sim.workload.scripted.ExpirationProgram;
 
 /** Bugs that are found with a single kind of fault, and not without faults. */
 enum SingleFaultBug {
@@ -100,6 +101,9 @@ enum SingleFaultBug {
                     !OptionalClient.of(PlanGenerator.generate(seed, Focus.EVERYTHING)).contains(OptionalClient.HOSTILE);
             case CHECKSUM_UNCHECKED ->
                     !OptionalClient.of(PlanGenerator.generate(seed, Focus.EVERYTHING)).contains(OptionalClient.FUZZER);
+            // The client that lets its producer id expire sends records with old timestamps.
+            case HOUR_OLD_REJECTED, MOMENT_OLD_REJECTED -> !PlanGenerator.generate(seed, Focus.EVERYTHING).settings()
+                    .node().containsKey(ExpirationProgram.PRODUCER_ID_EXPIRATION);
             default -> true;
         };
     }
