@@ -30,6 +30,8 @@ final class ProductionPhases {
     private static final double MAX_LAG_SECONDS = 1;
     private static final double MIN_IDLE_PERCENT = 10;
     private static final int SYSTEM_CALL_SECONDS = 15;
+    /** The pause before the last catch-up read. A real backlog on disk has not been read a moment earlier. */
+    private static final int BACKLOG_AGE_SECONDS = 60;
 
     private final ProductionOptions options;
     /** Null for an existing cluster, whose processes and files are not accessible. */
@@ -111,6 +113,7 @@ final class ProductionPhases {
             // The first two reads also pay for the JIT compilation of their code.
             evictTopic();
             load.readBacklog(start.positions, end.positions, Duration.ofSeconds(options.catchUpSeconds));
+            load.runFor(Math.min(BACKLOG_AGE_SECONDS, options.steadySeconds));
             catchUp(WARM_CATCH_UP, start.positions, end.positions);
         }
         load.drain();
