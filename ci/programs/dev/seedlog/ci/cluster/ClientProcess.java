@@ -33,6 +33,12 @@ final class ClientProcess {
         }
     }
 
+    /** Sends SIGTERM, and waits for the process. */
+    void stop() {
+        process.destroy();
+        awaitExit();
+    }
+
     /** Waits for the process, and returns the exit status. */
     int awaitExit() {
         cluster.awaitUntil(name + " exits", TIMEOUT, () -> !process.isAlive(), this::describe);
