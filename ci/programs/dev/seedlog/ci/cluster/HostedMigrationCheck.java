@@ -32,6 +32,7 @@ public final class HostedMigrationCheck {
     private static final String SETTINGS = """
             default.replication.factor=3
             min.insync.replicas=2
+            auto.create.topics.enable=false
             offsets.topic.num.partitions=5
             transaction.state.log.num.partitions=5
             """;
@@ -114,6 +115,7 @@ public final class HostedMigrationCheck {
             return seedlogAdmin.start("group describe billing").awaitExit() == 0;
         });
         seedlog.runFor(LOAD);
+        System.out.print(runShell(codeWith("--from -1")));
 
         clients.stopConsumer();
         seedlog.runFor(TRANSLATION);
@@ -152,7 +154,7 @@ public final class HostedMigrationCheck {
     private void stopProducerAndVerify(String target) throws Exception {
         clients.stopProducer();
         seedlog.awaitUntil("both clusters have the same records",
-                () -> runShell(codeWith("sha256sum")).lines().distinct().count() == 1);
+                () -> runShell(codeWith("cksum")).lines().distinct().count() == 1);
         seedlog.awaitUntil("the consumer has every committed record", clients::hasConsumedAll, clients::summary);
         seedlogAdmin.expect(!clients.hasConsumedAborted(), "no aborted record was consumed", clients.summary());
         seedlogAdmin.printProgress("after the switch to " + target + ": " + clients.summary());
