@@ -116,13 +116,16 @@ public final class LogReader {
         int wanted = log.context.faults().at("log.read.one-batch") ? firstBytes : Math.max(limitBytes, firstBytes);
         int intactEnd = log.segments.get(number).corruption().positionOfFirstFrom(scan.batch().nextOffset(),
                 Integer.MAX_VALUE);
-        int length = Math.min(wanted, Math.min(intactEnd, endPosition(number, position, bound)) - position);
+        int availableBytes = Math.min(intactEnd, endPosition(number, position, bound)) - position;
+        int length = Math.min(wanted, availableBytes);
         if (length <= 0) {
             return LogRead.NOTHING;
         }
         assert length <= maxBytes || (minOneBatch && length <= firstBytes) : "the read exceeds its size limit";
-        // Only the last segment can grow.
-        return LogRead.found(log.segments.get(number).region(position, length), number == log.segments.size() - 1);
+        // Only the last segment can grow. A read that stops at cold data does not reach new records either.
+        boolean stopsAtColdData = limitBytes < Math.min(maxBytes, availableBytes);
+        boolean mayGrow = number == log.segments.size() - 1 && !stopsAtColdData;
+        return LogRead.found(log.segments.get(number).region(position, length), mayGrow);
     }
 
     /** The number of bytes that a read may return without blocking. The scan is at the read's first batch. */

@@ -41,7 +41,11 @@ class PageCacheTrackerTest {
     }
 
     private LogRead readWarm(long offset) {
-        return log.readWarm(offset, 100_000, true, log.logEndOffset());
+        return readWarm(offset, 100_000);
+    }
+
+    private LogRead readWarm(long offset, int maxBytes) {
+        return log.readWarm(offset, maxBytes, true, log.logEndOffset());
     }
 
     private static long firstOffset(LogRead read) {
@@ -144,6 +148,28 @@ class PageCacheTrackerTest {
         world.turn();
         int ahead = log.readWarm(3, Integer.MAX_VALUE, true, log.logEndOffset()).sizeBytes();
         assertTrue(ahead > PageCacheTracker.AHEAD_BYTES, "a read continues in the next range: " + ahead);
+    }
+
+    /** Otherwise, a fetch whose {@code min_bytes} exceeds a prefetch would wait until its timeout. */
+    @Test
+    void aReadThatStopsAtColdDataDoesNotWaitForAppends() {
+        world.directory.delete(log);
+        world.config = LogConfig.DEFAULT.withSegmentBytes(3 * PageCacheTracker.AHEAD_BYTES);
+        log = world.create();
+        for (int i = 0; i < 6; i++) {
+            LogWorld.append(log, Batches.at(1).records(1, 1_000_000), 3);
+            world.turn();
+        }
+        world.nowMs += 60_000;
+        // The lookup and the verification each need a prefetch.
+        for (int prefetch = 0; prefetch < 2; prefetch++) {
+            assertTrue(log.readForConsumer(0, Integer.MAX_VALUE, true, 6).cold());
+            world.turn();
+        }
+
+        assertFalse(log.readForConsumer(0, Integer.MAX_VALUE, true, 6).mayGrow());
+        assertFalse(readWarm(0, Integer.MAX_VALUE).mayGrow());
+        assertTrue(log.readForConsumer(0, Integer.MAX_VALUE, true, 2).mayGrow(), "the read ends at its upper bound");
     }
 
     /** The third batch is larger than a prefetch. */
