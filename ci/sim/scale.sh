@@ -2,7 +2,7 @@
 # Simulates large clusters, and prints their counts.
 #
 #   ci/sim/scale.sh                       30 brokers with 3,000 partitions grow, lose a rack and shrink, and must end
-#                                         balanced; see "A large cluster" in specs/results/benchmarks.md
+#                                         balanced; see "A large cluster" in specs/results/feature-benchmarks.md
 #   ci/sim/scale.sh BROKERS PARTITIONS    a controller failover and a rolling restart, with a 4 GB heap; see
 #                                         specs/results/scale-projection.md
 set -euo pipefail
