@@ -13,19 +13,13 @@ public final class HelperThreads {
 
     /** A thread that starts with its first task. */
     public static ThreadPoolExecutor single(String threadName) {
-        return fixed(threadName, 1);
-    }
-
-    /** Threads that share a queue. They start with the tasks, and run until the executor is shut down. */
-    public static ThreadPoolExecutor fixed(String threadName, int threads) {
-        return new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-                daemons(threadName));
+        return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(threadName));
     }
 
     /** Threads that share a queue. They start with the tasks, and end after a minute without one. */
     public static ThreadPoolExecutor pool(String threadName, int maxThreads) {
-        ThreadPoolExecutor pool = fixed(threadName, maxThreads);
-        pool.setKeepAliveTime(1, TimeUnit.MINUTES);
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(maxThreads, maxThreads, 1, TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(), daemons(threadName));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

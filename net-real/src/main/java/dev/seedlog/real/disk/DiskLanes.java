@@ -10,31 +10,26 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The helper threads that flush files and prefetch file data into the page cache. All flushes of a file use the same
- * thread (lane), so they complete in order. Prefetches use separate threads and do not wait for flushes. A prefetch
- * needs CPU time to load and verify the data, so more prefetch threads than cores would delay the shards.
+ * thread (lane), so they complete in order. Prefetches use separate threads and do not wait for flushes.
  *
  * <p>The threads start on first use. They are never interrupted, because that would close the file.
  */
 final class DiskLanes {
 
-    /** Kafka reads cold records on its network threads, and has three of them by default. */
-    private static final int MIN_PREFETCH_THREADS = 3;
-
     private final ThreadPoolExecutor[] flushes;
-    private final ThreadPoolExecutor prefetches;
+    private final ThreadPoolExecutor[] prefetches;
     private final ThreadPoolExecutor closer;
     private int nextLane;
 
-    /** Creates {@code count} flush threads, and at most as many prefetch threads. */
+    /** Creates {@code count} threads of each kind. */
     DiskLanes(String nodeName, int count) {
         closer = HelperThreads.single(nodeName + "-unlink");
         flushes = new ThreadPoolExecutor[count];
+        prefetches = new ThreadPoolExecutor[count];
         for (int i = 0; i < count; i++) {
             flushes[i] = HelperThreads.single(nodeName + "-flush-" + i);
+            prefetches[i] = HelperThreads.single(nodeName + "-prefetch-" + i);
         }
-        int cores = Runtime.getRuntime().availableProcessors();
-        prefetches = HelperThreads.fixed(nodeName + "-prefetch",
-                Math.min(count, Math.max(MIN_PREFETCH_THREADS, cores)));
     }
 
     /** The threads that flush and prefetch one file. */
@@ -44,7 +39,7 @@ final class DiskLanes {
     /** The lane for a new file; from any shard. */
     synchronized Lane assign() {
         nextLane = (nextLane + 1) % flushes.length;
-        return new Lane(flushes[nextLane], prefetches);
+        return new Lane(flushes[nextLane], prefetches[nextLane]);
     }
 
     /** The flush thread for operations on a path that is not open. */
@@ -69,7 +64,7 @@ final class DiskLanes {
     /** Waits for the pending tasks, up to the deadline. */
     void stop(long deadlineNanos) {
         List<ThreadPoolExecutor> lanes = new ArrayList<>(List.of(flushes));
-        lanes.add(prefetches);
+        lanes.addAll(List.of(prefetches));
         lanes.add(closer);
         lanes.forEach(ThreadPoolExecutor::shutdown);
         try {

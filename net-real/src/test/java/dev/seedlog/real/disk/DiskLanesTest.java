@@ -9,20 +9,6 @@ import org.junit.jupiter.api.Test;
 
 class DiskLanesTest {
     @Test
-    void aHungPrefetchDoesNotDelayOtherPrefetchesOfTheSameFile() throws Exception {
-        DiskLanes lanes = new DiskLanes("node", 2);
-        DiskLanes.Lane lane = lanes.assign();
-        CompletableFuture<Void> released = new CompletableFuture<>();
-        try {
-            lane.prefetches().execute(released::join);
-            CompletableFuture.runAsync(() -> {}, lane.prefetches()).get(1, TimeUnit.MINUTES);
-        } finally {
-            released.complete(null);
-            lanes.stop(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
-        }
-    }
-
-    @Test
     void countsRunningAndQueuedFlushesAsPending() {
         DiskLanes lanes = new DiskLanes("node", 2);
         CompletableFuture<Void> started = new CompletableFuture<>();
