@@ -111,6 +111,34 @@ class ReplicatedLeaderTest {
     }
 
     @Test
+    void producersDoNotWaitForTheBacklogOfARestartedFollower() {
+        fixture.withTopic(1, 2);
+        fixture.register(2, 102, true);
+        fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
+        fetched(2, 0);
+        produce(3);
+        fixture.register(2, 150, false);
+        fixture.leader().followerFetched(2, 150, 0, 0);
+
+        produce(1);
+
+        assertEquals(List.of(ErrorCode.NONE, ErrorCode.NONE), responses);
+    }
+
+    @Test
+    void aRestartedIsrMemberKeepsItsTimeToCatchUp() {
+        fixture.withTopic(1, 2);
+        fetched(2, 0);
+        produce(3);
+        fixture.register(2, 150, false);
+        fixture.leader().followerFetched(2, 150, 0, 0);
+
+        fixture.leader().shrinkIsr();
+
+        assertEquals(List.of(), fixture.proposals);
+    }
+
+    @Test
     void throttlesAFollowerUntilTheHighWatermarkNeedsIt() {
         fixture.withTopic(1, 2);
         fixture.sending.cover(ReplicasFixture.TOPIC, "0:1", 1);

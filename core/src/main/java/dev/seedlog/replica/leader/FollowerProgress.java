@@ -24,13 +24,13 @@ final class FollowerProgress {
         NONE,
         /** The next fetch may prove that the follower was caught up at the time of this fetch. */
         CURRENT,
-        /** The follower has left the ISR since the fetch, so only later fetches can show that it has caught up. */
+        /** The follower has left the ISR or restarted since, so only later fetches can show that it has caught up. */
         OUTDATED
     }
 
     /** Whether the follower's lag has an upper bound. */
     private enum Lag {
-        /** The follower has not caught up since the epoch began, since it left the ISR, or since it lost records. */
+        /** The follower has not caught up since the epoch began, or since it left the ISR, restarted or lost records. */
         UNBOUNDED,
         /** The follower had all of the leader's records at {@code caughtUpNanos}. */
         BOUNDED
@@ -136,13 +136,17 @@ final class FollowerProgress {
         return leftIsrInEpoch;
     }
 
-    /** Stops the high watermark from waiting for this follower until the follower has caught up again. */
     void onLeftIsr(int partitionEpoch) {
         leftIsrInEpoch = partitionEpoch;
+        backoffNanos = 0;
+        forgetCatchUp();
+    }
+
+    /** Stops the high watermark from waiting for this follower until the follower has caught up again. */
+    void forgetCatchUp() {
         wake();
         lag = Lag.UNBOUNDED;
         lastFetch = hasFetched() ? LastFetch.OUTDATED : LastFetch.NONE;
-        backoffNanos = 0;
     }
 
     /**

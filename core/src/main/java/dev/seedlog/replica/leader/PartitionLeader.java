@@ -345,6 +345,11 @@ public final class PartitionLeader extends ServedPartition {
             return;
         }
         follower.checkProgress(offset, log.corruption());
+        if (brokerEpoch != follower.brokerEpoch() && !replicas.isInMaximal(brokerId)) {
+            // During a controlled shutdown, a follower stays caught up after it has left the ISR. Producers must not
+            // wait while its next process copies the backlog.
+            follower.forgetCatchUp();
+        }
         long before = follower.endOffset();
         long startBefore = follower.startOffset();
         follower.fetched(brokerEpoch, offset, logStartOffset, log.logEndOffset(), context.nowNanos());
