@@ -64,6 +64,10 @@ public final class LogReader {
         return coldReads.withoutBlocking(lookup);
     }
 
+    PageCacheTracker coldReads() {
+        return coldReads;
+    }
+
     /** See {@link SnapshotPrefetch#require}. */
     public void requireStartSnapshot() {
         snapshots.require(log.offsets.start());

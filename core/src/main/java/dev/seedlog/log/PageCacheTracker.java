@@ -50,6 +50,8 @@ final class PageCacheTracker implements PageCache.ReadGuard {
     private @Nullable Timer verificationRetry;
     /** Whether fault injection makes the current lookup treat recent appends as evicted. */
     private boolean distrustsAppends;
+    /** Set during a read whose fetch has reached its {@link PrefetchLimit}. */
+    private boolean isPrefetchingSuspended;
     /** The file that the current lookup is scanning forward, and the positions of its first and latest read. */
     private @Nullable DiskFile scanned;
     private long scanStart;
@@ -66,6 +68,8 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         private final DiskFile file;
         private final long from;
         private final long to;
+        /** The size of the range when it was requested. */
+        private final long sizeBytes;
         /** Null while the prefetch is in progress. */
         private PageCache.@Nullable Arrival arrival;
         /** Null unless the range was prefetched for a consumer. A prefetch thread uses it until the arrival. */
@@ -78,6 +82,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
             this.file = file;
             this.from = from;
             this.to = to;
+            this.sizeBytes = Math.min(to, file.size()) - from;
         }
 
         private boolean covers(DiskFile other, long position) {
@@ -91,6 +96,25 @@ final class PageCacheTracker implements PageCache.ReadGuard {
         scanned = null;
         expire();
         return log.context.pageCache().guarded(this, lookup);
+    }
+
+    /** Runs a read that uses cached data, but starts no prefetch. */
+    void withoutPrefetching(Runnable read) {
+        isPrefetchingSuspended = true;
+        try {
+            read.run();
+        } finally {
+            isPrefetchingSuspended = false;
+        }
+    }
+
+    /** The size of the queued and running prefetches. */
+    long pendingBytes() {
+        long bytes = 0;
+        for (int i = 0; i < ranges.size(); i++) {
+            bytes += ranges.get(i).arrival == null ? ranges.get(i).sizeBytes : 0;
+        }
+        return bytes;
     }
 
     /**
@@ -242,7 +266,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
      */
     private boolean verify(int segmentNumber, long from, int position, long offset, long neededBytes) {
         Segment segment = log.segments.get(segmentNumber);
-        if (isAtPendingLimit() || ranges.stream().anyMatch(
+        if (!canPrefetch() || ranges.stream().anyMatch(
                 range -> range.covers(segment.file(), position) && isRedundant(range, position, neededBytes == 0))) {
             return false;
         }
@@ -274,13 +298,13 @@ final class PageCacheTracker implements PageCache.ReadGuard {
                 || (!verification.hasPassed() && position <= verification.verifiedEnd());
     }
 
-    private boolean isAtPendingLimit() {
-        return ranges.stream().filter(range -> range.arrival == null).count() == MAX_PENDING;
+    private boolean canPrefetch() {
+        return !isPrefetchingSuspended && ranges.stream().filter(range -> range.arrival == null).count() < MAX_PENDING;
     }
 
     /** Prefetches a range, unless another range already covers the {@code needed} position. */
     private void prefetch(DiskFile file, long needed, long from, long to) {
-        if (ranges.stream().anyMatch(range -> range.covers(file, needed)) || isAtPendingLimit()) {
+        if (ranges.stream().anyMatch(range -> range.covers(file, needed)) || !canPrefetch()) {
             return;
         }
         long end = Math.min(to, file.size());

@@ -40,6 +40,12 @@ class PageCacheTrackerTest {
         assertTrue(log.segmentCount() > 2);
     }
 
+    private void recreateWithLargeSegments() {
+        world.directory.delete(log);
+        world.config = LogConfig.DEFAULT.withSegmentBytes(3 * PageCacheTracker.AHEAD_BYTES);
+        log = world.create();
+    }
+
     private LogRead readWarm(long offset) {
         return readWarm(offset, 100_000);
     }
@@ -131,9 +137,7 @@ class PageCacheTrackerTest {
 
     @Test
     void prefetchesTheNextRangeOfASegment() {
-        world.directory.delete(log);
-        world.config = LogConfig.DEFAULT.withSegmentBytes(3 * PageCacheTracker.AHEAD_BYTES);
-        log = world.create();
+        recreateWithLargeSegments();
         for (int i = 0; i < 2 * PageCacheTracker.AHEAD_BYTES / 1_000_000; i++) {
             LogWorld.append(log, Batches.at(1).records(1, 1_000_000), 3);
             world.turn();
@@ -153,9 +157,7 @@ class PageCacheTrackerTest {
     /** Otherwise, a fetch whose {@code min_bytes} exceeds a prefetch would wait until its timeout. */
     @Test
     void aReadThatStopsAtColdDataDoesNotWaitForAppends() {
-        world.directory.delete(log);
-        world.config = LogConfig.DEFAULT.withSegmentBytes(3 * PageCacheTracker.AHEAD_BYTES);
-        log = world.create();
+        recreateWithLargeSegments();
         for (int i = 0; i < 6; i++) {
             LogWorld.append(log, Batches.at(1).records(1, 1_000_000), 3);
             world.turn();
@@ -175,9 +177,7 @@ class PageCacheTrackerTest {
     /** The third batch is larger than a prefetch. */
     @Test
     void aConsumerWaitsOnlyForItsFirstBatchesAndForVeryLargeBatches() {
-        world.directory.delete(log);
-        world.config = LogConfig.DEFAULT.withSegmentBytes(3 * PageCacheTracker.AHEAD_BYTES);
-        log = world.create();
+        recreateWithLargeSegments();
         for (int i = 0; i < 60; i++) {
             LogWorld.append(log, Batches.at(1).records(1, i == 2 ? PageCacheTracker.AHEAD_BYTES + 1 : 300_000), 3);
             world.turn();

@@ -48,6 +48,19 @@ public final class LedTopic {
         fixture.passMillis(millis);
     }
 
+    /** Lets so much time pass for the logs that their records are no longer assumed to be in the page cache. */
+    public void expirePageCache() {
+        fixture.world.nowMs += 60_000;
+    }
+
+    /** Completes the pending disk operations. Returns the number of prefetches so far. */
+    public int completeDiskOperations() {
+        int prefetches = fixture.disk.prefetches;
+        fixture.world.completeFlushes.run();
+        fixture.replicas.endTurn();
+        return prefetches;
+    }
+
     /** Appends a record to a partition and ends the turn. */
     public void append(int partition) {
         fixture.replicas.find(ID, partition).leader().append(BufferSlice.of(ReplicasFixture.bytes(1)), Acks.LEADER,

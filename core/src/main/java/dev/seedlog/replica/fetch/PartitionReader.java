@@ -8,6 +8,7 @@ import dev.seedlog.env.FetchProbes;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.NotLoadedException;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.PrefetchLimit;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.epoch.EpochEnd;
 import dev.seedlog.log.file.CorruptFileException;
@@ -310,10 +311,11 @@ public final class PartitionReader {
      * the client can continue.
      */
     private void read(PartitionReads request, ShardFetchResult result) {
+        PrefetchLimit prefetches = new PrefetchLimit(request.maxBytes());
         for (FetchedPartition partition : result.partitions()) {
             if (partition.isReadable()) {
-                readWithin(request, partition, request.maxBytes() - result.sizeBytes(), result.sizeBytes() == 0,
-                        result.heapBytes());
+                prefetches.read(partition.requireServed().log(), () -> readWithin(request, partition,
+                        request.maxBytes() - result.sizeBytes(), result.sizeBytes() == 0, result.heapBytes()));
                 if (result.sizeBytes() > 0) {
                     partition.onReadAfterOthers();
                 }

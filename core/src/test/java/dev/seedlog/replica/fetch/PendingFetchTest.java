@@ -29,6 +29,8 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,7 @@ class PendingFetchTest {
     private int brokerId = -1;
     private int leaderEpoch = -1;
     private int minBytes;
+    private int maxBytes = MAX_BYTES;
     private int sessionId;
     private int epoch;
     private FetchSession session;
@@ -129,6 +132,33 @@ class PendingFetchTest {
         assertNull(fetch());
         topic.append(1);
         assertEquals(List.of(1), named());
+    }
+
+    @Test
+    void aFetchOfManyColdPartitionsPrefetchesOnlyAboutOneResponse() {
+        int count = 50;
+        lead(count, 1);
+        for (int partition = 0; partition < count; partition++) {
+            topic.append(partition);
+        }
+        maxBytes = 5 * (int) topic.replicas().find(LedTopic.ID, 0).leader().log().sizeBytes();
+        minBytes = 1;
+        topic.expirePageCache();
+        topic.append(count - 1);
+        FetchRequest.FetchPartition[] offsets = all(0);
+        offsets[count - 1] = from(count - 1, 1);
+
+        assertEquals(List.of(count - 1), withRecords(offsets), "cached records do not wait");
+        assertEquals(6, topic.completeDiskOperations());
+
+        Set<Integer> served = new TreeSet<>();
+        List<Integer> latest = List.of(count - 1);
+        for (int i = 0; i < count; i++) {
+            latest = withRecords(latest.stream().map(each -> from(each, each == count - 1 ? 2 : 1))
+                    .toArray(FetchRequest.FetchPartition[]::new));
+            served.addAll(latest);
+        }
+        assertEquals(count - 1, served.size(), "every cold partition is served");
     }
 
     @Test
@@ -348,6 +378,17 @@ class PendingFetchTest {
         return response == null ? null : named();
     }
 
+    /** Sends the next fetch, and lets the disk work while the fetch waits. Returns the partitions with records. */
+    private List<Integer> withRecords(FetchRequest.FetchPartition... changed) {
+        fetch(changed);
+        for (int i = 0; i < 3 && response == null; i++) {
+            topic.completeDiskOperations();
+        }
+        topic.passMillis(MAX_WAIT_MS);
+        return response.stream().filter(found -> found.sizeBytes() > 0).map(found -> found.target().partition())
+                .toList();
+    }
+
     private PendingFetch pending(FetchRequest.FetchPartition... changed) {
         FetchRequest request = request(sessionId, epoch++, changed);
         assertEquals(ErrorCode.NONE, sessions.check(request, VERSION, CLIENT.principal()));
@@ -358,7 +399,7 @@ class PendingFetchTest {
         reads = session.part().active().size();
         response = null;
         return new PendingFetch(partitions, shards == null ? OtherShards.NONE : shards, topic.timers(), session,
-                reader, new FetchLimits(MAX_BYTES, minBytes, MAX_WAIT_MS), new PendingFetch.Receiver() {
+                reader, new FetchLimits(maxBytes, minBytes, MAX_WAIT_MS), new PendingFetch.Receiver() {
                     @Override
                     public void onComplete(List<FetchedPartition> found, long nanos) {
                         onResponse.run();
