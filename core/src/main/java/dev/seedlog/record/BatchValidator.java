@@ -109,6 +109,12 @@ public final class BatchValidator {
         return batchWork + (records == null ? 0 : records.work());
     }
 
+    /** Estimates the {@link RecordWork} to write the batch that has just been validated in its stored form. */
+    public long rewriteWork(CompressionLevels levels) {
+        long sizeBytes = Math.max(validation.batchSizeBytes(), records == null ? 0 : records.decompressedBytes());
+        return RecordWork.ofWriting(validation.storedAs(), levels) * sizeBytes;
+    }
+
     /** Moves the cursor to the batch, which must be the only one. */
     private boolean loneBatch(DirectBuffer buffer, int offset, int lengthBytes, short produceVersion) {
         int magic = magicOf(buffer, offset, lengthBytes);

@@ -220,6 +220,11 @@ public final class RecordReader {
                 : RecordWork.ofReading(compression, input.decompressedBytes(), shown, headersRead);
     }
 
+    /** The bytes that have been decompressed for this batch so far. */
+    long decompressedBytes() {
+        return input.decompressedBytes();
+    }
+
     /**
      * Advances to the next record, and reads only its offset and timestamp. {@link BatchBuilder#beginCopy} can then
      * copy the record in pieces. The other fields are not checked, so the batch must have been read before.

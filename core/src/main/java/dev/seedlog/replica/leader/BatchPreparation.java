@@ -35,6 +35,8 @@ final class BatchPreparation {
     private final Clock clock;
     private final ProduceMetrics metrics;
     private final TurnBudget budget;
+    /** Whether a batch that needs more than one slice is abandoned, and starts over in another instance. */
+    private final boolean isSingleSlice;
     private final BatchValidator validator;
     private final RecordBatch batch = new RecordBatch();
 
@@ -52,11 +54,12 @@ final class BatchPreparation {
     private @Nullable BufferSlice stored;
     private @Nullable AppendOutcome rejection;
 
-    BatchPreparation(Codecs codecs, Clock clock, ProduceMetrics metrics, TurnBudget budget) {
+    BatchPreparation(Codecs codecs, Clock clock, ProduceMetrics metrics, TurnBudget budget, boolean isSingleSlice) {
         this.codecs = codecs;
         this.clock = clock;
         this.metrics = metrics;
         this.budget = budget;
+        this.isSingleSlice = isSingleSlice;
         this.validator = new BatchValidator(codecs);
     }
 
@@ -104,13 +107,18 @@ final class BatchPreparation {
             logIfOfNode(validation.error(), validation.message());
             rejection = AppendOutcome.rejected(validation.error().errorCode(), validation.message(),
                     validation.defects());
-        } else if (validation.rewriteNeeded()) {
+        } else if (!validation.rewriteNeeded()) {
+            stored = received.slice(0, validation.batchSizeBytes());
+        } else if (!wouldAbandonRewrite()) {
             rewriter = new BatchRewriter(codecs, settings.compressionLevels(), settings.rules().maxDecompressedBytes());
             rewriter.begin(batch.wrap(received.buffer(), received.offset()), validation.storedAs(),
                     settings.rules().maxBatchBytes());
-        } else {
-            stored = received.slice(0, validation.batchSizeBytes());
         }
+    }
+
+    /** Starting such a rewrite would waste an entire slice, which is up to half of the batch's CPU time. */
+    private boolean wouldAbandonRewrite() {
+        return isSingleSlice && validator.rewriteWork(settings.compressionLevels()) > budget.sliceWork();
     }
 
     private void logIfOfNode(BatchError error, @Nullable String message) {

@@ -52,8 +52,8 @@ public final class LeaderAppender {
         this.producers = producers;
         this.topicMetrics = new BrokerTopicMetrics(clock);
         this.produced = new ProduceMetrics(clock, topicMetrics);
-        this.withinTurn = new BatchPreparation(codecs, clock, produced, budget);
-        this.sliced = new BatchPreparation(codecs.second(), clock, produced, budget);
+        this.withinTurn = new BatchPreparation(codecs, clock, produced, budget, true);
+        this.sliced = new BatchPreparation(codecs.second(), clock, produced, budget, false);
         this.builder = new BatchBuilder(codecs);
     }
 
