@@ -62,9 +62,11 @@ public final class DiskSpaceMonitor {
 
     private void onChange(DirectorySpace space) {
         if (env.shards().self() == 0) {
+            // The estimate subtracts pending writes, and can be negative.
+            long freeBytes = Math.max(0, space.freeBytes());
             env.probes().report(LOG, space.isShort()
-                    ? new NodeEvent.RanLowOnSpace(space.directory(), space.freeBytes(), space.resumeBytes())
-                    : new NodeEvent.RegainedSpace(space.directory(), space.freeBytes()));
+                    ? new NodeEvent.RanLowOnSpace(space.directory(), freeBytes, space.resumeBytes())
+                    : new NodeEvent.RegainedSpace(space.directory(), freeBytes));
         }
         following.onSpaceChanged();
         timer.startIn(0);

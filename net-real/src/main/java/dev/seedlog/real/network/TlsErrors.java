@@ -24,7 +24,8 @@ final class TlsErrors {
             return "the peer's certificate is not valid yet; check the clocks, and the peer's ssl.keystore.location";
         }
         if (hasCause(failure, CertPathBuilderException.class) || isMissingTrustAnchor(failure)) {
-            return "the peer's certificate is not trusted; ssl.truststore.location must have its certificate authority";
+            return "the peer's certificate is not trusted; ssl.truststore.location must have its certificate authority,"
+                    + " and the peer must send any intermediate certificates";
         }
         if (hasAny(text, "No name matching", "No subject alternative")) {
             return "the peer's certificate is for another host; connect with a name listed in the certificate, or turn"
