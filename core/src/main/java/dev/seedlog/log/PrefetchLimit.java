@@ -24,8 +24,8 @@ public final class PrefetchLimit {
         this.maxBytes = maxBytes;
     }
 
-    /** Runs a fetch's read of one log. */
-    public void read(PartitionLog log, Runnable read) {
+    /** Runs a fetch's read of one log, and counts at most {@code maxCountedBytes} of the log's pending prefetches. */
+    public void read(PartitionLog log, int maxCountedBytes, Runnable read) {
         LogContext directory = log.state().context;
         PageCacheTracker tracker = log.reader().coldReads();
         if (pendingBytes != null && pendingBytes.getOrDefault(directory, 0L) > maxBytes) {
@@ -33,7 +33,7 @@ public final class PrefetchLimit {
             return;
         }
         read.run();
-        long bytes = tracker.pendingBytes();
+        long bytes = Math.min(tracker.pendingBytes(), maxCountedBytes);
         if (bytes > 0) {
             if (pendingBytes == null) {
                 pendingBytes = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ class PrefetchLimitTest {
             world.turn();
             world.nowMs += 60_000;
 
-            limit.read(log, () -> log.readWarm(0, 1, true, log.logEndOffset()));
+            limit.read(log, Integer.MAX_VALUE, () -> log.readWarm(0, 1, true, log.logEndOffset()));
 
             assertEquals(1, disk.prefetches, "directory " + directory);
         }

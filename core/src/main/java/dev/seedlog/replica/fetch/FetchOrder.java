@@ -10,6 +10,8 @@ package dev.seedlog.replica.fetch;
  * oversized batch is sent only if it comes first in the response.
  */
 public enum FetchOrder {
+    /** The order of the request, for a fetch without a session. The client may use the same order every time. */
+    REQUEST,
     /** The partition that has waited longest for records comes first (KIP-227). */
     ROTATION,
     /** Partitions for which the follower is in the ISR come first. Each of the two groups is served round-robin. */

@@ -72,7 +72,10 @@ public final class FetchSession {
 
     /** The order for the latest request. */
     FetchOrder order() {
-        return ofFollower && epoch % 2 == 0 ? FetchOrder.IN_SYNC_FIRST : FetchOrder.ROTATION;
+        if (ofFollower && epoch % 2 == 0) {
+            return FetchOrder.IN_SYNC_FIRST;
+        }
+        return id == NOT_KEPT ? FetchOrder.REQUEST : FetchOrder.ROTATION;
     }
 
     boolean belongsTo(Principal principal) {

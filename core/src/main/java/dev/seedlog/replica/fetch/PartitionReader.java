@@ -314,7 +314,10 @@ public final class PartitionReader {
         PrefetchLimit prefetches = new PrefetchLimit(request.maxBytes());
         for (FetchedPartition partition : result.partitions()) {
             if (partition.isReadable()) {
-                prefetches.read(partition.requireServed().log(), () -> readWithin(request, partition,
+                // With a fixed order, the last partitions would starve if the first partitions counted for more than
+                // their part of the response.
+                int maxCountedBytes = request.order() == FetchOrder.REQUEST ? partition.maxBytes() : Integer.MAX_VALUE;
+                prefetches.read(partition.requireServed().log(), maxCountedBytes, () -> readWithin(request, partition,
                         request.maxBytes() - result.sizeBytes(), result.sizeBytes() == 0, result.heapBytes()));
                 if (result.sizeBytes() > 0) {
                     partition.onReadAfterOthers();

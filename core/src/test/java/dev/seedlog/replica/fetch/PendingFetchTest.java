@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -159,6 +160,25 @@ class PendingFetchTest {
             served.addAll(latest);
         }
         assertEquals(count - 1, served.size(), "every cold partition is served");
+    }
+
+    /** The client may list the partitions in the same order every time, so no partition may wait for the others. */
+    @Test
+    void aFetchWithoutASessionPrefetchesEveryPartitionThatFitsInTheResponse() {
+        int count = 10;
+        lead(count, 1);
+        for (int i = 0; i < 4 * count; i++) {
+            topic.append(i % count);
+        }
+        int batchBytes = (int) topic.replicas().find(LedTopic.ID, 0).leader().log().sizeBytes() / 4;
+        maxBytes = count * batchBytes;
+        epoch = -1;
+        topic.expirePageCache();
+
+        fetch(Stream.of(all(0)).map(each -> each.toBuilder().partitionMaxBytes(batchBytes).build())
+                .toArray(FetchRequest.FetchPartition[]::new));
+
+        assertEquals(count, topic.completeDiskOperations());
     }
 
     @Test
