@@ -29,6 +29,7 @@ public final class PrefetchLimit {
         LogContext directory = log.state().context;
         PageCacheTracker tracker = log.reader().coldReads();
         if (pendingBytes != null && pendingBytes.getOrDefault(directory, 0L) > maxBytes) {
+            directory.probes().hit("log.read.prefetch-limited");
             tracker.withoutPrefetching(read);
             return;
         }
