@@ -180,6 +180,8 @@ public final class ShareStateMachine implements CoordinatorStateMachine<ShareRec
         requireNotNegative(key);
         Entry entry = entries.get(key);
         if (entry == null) {
+            // A leader may not know yet that the topic was deleted. INVALID_REQUEST would be fatal for its consumers.
+            requirePartition(key);
             throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     operation + " operation on uninitialized share partition not allowed.");
         }
