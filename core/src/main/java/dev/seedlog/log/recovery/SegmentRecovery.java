@@ -7,6 +7,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.integrity.LogKind;
 import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.Segment;
@@ -76,7 +77,7 @@ final class SegmentRecovery {
             int number = log.segments.size();
             Segment segment = Segment.open(log.context, log.directory, baseOffsets.get(number), log.config);
             log.segments.add(segment);
-            boolean isTrusted = baseOffsets.get(number) < listing.untrustedFrom()
+            boolean isTrusted = baseOffsets.get(number) < listing.untrustedFrom() && !wasBeingReplaced(number)
                     && !log.context.faults().at("log.indexes.lost") && segment.openIndexes(log.summaryOf(segment));
             if (!isTrusted) {
                 distrusted.add(segment);
@@ -97,6 +98,21 @@ final class SegmentRecovery {
             readEndOffset();
         }
         return true;
+    }
+
+    /**
+     * Whether a segment swap had removed the segment's summary from the inventory. Nothing would then reveal a corrupt
+     * transaction index, which exposes aborted records and makes compaction keep them.
+     */
+    private boolean wasBeingReplaced(int number) {
+        List<Long> baseOffsets = listing.baseOffsets();
+        Inventory inventory = log.inventory;
+        if (inventory == null || number + 1 == baseOffsets.size()) {
+            return false;
+        }
+        long baseOffset = baseOffsets.get(number);
+        boolean isDeleted = baseOffsets.get(number + 1) <= Math.max(inventory.startOffset(), hints.logStartOffset());
+        return !isDeleted && baseOffset < inventory.gapsBelow() && inventory.summaryOf(baseOffset) == null;
     }
 
     /** Reads the log end offset after a clean shutdown. No CRC is verified, so the offset must match the checkpoint. */

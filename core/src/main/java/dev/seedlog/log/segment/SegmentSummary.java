@@ -21,8 +21,8 @@ public record SegmentSummary(int sizeBytes, long offsetsChecksum, long maxTimest
     public static final long EMPTY = 1;
 
     /**
-     * The summary of a segment whose indexes are not checked, because Kafka wrote them or a crash interrupted a
-     * segment swap. In a compacted log, only the size distinguishes lost batches from compaction gaps.
+     * The summary of a segment whose indexes are not checked, because Kafka wrote them or the inventory was
+     * lost. In a compacted log, only the size distinguishes lost batches from compaction gaps.
      */
     static SegmentSummary ofSize(int sizeBytes) {
         return new SegmentSummary(sizeBytes, UNKNOWN, RecordBatch.NO_TIMESTAMP, -1, 0, 0, 0);

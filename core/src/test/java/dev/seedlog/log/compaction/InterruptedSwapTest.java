@@ -1,10 +1,12 @@
 package dev.seedlog.log.compaction;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.file.LogFileNames;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -49,5 +51,28 @@ class InterruptedSwapTest {
             assertFalse(compacted.log.corruption().isEmpty(), "undetected after " + turns + " turns");
         }
         assertTrue(wasSwapInterrupted);
+    }
+
+    /** Seed 756579625539: consumers received the aborted records, and compaction removed their marker. */
+    @Test
+    void aLostTransactionIndexDoesNotCommitAbortedRecords() {
+        for (int turns = 0; turns < MAX_TURNS; turns++) {
+            MemoryDisk disk = new MemoryDisk();
+            CompactedLog compacted = CompactedLog.on(disk, 1_000_000);
+            compacted.putBy(7, 0, true, "a=aborted");
+            compacted.end(7, false);
+            compacted.roll();
+            compacted.world.nowMs += CompactedLog.BACKOFF_MS + 1;
+            compacted.turns(turns);
+            disk.kill();
+            String index = LogFileNames.file(compacted.log.directory(), 0, LogFileNames.TXN_INDEX);
+            if (disk.exists(index)) {
+                disk.put(index, new byte[0]);
+            }
+
+            compacted.restart();
+
+            assertEquals(1, compacted.log.lookup().abortedTransactions(0, 2).size(), "after " + turns + " turns");
+        }
     }
 }
