@@ -30,7 +30,7 @@ final class FollowerProgress {
 
     /** Whether the follower's lag has an upper bound. */
     private enum Lag {
-        /** The follower has not caught up since the epoch began, or since it left the ISR, restarted or lost records. */
+        /** The follower has not caught up in this epoch, or since it left the ISR, restarted or lost records. */
         UNBOUNDED,
         /** The follower had all of the leader's records at {@code caughtUpNanos}. */
         BOUNDED
