@@ -43,4 +43,9 @@ public interface LogView {
         int epoch = certainEpochOf(batch.lastOffset());
         return epoch >= 0 && epoch != batch.partitionLeaderEpoch();
     }
+
+    /** Like {@link #hasWrongEpoch}, for a batch that follows corrupt bytes and may really be a record's value. */
+    default boolean hasWrongEpochAfterCorruption(RecordBatch batch) {
+        return hasWrongEpoch(batch);
+    }
 }

@@ -76,8 +76,7 @@ final class LogListing {
         long rebuildFrom = corruption.readMarkers(entries, baseOffsets);
         noteMissingBeginning();
         log.logStartOffset = hints.logStartOffset();
-        // The epochs may have been rebuilt without the batches that an operator has restored since.
-        log.epochsCheckedBelow = Math.min(log.epochsCheckedBelow, rebuildFrom);
+        log.epochsRebuiltFrom = rebuildFrom;
         untrustedFrom = Math.min(clean ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log), rebuildFrom);
         trustsAll = clean && untrustedFrom == Long.MAX_VALUE;
     }

@@ -16,6 +16,7 @@ import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import dev.seedlog.log.segment.SegmentSummary;
+import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ final class RecoveringLog implements LogView {
     LeaderEpochCache checkpointedEpochs = new LeaderEpochCache();
     /** The offset below which the leader epochs have been verified against the inventory's checksum. */
     long epochsCheckedBelow;
+    /** From this offset on, the epochs may have been rebuilt without batches that an operator has restored since. */
+    long epochsRebuiltFrom = Long.MAX_VALUE;
     long gapsBelow = Long.MAX_VALUE;
     long logStartOffset;
     long compactedBelow;
@@ -96,8 +99,18 @@ final class RecoveringLog implements LogView {
 
     @Override
     public int certainEpochOf(long offset) {
-        return offset < Math.max(gapsBelow, logStartOffset) || offset >= epochsCheckedBelow ? -1
-                : epochs.epochOf(offset);
+        return isEpochChecked(offset) && offset < epochsRebuiltFrom ? epochs.epochOf(offset) : -1;
+    }
+
+    /** Rebuilt epochs apply too: the rebuild has seen every real batch that follows bytes that are still corrupt. */
+    @Override
+    public boolean hasWrongEpochAfterCorruption(RecordBatch batch) {
+        int epoch = isEpochChecked(batch.lastOffset()) ? checkpointedEpochs.epochOf(batch.lastOffset()) : -1;
+        return epoch >= 0 && epoch != batch.partitionLeaderEpoch();
+    }
+
+    private boolean isEpochChecked(long offset) {
+        return offset >= Math.max(gapsBelow, logStartOffset) && offset < epochsCheckedBelow;
     }
 
     /** The summary of a segment in the inventory; null if there is none. */

@@ -270,6 +270,7 @@ public final class SegmentVerification {
             return endRange(sizeBytes, Math.max(valid.offset, endOffset));
         }
         return step == BatchScan.Step.BATCH && scan.batch().baseOffset() <= maxBaseOffset && isValid(scan)
+                && !log.hasWrongEpochAfterCorruption(scan.batch())
                 && endRange((int) position, scan.batch().baseOffset());
     }
 

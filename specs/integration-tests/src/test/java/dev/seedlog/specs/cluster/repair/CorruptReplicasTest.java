@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
@@ -495,6 +496,34 @@ class CorruptReplicasTest {
         cluster.awaitUntil("the damage marker is gone", () -> files(1, "seedlog_unreplayed").isEmpty());
 
         assertEquals(new String(right, UTF_8), new String(disk(1).content(epochs), UTF_8));
+    }
+
+    /** Seed 128048842354. A record's value looks like a batch, and the header of its own batch is destroyed. */
+    @Test
+    void aNestedBatchWithAnotherLeaderEpochStaysInTheCorruptRangeAfterEveryRestart() {
+        start("delete", 1);
+        cluster.allowDataLoss().node(1).kill();
+        byte[] intact = disk(1).content(file(7, LogFileNames.LOG));
+        byte[] segment = intact.clone();
+        Arrays.fill(segment, 2 * batchBytes, segment.length, (byte) 0);
+        ByteBuffer.wrap(segment).put(3 * batchBytes, MutableRecordBatch.empty(8, 7).toByteArray());
+        disk(1).overwrite(file(7, LogFileNames.LOG), segment);
+        disk(1).lose(file(7, LogFileNames.INDEX));
+        startAgain(1);
+        cluster.runFor(Duration.ofSeconds(3));
+        assertEquals(1, files(1, "seedlog_unreplayed").size());
+
+        cluster.node(1).kill();
+        startAgain(1);
+        cluster.awaitLeader("orders", 0, 1);
+
+        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), fetch(1, 8).errorCode());
+        assertEquals(ErrorCode.NONE.code(), fetch(1, 10).errorCode());
+
+        cluster.node(1).kill();
+        disk(1).overwrite(file(7, LogFileNames.LOG), intact);
+        startAgain(1);
+        awaitRepaired(1);
     }
 
     @Test
