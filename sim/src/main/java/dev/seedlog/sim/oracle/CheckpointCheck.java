@@ -66,7 +66,9 @@ final class CheckpointCheck {
         }
         SimDisk disk = server.node().disk();
         long checkpoint = CheckpointFiles.offset(disk, directory, LogFileNames.HIGH_WATERMARKS, partition);
-        // The log may be shorter now, after an unclean election or because the topic was recreated.
-        return checkpoint < highWatermark && checkpoint < ReplicaLog.read(disk, directory, Long.MAX_VALUE).endOffset();
+        // The log may be shorter now, after an unclean election or because the topic was recreated. It may also have
+        // skipped ahead, and then has no record that the checkpoint should cover.
+        return checkpoint < highWatermark && ReplicaLog.sizeFrom(disk, directory, 0) > 0
+                && checkpoint < ReplicaLog.read(disk, directory, Long.MAX_VALUE).endOffset();
     }
 }

@@ -109,7 +109,8 @@ public final class ClusterOracle {
         quorum = new QuorumWatch(
                 cluster.metadata(),
                 (broker, partition) -> cluster.broker(broker)
-                        .filter(server -> CorruptFiles.isCorrupt(server, partition))
+                        .filter(server -> server.directoryOf(partition) == null
+                                || CorruptFiles.isCorrupt(server, partition))
                         .isPresent());
         replicas = new ReplicaWatch(world, cluster, recorder);
         survival = plan.settings().beyondBudget() ? replicas.watchSurvival(!plan.hasSafeElections()) : null;

@@ -6,6 +6,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.response.Exchange;
+import dev.seedlog.sim.oracle.response.WireTap;
 import dev.seedlog.sim.workload.history.ProtocolExcuse;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimWorld;
@@ -19,8 +20,10 @@ import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.SyncGroupRequest;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Checks that the coordinator removes a classic group member that stops sending heartbeats, or does not join or sync in
@@ -33,7 +36,7 @@ final class ClassicDeadlines implements TimerWatch {
     private final Leaderships leaderships;
     private final Deadlines deadlines;
     private final Recorder recorder;
-    private final Map<Subject, Integer> committedGenerations = new HashMap<>();
+    private final Map<Subject, GroupMetadataValue> committedGroups = new HashMap<>();
     private final Map<Subject, GenerationStart> starts = new HashMap<>();
 
     /** The longest timeout with which any member has joined a group. */
@@ -57,7 +60,7 @@ final class ClassicDeadlines implements TimerWatch {
         Subject group = Subject.group(key.group());
         deadlines.dischargeIf(each -> isSessionIn(group, each));
         if (record.value() instanceof GroupMetadataValue value) {
-            committedGenerations.put(group, value.generation());
+            committedGroups.put(group, value);
             value.members().forEach(member -> deadlines.begin(
                     new Obligation(Duty.CLASSIC_SESSION, group, member.memberId()),
                     () -> leaderships.coordinator(group), leader -> member.sessionTimeout()));
@@ -77,6 +80,18 @@ final class ClassicDeadlines implements TimerWatch {
             starts.remove(event.subject());
             deadlines.dischargeIf(each -> each.duty().isVolatile() && each.subject().equals(event.subject()));
         }
+    }
+
+    /** A static member that restarts takes over its predecessor's session, even before that change is committed. */
+    @Override
+    public List<Obligation> renewedBy(WireTap.Received request) {
+        if (!(request.message() instanceof JoinGroupRequest join) || join.groupInstanceId() == null) {
+            return List.of();
+        }
+        Subject group = Subject.group(join.groupId());
+        return Stream.ofNullable(committedGroups.get(group)).flatMap(committed -> committed.members().stream())
+                .filter(member -> Objects.equals(member.groupInstanceId(), join.groupInstanceId()))
+                .map(member -> new Obligation(Duty.CLASSIC_SESSION, group, member.memberId())).toList();
     }
 
     @Override
@@ -124,7 +139,8 @@ final class ClassicDeadlines implements TimerWatch {
         if (error == ErrorCode.NONE) {
             // The removal of any member would have triggered a rebalance.
             deadlines.onUnmet(exchange, new Obligation(Duty.SYNC, group, heartbeat.memberId())::equals);
-            if (Objects.equals(committedGenerations.get(group), heartbeat.generationId())) {
+            GroupMetadataValue committed = committedGroups.get(group);
+            if (committed != null && committed.generation() == heartbeat.generationId()) {
                 deadlines.onUnmet(exchange, each -> isSessionIn(group, each));
             }
         }

@@ -15,10 +15,11 @@ import java.util.stream.Stream;
 
 /**
  * Checks eligible leader replicas (KIP-966). A replica that has every acknowledged record must stay in the ISR or ELR
- * as long as those sets contain fewer than min.insync.replicas other replicas in total. Corrupt replicas are exempt,
- * because they are missing records.
+ * as long as those sets contain fewer than min.insync.replicas other replicas in total. A replica whose log is corrupt
+ * or lost is exempt.
  */
-record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Integer, TopicPartition> isCorrupt) {
+record EligibleWatch(MetadataImage before, MetadataImage after,
+        BiPredicate<Integer, TopicPartition> isMissingRecords) {
     private static final String MIN_ISR = "min.insync.replicas";
 
     /** Compares the two images. There may be several changes between them. */
@@ -33,7 +34,8 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
         PartitionImage was = partition.was();
         PartitionImage is = partition.is();
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
-                && hasSameEpoch(id) && !is.isIncomplete(id) && !isCorrupt.test(id, partition.partition())).toList();
+                && hasSameEpoch(id) && !is.isIncomplete(id) && !isMissingRecords.test(id, partition.partition()))
+                .toList();
         // A broker that has registered again may have been dropped after the forgotten replica.
         long left = Stream.concat(complete(is), complete(was).filter(id -> !hasSameEpoch(id))).distinct().count();
         int needed = Math.min(minIsr(after, partition.topic().name()),

@@ -25,12 +25,12 @@ public final class QuorumWatch implements QuorumObserver {
     }
 
     /**
-     * Creates the check for a cluster whose logs may be corrupted. {@code isCorrupt} tells whether a broker's replica
-     * is corrupt.
+     * Creates the check for a cluster whose logs may be corrupted or lost. {@code isMissingRecords} tells whether
+     * that has happened to a broker's replica.
      */
-    public QuorumWatch(CommittedMetadata metadata, BiPredicate<Integer, TopicPartition> isCorrupt) {
+    public QuorumWatch(CommittedMetadata metadata, BiPredicate<Integer, TopicPartition> isMissingRecords) {
         metadata.observe(this);
-        metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isCorrupt).check());
+        metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isMissingRecords).check());
     }
 
     /** Forgets all leaders and batches, because the quorum is recovered from a copy that may not contain them. */
