@@ -168,13 +168,16 @@ final class DirectoryOffsets {
      * Removes the logs that are not {@code present}, because their offsets do not apply to later logs with the same
      * name. A crash may have removed a log from some of the checkpoints only.
      *
+     * @param recreated the present logs whose entries may belong to a deleted log. Those entries are removed too, and
+     *     recovery takes the log start offset from the log's inventory
      * @return whether there were any; {@link #writePoints} makes the removal durable
      */
-    boolean keepOnly(Set<TopicPartition> present) {
+    boolean keepOnly(Set<TopicPartition> present, Set<TopicPartition> recreated) {
         Set<TopicPartition> gone = new TreeSet<>(reported.keySet());
         gone.addAll(compacted.keySet());
-        gone.removeAll(present);
+        gone.removeIf(partition -> present.contains(partition) && !recreated.contains(partition));
         gone.forEach(this::remove);
+        startsNoted.removeAll(recreated);
         if (wasUsedByKafka) {
             usedByKafka.addAll(present);
         }

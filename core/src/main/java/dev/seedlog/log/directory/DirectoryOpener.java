@@ -76,12 +76,13 @@ final class DirectoryOpener {
         Set<TopicPartition> present = new TreeSet<>(partitions);
         boolean complete = hasAllLogs(present);
         // After a crash, the checkpoints may still hold the offsets of a deleted log with the same name.
-        present.removeIf(partition -> !stoppedCleanly && found.isRecreated(partition,
+        Set<TopicPartition> recreated = new TreeSet<>(partitions);
+        recreated.removeIf(partition -> stoppedCleanly || !found.isRecreated(partition,
                 directory -> PartitionMetadata.read(env.disk(), env.probes(), directory)));
         hasOnlyKafkasMetadata = partitions.size() == 1 && partitions.get(0).isMetadata()
                 && isMetadataOfKafka.getAsBoolean();
         present.removeIf(partition -> hasOnlyKafkasMetadata);
-        outdated = offsets.keepOnly(present);
+        outdated = offsets.keepOnly(present, recreated);
         pendingWrites = 1;
         if (newIdentity != null) {
             pendingWrites++;

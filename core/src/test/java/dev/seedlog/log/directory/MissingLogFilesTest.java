@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.Batches;
@@ -192,6 +193,27 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
         log = world.load();
         assertEquals(0, log.logStartOffset());
         assertEquals(4, LogWorld.readAll(log, 0, 1_000).size());
+    }
+
+    /** Seed 679386667666. The deleted log's directory still exists, so the checkpoints could belong to either log. */
+    @Test
+    void aRecreatedPartitionKeepsItsLogStartOffsetAfterAKill() {
+        PartitionLog deleted = beginningAtOffsetTwo();
+        world.directory.delete(deleted);
+        PartitionLog log = world.directory.create(LogWorld.PARTITION, new Uuid(5, 6), world.config, world);
+        for (int i = 0; i < 4; i++) {
+            LogWorld.append(log, Batches.at(1_000).records(1, 10), 0);
+            world.turns(5);
+        }
+        log.highWatermark(4);
+        log.deleteRecordsBefore(3, DeletionCause.DELETE_RECORDS);
+        world.turns(20);
+
+        kill();
+        world.turns(5);
+        kill();
+
+        assertEquals(3, world.load().logStartOffset());
     }
 
     private void loseBeforeALogIsLoaded(String checkpoint) {
