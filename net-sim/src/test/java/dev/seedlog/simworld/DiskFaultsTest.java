@@ -229,6 +229,19 @@ class DiskFaultsTest {
         assertEquals(2, node.disk().content(PATH)[50]);
     }
 
+    /** Seed 804890052220. */
+    @Test
+    void aRangeThatWasOverwrittenCanBeCorruptedAgain() {
+        byte[] sound = Stages.filled(100, 1);
+        stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), sound));
+        node.disk().media().zero(PATH, 0, 19);
+        stage.run(node, env -> Files.write(env.disk().open(PATH, OpenMode.READ_WRITE), 0, sound));
+
+        node.disk().media().zero(PATH, 0, 22).run();
+
+        assertArrayEquals(sound, node.disk().content(PATH));
+    }
+
     @Test
     void aNewDiskIsEmpty() {
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1)));

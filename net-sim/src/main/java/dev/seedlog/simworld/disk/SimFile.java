@@ -45,7 +45,7 @@ public final class SimFile extends Inode {
     private final List<Corruption> corruptions = new ArrayList<>(0);
 
     /**
-     * Corrupt ranges that were truncated and then written again. The new bytes can equal the corrupt bytes by chance.
+     * Corrupt ranges that were written again. The new bytes can equal the corrupt bytes by chance.
      */
     private final List<Corruption> rewritten = new ArrayList<>(0);
     /** The positions of the sectors that cannot be read until they are written. */
@@ -342,6 +342,9 @@ public final class SimFile extends Inode {
     }
 
     private void corrupt(Corruption corruption) {
+        // An overwritten corruption must not come back because the new corruption happens to have the same bytes.
+        corruptions.stream().filter(earlier -> earlier.touches(corruption.position, corruption.corrupted.length))
+                .filter(earlier -> leftOf(earlier) == 0).forEach(rewritten::add);
         corruptions.add(corruption);
         pages.write(corruption.position, corruption.corrupted, 0, corruption.corrupted.length);
     }
