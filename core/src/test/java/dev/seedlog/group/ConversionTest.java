@@ -146,6 +146,19 @@ class ConversionTest {
         assertEquals("orders-1", new ModernConsumer(scenario, "back").instance("two").heartbeat().assigned());
     }
 
+    /** Seed 852564040030. */
+    @Test
+    void aStaticClassicMemberThatRejoinsWithoutItsInstanceIdStaysStatic() {
+        old.participant.instance("one");
+        startMixedGroup();
+
+        old.participant.instance(null);
+        old.rejoin();
+
+        old.participant.instance("one");
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+    }
+
     @Test
     void aGroupThatWasDowngradedWithoutARebalanceGetsNewPartitions() {
         returnToClassic();

@@ -8,6 +8,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.classic.EmbeddedProtocol;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.classic.Protocol;
+import dev.seedlog.group.modern.HeartbeatRules;
 import dev.seedlog.group.modern.MemberState;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.Decision;
@@ -60,8 +61,11 @@ final class ClassicMembers {
         // A static member keeps its preferred assignor, because switching assignors would affect every member's
         // partitions.
         String assignor = before == null ? null : before.metadata().assignor();
+        // As in Kafka, a static member that rejoins without its instance id stays static.
+        String instanceId = before == null ? command.instanceId()
+                : HeartbeatRules.orLast(command.instanceId(), before.metadata().instanceId());
         ModernMember<Uuid, ConsumerMetadata> member = draft.update(before, memberId,
-                EmbeddedAssignments.metadata(command.instanceId(), command.client(), sent, command.rebalanceTimeoutMs(),
+                EmbeddedAssignments.metadata(instanceId, command.client(), sent, command.rebalanceTimeoutMs(),
                         assignor, new ConsumerMetadata.Classic(command.sessionTimeoutMs(), command.protocols())));
         draft.refreshTarget();
         member = draft.reconcile(memberId,
