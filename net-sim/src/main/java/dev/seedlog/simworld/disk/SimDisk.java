@@ -310,7 +310,12 @@ public final class SimDisk {
 
     /** Whether a file is corrupt. */
     public boolean isCorrupt(String path) {
-        return file(path).isCorrupt();
+        return isCorruptFrom(path, 0);
+    }
+
+    /** Whether a file is corrupt at or after a byte position. */
+    public boolean isCorruptFrom(String path, long position) {
+        return file(path).isCorruptFrom(position);
     }
 
     /** The size of a file in the page cache. */

@@ -380,8 +380,10 @@ public final class SimFile extends Inode {
         badSectors.clear();
     }
 
-    boolean isCorrupt() {
-        return !badSectors.isEmpty() || corruptions.stream().anyMatch(corruption -> leftOf(corruption) > 0);
+    /** Whether the file is corrupt at or after a position. */
+    boolean isCorruptFrom(long position) {
+        return badSectors.higher(position - SECTOR_BYTES) != null || corruptions.stream()
+                .anyMatch(corruption -> leftOf(corruption) > Math.max(0, position - corruption.position));
     }
 
     /** The content without injected corruption. */

@@ -2,6 +2,8 @@ package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.file.CorruptionMarker;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.BatchCursor;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +47,40 @@ public final class CorruptFiles {
                 .anyMatch(name -> disk.isCorrupt(directory + "/" + name));
     }
 
-    /** All corrupt replicas. */
+    /**
+     * Like {@link #isCorrupt}, but ignores deleted records. Corrupt batches below the log start offset stay in their
+     * segment until the whole segment is deleted, and no replica can send them again.
+     */
+    public static boolean needsRepair(ServerNode server, TopicPartition partition) {
+        SimDisk disk = server.node().disk();
+        String directory = server.directoryOf(partition);
+        if (directory == null) {
+            return false;
+        }
+        long startOffset = CheckpointFiles.offset(disk, directory, LogFileNames.LOG_STARTS, partition);
+        return isMarked(disk, directory) || ReplicaLog.segments(disk, directory).stream()
+                .map(name -> directory + "/" + name).filter(disk::isCorrupt)
+                .anyMatch(path -> disk.isCorruptFrom(path, bytesBelow(startOffset, disk.soundContent(path))));
+    }
+
+    /** The size of a segment's batches that end before an offset. */
+    private static long bytesBelow(long offset, byte[] segment) {
+        long sizeBytes = 0;
+        BatchCursor cursor = ReplicaLog.batches(segment);
+        while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().nextOffset() <= offset) {
+            sizeBytes += cursor.batch().sizeBytes();
+        }
+        return sizeBytes;
+    }
+
+    /** All replicas with corrupt records that are not deleted. */
     public static List<String> corruptReplicas(ServerCluster cluster) {
         List<String> corrupted = new ArrayList<>();
         cluster.metadata().newest().topics().byId().values().forEach(topic -> topic.partitions().forEach(
                 (number, assigned) -> {
                     TopicPartition partition = new TopicPartition(topic.name(), number);
                     assigned.replicas().stream().flatMap(broker -> cluster.broker(broker).stream())
-                            .filter(server -> isCorrupt(server, partition))
+                            .filter(server -> needsRepair(server, partition))
                             .forEach(server -> corrupted.add(partition + " of broker " + server.id()));
                 }));
         return corrupted;

@@ -132,7 +132,7 @@ public final class RecoveryCheck {
             if (member.directoryOf(partition.name) == null) {
                 return "broker " + member.id() + " does not have exactly one log";
             }
-            if (CorruptFiles.isCorrupt(member, partition.name)) {
+            if (CorruptFiles.needsRepair(member, partition.name)) {
                 return "the log of broker " + member.id() + " is corrupt";
             }
         }

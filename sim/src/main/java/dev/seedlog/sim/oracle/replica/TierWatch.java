@@ -195,6 +195,7 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         uploaded.history.check(listed.epochs(),
                 (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset), subject + ", " + what));
         checkStart(node, topic, next, subject);
+        recorder.logStartRaised(partition, topic.id(), listed.startOffset());
         uploaded.manifest = next;
         uploaded.isManifestCorrupt = false;
         uploaded.expiredBelow = Math.max(uploaded.expiredBelow, listed.startOffset());
