@@ -301,7 +301,10 @@ public final class ReplicaWatch implements LogObserver {
         }
         cluster.on(node).ifPresent(
                 server -> highWatermarks.forEach(each -> each.onHighWatermark(server, partition, highWatermark)));
-        if (highWatermark > log.endOffset) {
+        // A leader that was just elected may have committed new records at the offsets of lost records.
+        boolean mayReplaceRecords = recorder.isBeyondBudget()
+                && changes.containsKey(new Replica(node, node.incarnation(), topicId, directory));
+        if (highWatermark > log.endOffset || mayReplaceRecords) {
             Change change = change(node, topicId, directory);
             change.highWatermark = Math.max(change.highWatermark, highWatermark);
             change.lastStableOffset = lastStableOffset;
