@@ -597,39 +597,18 @@ public final class PartitionLog {
 
     /**
      * Accepts the loss of missing records when the partition has no other replica. Readers then skip the gaps, as in
-     * Kafka. If records are missing at the start of the log, the log start offset advances past them. In a tiered log,
-     * it advances only to the end of the uploaded records, because the two tiers must stay contiguous.
+     * Kafka. If records are missing at the start of the log, the log start offset advances past them.
      *
-     * @param uploadedEndOffset the offset after the last record in the object store, including segments that the
-     *     manifest does not list yet; 0 if there is no such record, or if the object store was not searched
-     * @throws LogDirectoryOffline if a file cannot be written
+     * @throws LogDirectoryOffline if the new start cannot be written
      */
-    public void acceptHoles(long uploadedEndOffset) {
+    public void acceptHoles() {
         long gapsBelow = log.corruption.all().stream().filter(CorruptRange::isHole).mapToLong(CorruptRange::endOffset)
                 .max().orElse(-1);
-        if (gapsBelow < 0) {
-            return;
-        }
-        log.offsets.allowGapsBelow(Math.min(gapsBelow, log.offsets.end()));
-        // During a truncation, a hole may extend beyond the log end offset.
-        long startOffset = Math.min(log.corruption.acceptHoles(), log.offsets.end());
-        boolean continuesUploads = uploadedEndOffset > 0 && uploadedEndOffset >= log.offsets.start();
-        if (continuesUploads && uploadedEndOffset < startOffset) {
-            startOffset = uploadedEndOffset;
-            keepEmptyFirstSegment();
-        }
-        storage.retention.skipTo(startOffset);
-        storage.flushes.inventory().update();
-    }
-
-    /** Gives a lost first segment an empty file, so that the next recovery does not report the loss again. */
-    private void keepEmptyFirstSegment() {
-        try {
-            // The file is created by its first use.
-            log.segments.first().file().size();
-            storage.flushes.onDirectoryChanged();
-        } catch (DiskException e) {
-            throw log.context.health().fail("creating a segment of " + log.directory(), e);
+        if (gapsBelow >= 0) {
+            log.offsets.allowGapsBelow(Math.min(gapsBelow, log.offsets.end()));
+            // During a truncation, a hole may extend beyond the log end offset.
+            storage.retention.skipTo(Math.min(log.corruption.acceptHoles(), log.offsets.end()));
+            storage.flushes.inventory().update();
         }
     }
 

@@ -164,10 +164,6 @@ final class PartitionTier implements RemoteLog, SegmentHealth {
         boolean isUnclean = elected.recovery() == LeaderRecoveryState.RECOVERING;
         if (catchUp == null || catchUp.leaderEpoch != elected.leaderEpoch()) {
             endCatchUp();
-            if (stores.isOnlyReplica() && log.sizeBytes() == 0 && log.logStartOffset() < log.logEndOffset()) {
-                truncateLostRecords();
-                return false;
-            }
             boolean hasAllUploadedRecords = logEnd == LogEnd.REPLICATED && !isUnclean;
             if (elected.leaderEpoch() == 0 || hasAllUploadedRecords) {
                 return true;
@@ -178,16 +174,6 @@ final class PartitionTier implements RemoteLog, SegmentHealth {
             catchUp.start();
         }
         return catchUp.advance();
-    }
-
-    /**
-     * Treats a log that has lost all of its records like a log that has lost its end. The catch-up then ends the gap
-     * with an empty batch, without which consumers and new followers could not pass the gap.
-     */
-    private void truncateLostRecords() {
-        logEnd = LogEnd.LOST;
-        log.corruption().setUsedBelow(Math.max(log.corruption().usedBelow(), log.logEndOffset()));
-        log.truncateTo(log.logStartOffset());
     }
 
     /** See {@link LeaderCatchUp#forEachLostMarker}. */

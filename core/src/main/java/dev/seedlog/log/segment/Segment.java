@@ -77,7 +77,7 @@ public final class Segment {
         return new Segment(context, directory, 0, config, OpenMode.CREATE_NEW, "");
     }
 
-    /** Creates an empty placeholder for a lost segment. It has no files until they are first used. */
+    /** Creates an empty placeholder for a lost segment. It has no files until a truncation makes it active. */
     public static Segment missing(LogContext context, String directory, long baseOffset, LogConfig config) {
         return new Segment(context, directory, baseOffset, config, null, "");
     }

@@ -138,16 +138,10 @@ final class ReplicaRepair {
         resignIfNeeded();
     }
 
-    /**
-     * Skips the missing records, because there is no other replica to fetch them from. A tiered replica that is not
-     * leading yet leaves that to its {@code LeaderCatchUp}, which searches the object store for the records.
-     */
+    /** Skips the missing records, because there is no other replica to fetch them from. */
     private void acceptHoles() {
-        if (log.remote() != null && replica.leader() == null) {
-            return;
-        }
         try {
-            log.acceptHoles(/* uploadedEndOffset= */ 0);
+            log.acceptHoles();
             context.replicas().onStartMoved(log);
         } catch (LogDirectoryOffline e) {
             LOG.debug("Partition {}: failed to write the new log start offset: {}", log.partition(), e.getMessage());

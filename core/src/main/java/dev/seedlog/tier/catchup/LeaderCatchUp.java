@@ -271,9 +271,6 @@ public final class LeaderCatchUp {
             state = State.FLUSHING;
             TieredLog.of(log).installProducers(producers(), () -> state = State.DONE);
         }
-        if (state == State.DONE && stores.isOnlyReplica()) {
-            log.acceptHoles(uploadedEndOffset);
-        }
         return state == State.DONE && trySkipUsedOffsets();
     }
 

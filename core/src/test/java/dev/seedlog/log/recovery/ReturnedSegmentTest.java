@@ -107,7 +107,7 @@ class ReturnedSegmentTest {
         disk.delete(file(log, 1, LogFileNames.LOG));
         PartitionLog withHole = world.start().load();
         world.beginRun();
-        withHole.acceptHoles(/* uploadedEndOffset= */ 0);
+        withHole.acceptHoles();
         world.turns(20);
         disk.kill();
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elected replicas whose logs end before the uploads. */
@@ -72,74 +71,6 @@ class LeaderCatchUpTest {
             t.expectReadsFrom(0);
             t.alter("local.retention.bytes", "1").cluster.awaitUntil(() -> t.localSegments(broker).get(0) > 45);
             t.expectReadsFrom(0);
-        }
-    }
-
-    /** Seed 852564037678. An operator deletes the local segments at offsets 10 and 20, which may be uploaded. */
-    @ParameterizedTest
-    @CsvSource({"10, false", "10, true", "20, false", "20, true", "30, false"})
-    void anOnlyReplicaThatLosesItsOldestLocalSegmentsKeepsUploading(int uploadedEndOffset, boolean restartsAgain) {
-        try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDataLoss();
-            t.produce(15).awaitLocalStart(10).alter("local.retention.bytes", "-2");
-            t.produce(uploadedEndOffset - 10).awaitUploaded(uploadedEndOffset);
-            t.fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
-            t.produce(40 - uploadedEndOffset);
-            SimulatedNode broker = t.leader().stop();
-            broker.disk().lose(LogFileNames.file("/data/orders-0", 10, LogFileNames.LOG));
-            broker.disk().lose(LogFileNames.file("/data/orders-0", 20, LogFileNames.LOG));
-            t.acknowledged.subMap((long) uploadedEndOffset, 30L).clear();
-
-            broker.start().awaitServing();
-            t.awaitLeading().expectReadsFrom(0);
-            if (restartsAgain) {
-                broker.restart().awaitServing();
-                t.awaitLeading().expectReadsFrom(0);
-                assertEquals(1, t.hits("log.recovery.beginning-lost"));
-            }
-
-            t.store.clearFaults();
-            t.alter("local.retention.bytes", "1").awaitLocalStart(40).expectReadsFrom(0);
-        }
-    }
-
-    @Test
-    void aLostLocalSegmentIsServedFromAnUploadThatTheManifestDoesNotListYet() {
-        try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDataLoss();
-            t.produce(15).awaitLocalStart(10).fail(StoreFault.FULL).where(url -> url.endsWith(BucketLayout.MANIFEST));
-            t.produce(20).cluster.awaitUntil(() -> t.urls(BucketLayout.INDEX_SUFFIX).size() == 2);
-            SimulatedNode broker = t.leader().stop();
-            assertEquals(10, t.manifest().segments().endOffset());
-            broker.disk().lose(LogFileNames.file("/data/orders-0", 10, LogFileNames.LOG));
-            broker.disk().lose(LogFileNames.file("/data/orders-0", 20, LogFileNames.LOG));
-            t.acknowledged.subMap(20L, 30L).clear();
-            t.store.clearFaults();
-
-            broker.start().awaitServing();
-
-            t.produce(10).awaitLocalStart(40).expectReadsFrom(0);
-        }
-    }
-
-    @Test
-    void consumersPassTheGapIfTheLostSegmentHadAllLocalRecords() {
-        try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDataLoss();
-            t.produce(15).awaitLocalStart(10).fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
-            t.alter("local.retention.ms", "1").cluster.awaitUntil(() -> t.localSegments(t.leader()).contains(15L));
-            SimulatedNode broker = t.leader().stop();
-            broker.disk().lose(LogFileNames.file("/data/orders-0", 10, LogFileNames.LOG));
-            t.acknowledged.tailMap(10L).clear();
-            // The gap ends with an empty batch, which has no timestamp.
-            t.acknowledged.put(14L, -1L);
-
-            broker.start().awaitServing();
-
-            t.awaitLeading().expectReadsFrom(0);
-            t.store.clearFaults();
-            assertEquals(15, t.produce(Batches.at(t.nowMs())));
-            t.awaitLocalStart(16).expectReadsFrom(0);
         }
     }
 
