@@ -39,6 +39,11 @@ final class Durability {
         lastIndex = index;
     }
 
+    /** Whether the final reads, if there are any, began after an entry. */
+    boolean precedesFinalReads(long index) {
+        return index < firstInvokedAt;
+    }
+
     /** The largest possible log start offset at an entry. Records that the final reads return were not deleted. */
     long highestStart(long index) {
         return Math.min(log.highestStart(index), Math.max(from, resetTo));

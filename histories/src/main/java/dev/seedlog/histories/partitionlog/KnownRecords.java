@@ -60,7 +60,10 @@ public final class KnownRecords {
     /** Whether retention or DeleteRecords may have permanently removed an offset before an entry. */
     public boolean mayBeDeleted(long offset, long index) {
         long listedStart = log.startListedFrom > index ? log.highestListedStart : Long.MAX_VALUE;
-        return offset < Math.min(listedStart, log.durability.highestStart(index));
+        // The final reads say nothing about records that were deleted after they had read them.
+        long highestStart = log.durability.precedesFinalReads(index) ? log.durability.highestStart(index)
+                : Math.min(log.highestStart(index), log.highestObservedStart);
+        return offset < Math.min(listedStart, highestStart);
     }
 
     /** Whether retention or DeleteRecords may have removed an offset before an entry, even if it reappeared later. */

@@ -60,8 +60,8 @@ public record QuietReplicas(ServerCluster cluster, ReplicaWatch watch, Map<Topic
                         follower.records().values().stream().map(ReplicaLog.Entry::epoch).distinct().count() > 1);
                 // The newest offset commits may still be on their way to the follower.
                 long replicated = Math.max(follower.endOffset(), ends.getOrDefault(partition, 0L));
-                checkContains(follower, leader, replicated, rule, wrong(broker, partition));
-                checkContains(leader, follower, Long.MAX_VALUE, rule, wrong(leaderId, partition));
+                checkContains(follower, leader, replicated, rule, wrongUnlessDiscarded(broker, partition));
+                checkContains(leader, follower, Long.MAX_VALUE, rule, wrongUnlessDiscarded(leaderId, partition));
             });
         }
     }
@@ -69,6 +69,15 @@ public record QuietReplicas(ServerCluster cluster, ReplicaWatch watch, Map<Topic
     private Differences wrong(int broker, TopicPartition partition) {
         return (offset, what) -> recorder.broken("divergent-replica", Scope.of(partition).at(offset),
                 "broker " + broker + " of " + partition + " " + what);
+    }
+
+    /** A restore from a backup can bring a discarded batch back to some of the replicas. */
+    private Differences wrongUnlessDiscarded(int broker, TopicPartition partition) {
+        return (offset, what) -> {
+            if (!recorder.isInDiscardedBatch(partition, offset)) {
+                wrong(broker, partition).add(offset, what);
+            }
+        };
     }
 
     private static void checkContains(ReplicaLog replica, ReplicaLog other, long endOffset, CompactionRule rule,
