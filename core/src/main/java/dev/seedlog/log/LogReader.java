@@ -198,6 +198,11 @@ public final class LogReader {
             log.corruption.checkReadable(offset, found);
             throw new CorruptFileException(segment.file().path(), "no batch has offset " + offset);
         }
+        // The checksum does not cover the base offset, so corruption can make an earlier batch seem to have the offset.
+        if (number == first && log.isLoss(segment.expectedOffset(), found)) {
+            throw new CorruptFileException(segment.file().path(),
+                    "a batch has the base offset " + found + " instead of " + segment.expectedOffset());
+        }
         return number;
     }
 

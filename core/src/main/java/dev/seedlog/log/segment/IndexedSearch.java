@@ -16,6 +16,8 @@ final class IndexedSearch {
     private final Segment segment;
     private final BatchScan scan;
     private boolean hasMetWrongEntry;
+    /** See {@link Segment#expectedOffset}. */
+    private long expectedOffset;
 
     IndexedSearch(Segment segment, BatchScan scan) {
         this.segment = segment;
@@ -24,14 +26,27 @@ final class IndexedSearch {
 
     /** See {@link Segment#locate}. */
     boolean locate(long offset, int from) {
+        expectedOffset = offset;
         if (locateLargeBatch(offset, from)) {
             return true;
         }
         BatchScan.Step step = moveBefore(offset, from);
+        long previousEndOffset = segment.baseOffset();
+        long previousEndPosition = 0;
         while (step == BatchScan.Step.BATCH && scan.batch().lastOffset() < offset) {
+            previousEndOffset = scan.batch().nextOffset();
+            previousEndPosition = scan.nextPosition();
             step = scan.next();
         }
+        // The positions differ if the search began at this batch, or skipped a corrupt range just before it.
+        if (step == BatchScan.Step.BATCH && scan.position() == previousEndPosition) {
+            expectedOffset = previousEndOffset;
+        }
         return isAtBatch(step);
+    }
+
+    long expectedOffset() {
+        return expectedOffset;
     }
 
     /** A fast path for large batches. Each has its own index entry, so reading one header confirms a match. */
@@ -50,7 +65,7 @@ final class IndexedSearch {
             if (position > 0 && position <= from) {
                 break;
             }
-            if (hasBatchUpTo(position, offset)) {
+            if (hasBatchUpTo(position, Math.min(offset, index.offset(slot)))) {
                 return BatchScan.Step.BATCH;
             }
         }

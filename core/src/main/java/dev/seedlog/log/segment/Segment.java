@@ -311,6 +311,14 @@ public final class Segment {
     }
 
     /**
+     * The offset at which the batch found by the last {@link #locate} call should begin, unless the log has a gap. This
+     * is the end of the previous batch, or the requested offset if the search did not read that batch.
+     */
+    public long expectedOffset() {
+        return search.expectedOffset();
+    }
+
+    /**
      * Positions the scan at the first batch at or after {@code fromOffset} whose largest timestamp is at least
      * {@code timestampMs}. Returns false if there is no such batch.
      */
