@@ -25,6 +25,8 @@ final class Durability {
     private long lastIndex = -1;
     /** The position after the last reset, if the oldest records were deleted during the final reads. */
     private long resetTo = -1;
+    /** The end offset that the last lookup returned, or -1. Final reads that stop before this offset are unfinished. */
+    private long listedEnd = -1;
 
     Durability(KeyLog log) {
         this.log = log;
@@ -37,6 +39,11 @@ final class Durability {
         to = Math.max(to, nextPosition);
         firstInvokedAt = Math.min(firstInvokedAt, invokedAt);
         lastIndex = index;
+    }
+
+    /** Adds the result of an end offset lookup. */
+    void endListed(long offset) {
+        listedEnd = offset;
     }
 
     /** Whether the final reads, if there are any, began after an entry. */
@@ -102,16 +109,21 @@ final class Durability {
                         && fact.learntAt < firstInvokedAt);
         // An expired tombstone leaves a gap, but compaction never lowers the log end offset.
         boolean isDue = fact.keptUntil > lastIndex || (fact.sent.isTombstone && fact.offset >= to);
-        if (!fact.atLast && isDue && fact.learntAt < firstInvokedAt) {
-            String why = "the final read did not return it";
-            if (fact.offset < from) {
-                why = "the log begins at " + from;
-            } else if (fact.offset >= to) {
-                why = "the log ends at " + to;
-            }
-            log.report(Anomaly.LOST_WRITE, fact, fact + " is lost: " + why, fact.sent.invokedAt, fact.learntAt,
-                    lastIndex);
+        if (fact.atLast || !isDue || fact.learntAt >= firstInvokedAt) {
+            return;
         }
+        if (to <= fact.offset && fact.offset < listedEnd) {
+            log.report(Anomaly.UNSEEN, fact, fact + " was not read: the final read stopped at offset " + to
+                    + ", but the log ends at " + listedEnd, fact.sent.invokedAt, fact.learntAt, lastIndex);
+            return;
+        }
+        String why = "the final read did not return it";
+        if (fact.offset < from) {
+            why = "the log begins at " + from;
+        } else if (fact.offset >= to) {
+            why = "the log ends at " + Math.max(to, listedEnd);
+        }
+        log.report(Anomaly.LOST_WRITE, fact, fact + " is lost: " + why, fact.sent.invokedAt, fact.learntAt, lastIndex);
     }
 
     /** Without final reads, all records before the last one that was read must have been read as well. */

@@ -217,6 +217,7 @@ public final class PartitionLogChecker implements OpSink {
                         op.index());
             }
             log.readable(bounds.end(), op.index());
+            log.durability.endListed(bounds.end());
         }
     }
 }

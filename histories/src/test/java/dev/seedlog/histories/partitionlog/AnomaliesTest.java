@@ -99,6 +99,14 @@ class AnomaliesTest {
                 "2 poll [[:poll]] -> [[:poll {0 [[0 1]]}]]");
     }
 
+    /** Seed 232730999912. */
+    @Test
+    void anUnfinishedFinalReadDoesNotProveALoss() {
+        shows("unseen", PLAIN, SENT_1, SENT_2, "3 list-offsets {:key 0} -> {:key 0, :end 2}", last("[0 1]", 0, 1));
+        shows("lost-write", THREE_REPLICAS, SENT_1, SENT_2, "3 list-offsets {:key 0} -> {:key 0, :end 1}",
+                last("[0 1]", 0, 1));
+    }
+
     @Test
     void recordsAcknowledgedWithoutAnOffsetMustBeReadSomewhere() {
         String unplaced = "0 send [[:send 0 2]] -> [[:send 0 [nil 2]]]";

@@ -178,8 +178,9 @@ final class MemberRemovals implements TimerWatch {
         if (coordinator != null) {
             member.observeSettings(coordinator);
         }
-        boolean mayHaveRevokedTooLate =
-                member.revokingNanos != NEVER && mayHavePassed(member.minRebalanceTimeoutMs, member.revokingNanos);
+        // Beyond the fault budget, the record with the rebalance timeout may be lost. The member is then fenced.
+        boolean mayHaveRevokedTooLate = member.revokingNanos != NEVER
+                && (recorder.isBeyondBudget() || mayHavePassed(member.minRebalanceTimeoutMs, member.revokingNanos));
         boolean mayHaveTimedOut = member.heartbeatNanos == 0
                 || mayHavePassed(member.minSessionTimeoutMs, member.heartbeatNanos) || mayHaveRevokedTooLate;
         if (!mayHaveTimedOut) {

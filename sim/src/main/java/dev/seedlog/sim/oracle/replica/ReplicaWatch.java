@@ -503,9 +503,11 @@ public final class ReplicaWatch implements LogObserver {
             recorder.reachedIf(RunSituation.ISR_JOINED, change.joinedIsr && log.endOffset > log.startOffset);
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
-
+            Differences wrong = differences(partition, subject + role + ",");
+            boolean leadsWithCorruptLog =
+                    state.isr().size() == 1 && CorruptFiles.isMarked(replica.node.disk(), replica.directory);
             log.checkComplete(content, ruleOf(replica.topicId, partition),
-                    differences(partition, subject + role + ","));
+                    leadsWithCorruptLog ? exceptHoles(content, wrong) : wrong);
         }
         log.commit(content, change.highWatermark, recorder.isBeyondBudget(),
                 differences(partition, subject + "shows records of " + partition + " as committed,"));
@@ -516,6 +518,16 @@ public final class ReplicaWatch implements LogObserver {
         if (!broken && !recorder.isBeyondBudget() && log.endOffset >= log.maxHighWatermark) {
             change.compactions.forEach(compacted -> checkCompaction(replica, content, compacted));
         }
+    }
+
+    /** Ignores the records that are missing before the end of a log. They are checked again at the end of the run. */
+    private Differences exceptHoles(ReplicaLog content, Differences wrong) {
+        return (offset, what) -> {
+            boolean isInHole = offset < content.endOffset() && !content.records().containsKey(offset);
+            if (!recorder.excuses(ReplicaExcuse.CORRUPT_LEADER, isInHole)) {
+                wrong.add(offset, what);
+            }
+        };
     }
 
     private Consumer<RecordReader> passOn(SimNode node, Uuid topicId, TopicPartition partition, long highWatermark) {

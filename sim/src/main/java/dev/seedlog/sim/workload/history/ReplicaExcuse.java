@@ -33,6 +33,11 @@ public enum ReplicaExcuse implements Excuse {
             "A replica that is elected uncleanly, or whose log is marked as incomplete or unverified, is compared"
                     + " only if it starts to lead.",
             inherent("The election can overtake the report of a loss.")),
+    CORRUPT_LEADER(
+            "A new leader that is alone in the ISR and has marked its log as corrupt may be missing records before"
+                    + " its log end offset until the end of the run.",
+            inherent("If every replica is incomplete, the longest log must lead before another replica can copy its"
+                    + " end and repair it.")),
     STABLE_OFFSET_OF_CORRUPT_LOG(
             "The last stable offset of a corrupt log may be too low. It may be too high if the batches were corrupt"
                     + " during recovery.",
