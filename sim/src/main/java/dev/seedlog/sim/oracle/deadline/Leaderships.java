@@ -98,6 +98,10 @@ final class Leaderships implements QuorumObserver {
             process.highWatermarks.put(leader.partition(), leader.log().highWatermark());
             // A coordinator reports no load of an empty log.
             process.loadedEndOffsets.compute(leader.partition(), (same, old) -> leader.endOffset() == 0 ? 0L : null);
+        } else if (event instanceof ReplicaEvent.StayedLeader leader) {
+            // A coordinator loads its log again in each leader epoch.
+            boolean isEmpty = process.highWatermarks.getOrDefault(leader.partition(), 0L) == 0;
+            process.loadedEndOffsets.compute(leader.partition(), (same, old) -> isEmpty ? 0L : null);
         } else if (event instanceof ReplicaEvent.BecameFollower follower) {
             // If it is elected again, it may first have to wait for a truncation.
             process.loadedEndOffsets.remove(follower.partition());
