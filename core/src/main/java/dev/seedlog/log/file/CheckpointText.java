@@ -74,8 +74,12 @@ public final class CheckpointText {
         if (!lines.get(0).strip().equals(VERSION)) {
             throw new CorruptFileException(path, "version '" + shown(lines.get(0)) + "' where 0 was expected");
         }
-        long count = lines.size() < 2 ? 0 : number(path, lines.get(1).strip());
-        if (count != Math.max(0, lines.size() - 2)) {
+        if (lines.size() < 2) {
+            // Without its checksum entry, a truncated checkpoint would seem to have been written by Kafka.
+            throw new CorruptFileException(path, "it ends after the version");
+        }
+        long count = number(path, lines.get(1).strip());
+        if (count != lines.size() - 2) {
             throw new CorruptFileException(path, "declares " + count + " entries but contains " + (lines.size() - 2));
         }
         List<String[]> entries = new ArrayList<>(lines.size());
