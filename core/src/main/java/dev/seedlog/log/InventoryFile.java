@@ -201,7 +201,7 @@ public final class InventoryFile {
         long usedBelow = log.corruption.usedBelow() > log.offsets.flushedEnd() ? log.corruption.usedBelow() : 0;
         return new Inventory(start, log.epochs().epochOf(start - 1),
                 Math.max(log.offsets.gapsBelow(), requestedGapsBelow), expiration.compactedByAllBelow(),
-                expiration.expiredBelow(), usedBelow, epochsChecksum, listed);
+                expiration.expiredBelow(), usedBelow, log.corruption.lostFrom(), epochsChecksum, listed);
     }
 
     private byte[] encode() {

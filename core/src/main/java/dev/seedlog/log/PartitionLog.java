@@ -607,7 +607,11 @@ public final class PartitionLog {
         if (gapsBelow >= 0) {
             log.offsets.allowGapsBelow(Math.min(gapsBelow, log.offsets.end()));
             // During a truncation, a hole may extend beyond the log end offset.
-            storage.retention.skipTo(Math.min(log.corruption.acceptHoles(), log.offsets.end()));
+            long startOffset = Math.min(log.corruption.acceptHoles(), log.offsets.end());
+            if (startOffset > log.offsets.start() && config().tiering().isEnabled()) {
+                log.corruption.onBeginningLost(log.offsets.start(), startOffset);
+            }
+            storage.retention.skipTo(startOffset);
             storage.flushes.inventory().update();
         }
     }

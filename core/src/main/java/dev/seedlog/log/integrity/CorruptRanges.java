@@ -67,6 +67,9 @@ public final class CorruptRanges {
     private boolean endMissing;
     private boolean endUnverified;
     private long usedBelow;
+    /** With {@link #lostBelow}, the lost records that the log start offset has last advanced past. */
+    private long lostFrom = -1;
+    private long lostBelow = -1;
     private boolean outdated;
     /** The latest loss of records that no other replica has; null if there was none since the log was loaded. */
     private @Nullable String lostRecords;
@@ -180,6 +183,20 @@ public final class CorruptRanges {
 
     public void setUsedBelow(long offset) {
         usedBelow = offset;
+    }
+
+    /**
+     * The first offset of the records just before the log start offset that a tiered partition's only replica has lost,
+     * or -1 if the log starts for another reason.
+     */
+    public long lostFrom() {
+        return lostBelow == log.logStartOffset() ? lostFrom : -1;
+    }
+
+    /** Records that the log start offset advances past lost records. Adjacent losses are merged. */
+    public void onBeginningLost(long fromOffset, long toOffset) {
+        lostFrom = fromOffset == lostBelow ? lostFrom : fromOffset;
+        lostBelow = toOffset;
     }
 
     /** Whether the log may have lost records at its tail without the controller knowing yet. */

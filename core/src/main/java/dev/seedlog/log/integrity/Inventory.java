@@ -32,16 +32,18 @@ import org.slf4j.LoggerFactory;
  * @param compactedByAllBelow the offset up to which all replicas have compacted, and below which tombstones may expire
  * @param expiredBelow the offset below which tombstones and transaction markers have expired
  * @param usedBelow see {@link CorruptRanges#usedBelow}
+ * @param lostFrom the first of the lost records that end at {@code startOffset}, or -1; see
+ *     {@link CorruptRanges#lostFrom}
  * @param epochsChecksum the checksum of the leader epoch checkpoint, or {@link #NO_CHECKSUM}
  * @param segments the flushed segments in offset order. The last segment has a summary only after a clean shutdown
  */
 public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, long compactedByAllBelow,
-        long expiredBelow, long usedBelow, long epochsChecksum, List<Listed> segments) {
+        long expiredBelow, long usedBelow, long lostFrom, long epochsChecksum, List<Listed> segments) {
 
     /** Indicates that the leader epoch checkpoint is absent or cannot be trusted. */
     public static final long NO_CHECKSUM = -1;
     /** The inventory of a log that was never flushed. It needs no file. */
-    public static final Inventory EMPTY = new Inventory(0, -1, 0, 0, 0, 0, NO_CHECKSUM, List.of());
+    public static final Inventory EMPTY = new Inventory(0, -1, 0, 0, 0, 0, -1, NO_CHECKSUM, List.of());
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Inventory.class);
     private static final String START_OFFSET = "start.offset";
@@ -55,6 +57,8 @@ public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, 
     private static final String EXPIRED_BELOW = "expired.below";
     /** Omitted if it is 0. */
     private static final String USED_BELOW = "used.below";
+    /** Omitted if it is -1. */
+    private static final String LOST_FROM = "lost.from";
     private static final String NO_SUMMARY = "-";
     private static final int FIELDS = 2;
     private static final int SUMMARY_VALUES = 7;
@@ -95,7 +99,7 @@ public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, 
         return new Inventory(value.applyAsLong(START_OFFSET), (int) value.applyAsLong(EPOCH_BEFORE_START),
                 value.applyAsLong(GAPS_BELOW), Math.max(0, value.applyAsLong(COMPACTED_BY_ALL_BELOW)),
                 Math.max(0, value.applyAsLong(EXPIRED_BELOW)), Math.max(0, value.applyAsLong(USED_BELOW)),
-                value.applyAsLong(LEADER_EPOCHS), List.copyOf(segments));
+                value.applyAsLong(LOST_FROM), value.applyAsLong(LEADER_EPOCHS), List.copyOf(segments));
     }
 
     private static @Nullable SegmentSummary decodeSummary(String path, String text) {
@@ -117,7 +121,7 @@ public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, 
                 .map(each -> baseOffsets.contains(each.baseOffset) ? new Listed(each.baseOffset, null) : each)
                 .toList();
         return new Inventory(startOffset, epochBeforeStart, Math.max(gapsBelow, belowOffset), compactedByAllBelow,
-                expiredBelow, usedBelow, epochsChecksum, listed);
+                expiredBelow, usedBelow, lostFrom, epochsChecksum, listed);
     }
 
     /** Replaces the file in the directory of a log that is not loaded. */
@@ -139,6 +143,9 @@ public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, 
         }
         if (usedBelow > 0) {
             lines.add(USED_BELOW + " " + usedBelow);
+        }
+        if (lostFrom >= 0) {
+            lines.add(LOST_FROM + " " + lostFrom);
         }
         segments.forEach(segment -> lines.add(segment.baseOffset + " " + encode(segment.summary)));
         return SidecarFile.INVENTORY.encodeText(String.join("\n", lines) + "\n");

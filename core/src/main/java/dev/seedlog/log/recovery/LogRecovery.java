@@ -258,6 +258,9 @@ public final class LogRecovery {
         if (!log.isReplicated && log.kind.isRepairable() && !hints.lastRun().wasKafka()) {
             acceptLostEnd();
         }
+        if (log.inventory != null && log.inventory.lostFrom() >= 0) {
+            log.corruption.onBeginningLost(log.inventory.lostFrom(), log.inventory.startOffset());
+        }
         segments.rollAfterCorruptEnd();
         replay = beginReplay(segments.checked());
         state = State.REPLAYING;

@@ -68,7 +68,8 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
 
     /** Returns whether the listed segments contain all undeleted records of the given segment. */
     public boolean covers(SegmentName name) {
-        return !quarantines(name) && segments.epochOf(name.endOffset() - 1) == name.lastEpoch();
+        return !quarantines(name) && segments.epochOf(name.endOffset() - 1) == name.lastEpoch()
+                && segments.between(name.baseOffset(), name.endOffset()).stream().noneMatch(RemoteSegment::isEmpty);
     }
 
     /** Returns a manifest in which retention or DeleteRecords has deleted all records below the offset. */

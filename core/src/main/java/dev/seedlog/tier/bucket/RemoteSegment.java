@@ -1,5 +1,7 @@
 package dev.seedlog.tier.bucket;
 
+import dev.seedlog.record.RecordBatch;
+
 /**
  * A manifest entry that describes one segment in the object store.
  *
@@ -25,6 +27,11 @@ public record RemoteSegment(SegmentName name, long endOffset, long sizeBytes, in
     /** Returns whether the segment was truncated, so that its last records are no longer part of the log. */
     public boolean isCut() {
         return endOffset < name.endOffset();
+    }
+
+    /** Returns whether the segment's only batch is empty, as in a segment that was uploaded for lost records. */
+    public boolean isEmpty() {
+        return sizeBytes == RecordBatch.HEADER_SIZE_BYTES;
     }
 
     /** Returns the timestamp used for time-based retention. */

@@ -9,6 +9,7 @@ import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.tier.TieredLog;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionManifest;
@@ -43,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * backup holds offsets 0 to 49, and the local log starts at offset 60. Advancing the log start offset to 60 would close
  * the gap, but would also delete 50 good records. Instead, the leader leaves the manifest unclaimed and serves reads on
  * both sides of the gap. It waits until the missing objects are restored, or until retention or DeleteRecords advances
- * the log start offset past the gap.
+ * the log start offset past the gap. Only if the local log knows that it has lost the records itself does the leader
+ * close the gap with a {@link GapUpload}.
  *
  * <p>Invariants: a manifest with a gap is never written, and only {@link #deleteBelow} can mark additional records as
  * deleted.
@@ -93,6 +95,9 @@ public final class ManifestOwner {
 
     /** The uploaded segment that is waiting to be added to the manifest, or null. */
     private @Nullable RemoteSegments pending;
+
+    /** The end offset of the last {@link GapUpload}, which is not repeated even if the gap remains; or -1. */
+    private long uploadedGapEnd = -1;
 
     /** The deletion request with the highest offset in this leader epoch. */
     private Deletion deletion = new Deletion(0, "");
@@ -323,14 +328,39 @@ public final class ManifestOwner {
         PartitionManifest fitted = requireNonNull(current);
         if (!isStoreChecked) {
             steps.retry(this::read);
-        } else if (hasGap(fitted.deleteBelow(deletion.belowOffset))) {
-            steps.succeeded();
-            state = State.GAP;
-            onGap();
-        } else {
+        } else if (!hasGap(fitted.deleteBelow(deletion.belowOffset))) {
             reportCut(stored.valid(stores.turnOffEpoch()));
             unchanged = stored.unchanged();
             write();
+        } else if (isLostLocally(fitted.segments().endOffset()) && uploadedGapEnd != log.logStartOffset()) {
+            uploadGap(fitted);
+        } else {
+            steps.succeeded();
+            state = State.GAP;
+            onGap();
+        }
+    }
+
+    /** Returns whether the local log has lost all records from this offset to its start offset. */
+    private boolean isLostLocally(long fromOffset) {
+        long lostFrom = log.corruption().lostFrom();
+        return 0 <= lostFrom && lostFrom <= fromOffset && fromOffset < log.logStartOffset();
+    }
+
+    /** Uploads an empty segment for the offsets after the manifest's end, and then searches for segments again. */
+    private void uploadGap(PartitionManifest fitted) {
+        long endOffset = log.logStartOffset();
+        try {
+            new GapUpload(context, stores, fitted, leaderEpoch).start(steps, () -> {
+                probes.hit("tier.manifest.gap-uploaded");
+                LOG.warn("Partition {}: offsets {} to {} were lost before they were uploaded; uploads continue after"
+                        + " them", log.partition(), fitted.segments().endOffset(), endOffset - 1);
+                uploadedGapEnd = endOffset;
+                read();
+            }, error -> steps.retry(error, this::read));
+        } catch (CorruptFileException e) {
+            steps.retry(new StoreError(StoreError.Kind.REJECTED, objects.url(), String.valueOf(e.getMessage())),
+                    this::read);
         }
     }
 

@@ -13,14 +13,14 @@ class InventoryTest {
     @Test
     void theInventoryMatchesItsGoldenFile() {
         var sealed = new Inventory.Listed(4, new SegmentSummary(5, 6, 7, 8, 9, 10, 11));
-        var inventory = new Inventory(1, -1, 2, 0, 0, 0, 3, List.of(sealed, new Inventory.Listed(12, null)));
+        var inventory = new Inventory(1, -1, 2, 0, 0, 0, -1, 3, List.of(sealed, new Inventory.Listed(12, null)));
         byte[] golden = GoldenFile.assertMatches("sidecar-segment-inventory-v1.txt", inventory.encode());
         assertEquals(inventory, Inventory.decode("path", golden));
     }
 
     @Test
     void theOptionalKeysAreKept() {
-        var inventory = new Inventory(10, 2, 30, 20, 15, 40, 3, List.of(new Inventory.Listed(12, null)));
+        var inventory = new Inventory(10, 2, 30, 20, 15, 40, 5, 3, List.of(new Inventory.Listed(12, null)));
 
         assertEquals(inventory, Inventory.decode("path", inventory.encode()));
     }

@@ -1,6 +1,8 @@
 package dev.seedlog.sim.oracle.replica;
 
 import dev.seedlog.log.epoch.EpochEntry;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +26,18 @@ final class EpochHistory {
         firstOffsets.merge(epoch, offset, Math::min);
     }
 
-    /** Checks the epochs of a manifest. Its first epoch may have started before the manifest's start offset. */
-    void check(List<EpochEntry> epochs, Differences wrong) {
+    /**
+     * Checks the epochs of a manifest. Its first epoch may have started before the manifest's start offset. An empty
+     * segment stands for lost records, so it does not show where their epochs started.
+     */
+    void check(RemoteSegments listed, Differences wrong) {
+        List<EpochEntry> epochs = listed.epochs();
         epochs.forEach(entry -> onRecord(entry.epoch(), entry.startOffset()));
         for (int i = 1; i < epochs.size(); i++) {
-            checkSuccessor(epochs.get(i - 1).epoch(), epochs.get(i).epoch(), epochs.get(i).startOffset(), wrong);
+            long offset = epochs.get(i).startOffset();
+            if (listed.between(offset - 1, offset + 1).stream().noneMatch(RemoteSegment::isEmpty)) {
+                checkSuccessor(epochs.get(i - 1).epoch(), epochs.get(i).epoch(), offset, wrong);
+            }
         }
     }
 

@@ -192,7 +192,7 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
                 checkSegment(topic.id(), partition, segment, listed.startOffset(), subject);
             }
         }
-        uploaded.history.check(listed.epochs(),
+        uploaded.history.check(listed,
                 (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset), subject + ", " + what));
         checkStart(node, topic, next, subject);
         recorder.logStartRaised(partition, topic.id(), listed.startOffset());
