@@ -332,19 +332,13 @@ public final class ManifestOwner {
             reportCut(stored.valid(stores.turnOffEpoch()));
             unchanged = stored.unchanged();
             write();
-        } else if (isLostLocally(fitted.segments().endOffset()) && uploadedGapEnd != log.logStartOffset()) {
+        } else if (stores.isLostLocally(fitted.segments().endOffset()) && uploadedGapEnd != log.logStartOffset()) {
             uploadGap(fitted);
         } else {
             steps.succeeded();
             state = State.GAP;
             onGap();
         }
-    }
-
-    /** Returns whether the local log has lost all records from this offset to its start offset. */
-    private boolean isLostLocally(long fromOffset) {
-        long lostFrom = log.corruption().lostFrom();
-        return 0 <= lostFrom && lostFrom <= fromOffset && fromOffset < log.logStartOffset();
     }
 
     /** Uploads an empty segment for the offsets after the manifest's end, and then searches for segments again. */

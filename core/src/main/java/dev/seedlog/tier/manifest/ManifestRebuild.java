@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
  * <li>The object store has failed its {@link ObjectStoreCheck}: a gap, because another object store may hold the
  *     records.
  * <li>A previously known log start offset is already past the missing offsets: expired.
+ * <li>This replica has lost the missing offsets, and a remote segment precedes them: a gap, which a {@link GapUpload}
+ *     closes.
  * <li>This replica has not deleted any local records on the grounds that they had been uploaded: expired, because the
  *     replica's own retention removed the records.
  * <li>A manifest or a remote segment precedes the missing offsets: a gap.
@@ -49,7 +51,9 @@ record ManifestRebuild(TierContext context, PartitionStores stores, StartOffsets
                 : agreed.segments().startOffset());
         boolean hasEarlier = chain.all().size() > joined.all().size();
         boolean isMissingOffsets = joined.startOffset() > Math.max(chain.startOffset(), knownStart);
-        boolean isGap = isMissingOffsets && shouldMissingOffsetsExist(isStoreChecked, hasEarlier);
+        boolean isLostAfterUploads = hasEarlier && stores.isLostLocally(chain.endOffset());
+        boolean isGap =
+                isMissingOffsets && (isLostAfterUploads || shouldMissingOffsetsExist(isStoreChecked, hasEarlier));
         RemoteSegments segments = isGap ? chain.startingAt(knownStart) : joined;
         if (isStoreChecked && !isGap && (agreed == null || !segments.equals(agreed.segments()))) {
             report(segments, hasEarlier);
@@ -58,7 +62,7 @@ record ManifestRebuild(TierContext context, PartitionStores stores, StartOffsets
                 stored.sequence(context.random), false, quarantinedBelow(segments, chain), segments);
     }
 
-    /** Applies rules 1 and 3 to 6. {@code hasEarlier} is set if a remote segment precedes the missing offsets. */
+    /** Applies rules 1 and 4 to 7. {@code hasEarlier} is set if a remote segment precedes the missing offsets. */
     private boolean shouldMissingOffsetsExist(boolean isStoreChecked, boolean hasEarlier) {
         if (!isStoreChecked) {
             return true;

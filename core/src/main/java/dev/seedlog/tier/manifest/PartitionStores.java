@@ -51,6 +51,12 @@ public final class PartitionStores {
         TieredMarker.set(log, turnOffEpoch(), relies);
     }
 
+    /** Returns whether the local log has lost all records from this offset to its start offset. */
+    boolean isLostLocally(long fromOffset) {
+        long lostFrom = log.corruption().lostFrom();
+        return 0 <= lostFrom && lostFrom <= fromOffset && fromOffset < log.logStartOffset();
+    }
+
     public boolean isOnlyReplica() {
         PartitionImage partition = metadata();
         return partition != null && partition.replicas().size() == 1;

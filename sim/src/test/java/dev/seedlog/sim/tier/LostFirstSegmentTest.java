@@ -41,6 +41,24 @@ class LostFirstSegmentTest {
         }
     }
 
+    /** Seed 302209304420. Local retention has not deleted a segment yet. */
+    @Test
+    void uploadsAreServedIfTheirLocalCopiesAreLostWithTheNextSegment() {
+        try (var t = TieredTopic.on(1)) {
+            t.cluster.allowDataLoss();
+            t.alter("local.retention.bytes", "-2").produce(15).awaitUploaded(10);
+            t.fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
+            t.produce(10);
+            SimulatedNode broker = loseSegments(t, 0, 10);
+            expectLost(t, 10, 20);
+            t.store.clearFaults();
+
+            broker.start().awaitServing();
+
+            t.produce(10).awaitUploaded(30).expectReadsFrom(0);
+        }
+    }
+
     /** Seed 468777490313. */
     @Test
     void twoLossesBeforeTheNextUploadFormOneGap() {
