@@ -199,7 +199,7 @@ public final class LogReader {
             throw new CorruptFileException(segment.file().path(), "no batch has offset " + offset);
         }
         // The checksum does not cover the base offset, so corruption can make an earlier batch seem to have the offset.
-        if (number == first && log.isLoss(segment.expectedOffset(), found)) {
+        if (number == first && log.isLoss(segment.expectedOffset(), found) && !log.corruption.has(found - 1)) {
             throw new CorruptFileException(segment.file().path(),
                     "a batch has the base offset " + found + " instead of " + segment.expectedOffset());
         }

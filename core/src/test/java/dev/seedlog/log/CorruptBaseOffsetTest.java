@@ -1,13 +1,16 @@
 package dev.seedlog.log;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.segment.CorruptRange;
 import dev.seedlog.log.segment.Segment;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +37,22 @@ class CorruptBaseOffsetTest {
         write(segment.file(), segment.positionOf(corruptOffset), requestedOffset);
 
         assertThrows(CorruptFileException.class, () -> loaded.read(requestedOffset, 1, true, BATCHES));
+    }
+
+    @Test
+    void theBatchAfterAKnownHoleIsReadable() {
+        PartitionLog log = world.start().beginRun().create();
+        LogWorld.append(log, Batches.at(world.nowMs).records(1, 10), 0);
+        LogWorld.append(log, Batches.at(world.nowMs).records(1, 10), 0);
+        LogWorld.append(log, Batches.at(world.nowMs).records(9, 10), 0);
+        world.stop();
+        PartitionLog loaded = world.start().load();
+        Segment segment = LogInternals.segments(loaded).first();
+        int position = segment.positionOf(1);
+        write(segment.file(), position, 10);
+        loaded.corruption().add(segment, new CorruptRange(1, 10, position, position, "its records are missing"));
+
+        assertDoesNotThrow(() -> loaded.read(10, 1, true, 11));
     }
 
     private static void write(DiskFile file, int position, long baseOffset) {
