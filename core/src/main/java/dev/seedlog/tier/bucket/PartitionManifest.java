@@ -68,8 +68,8 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
 
     /** Returns whether the listed segments contain all undeleted records of the given segment. */
     public boolean covers(SegmentName name) {
-        return !quarantines(name) && segments.epochOf(name.endOffset() - 1) == name.lastEpoch()
-                && segments.between(name.baseOffset(), name.endOffset()).stream().noneMatch(RemoteSegment::isEmpty);
+        boolean mayHaveLostRecords = !name.isGap() && segments.hasLostRecords(name.baseOffset(), name.endOffset());
+        return !quarantines(name) && !mayHaveLostRecords && segments.epochOf(name.endOffset() - 1) == name.lastEpoch();
     }
 
     /** Returns a manifest in which retention or DeleteRecords has deleted all records below the offset. */

@@ -1,7 +1,5 @@
 package dev.seedlog.tier.bucket;
 
-import dev.seedlog.record.RecordBatch;
-
 /**
  * A manifest entry that describes one segment in the object store.
  *
@@ -10,7 +8,7 @@ import dev.seedlog.record.RecordBatch;
  * @param sizeBytes the size of the object that holds the record batches
  * @param indexChecksum the checksum of the segment index, which in turn contains the chunk checksums
  * @param maxTimestampMs the largest batch timestamp, or -1
- * @param uploadedMs the upload time
+ * @param uploadedMs the upload time; 0 for a {@linkplain SegmentName#isGap gap segment}
  * @param origin the URL of the partition from which the segment was restored, or empty. Restored segments are read-only
  */
 public record RemoteSegment(SegmentName name, long endOffset, long sizeBytes, int indexBytes, int indexChecksum,
@@ -27,11 +25,6 @@ public record RemoteSegment(SegmentName name, long endOffset, long sizeBytes, in
     /** Returns whether the segment was truncated, so that its last records are no longer part of the log. */
     public boolean isCut() {
         return endOffset < name.endOffset();
-    }
-
-    /** Returns whether the segment's only batch is empty, as in a segment that was uploaded for lost records. */
-    public boolean isEmpty() {
-        return sizeBytes == RecordBatch.HEADER_SIZE_BYTES;
     }
 
     /** Returns the timestamp used for time-based retention. */

@@ -76,6 +76,11 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
                 : all.subList(indexOf(fromOffset), Math.min(all.size(), indexOf(toOffset - 1) + 1));
     }
 
+    /** Returns whether a {@linkplain SegmentName#isGap gap segment} overlaps {@code [fromOffset, toOffset)}. */
+    public boolean hasLostRecords(long fromOffset, long toOffset) {
+        return between(fromOffset, toOffset).stream().anyMatch(segment -> segment.name().isGap());
+    }
+
     /** Whether a segment with this name is listed. */
     public boolean lists(SegmentName name) {
         int index = indexOf(name.baseOffset());

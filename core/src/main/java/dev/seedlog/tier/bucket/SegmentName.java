@@ -16,16 +16,24 @@ import org.jspecify.annotations.Nullable;
  * @param endOffset the offset after the segment's last record
  * @param lastEpoch the leader epoch of the last record. A log with the same epoch at that offset has the same records
  * @param leaderEpoch the epoch of the leader that uploaded the segment
- * @param attempt a random number that distinguishes upload attempts
+ * @param attempt a random number that distinguishes upload attempts, or {@link #GAP}
  */
 public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int leaderEpoch, long attempt)
         implements Comparable<SegmentName> {
+    /** The {@code attempt} of an empty segment that stands for lost records. All attempts write the same bytes. */
+    public static final long GAP = -1;
+
     private static final Comparator<SegmentName> ORDER = Comparator.comparingLong(SegmentName::baseOffset)
             .thenComparingLong(SegmentName::endOffset).thenComparingInt(SegmentName::lastEpoch)
             .thenComparingInt(SegmentName::leaderEpoch).thenComparingLong(SegmentName::attempt);
     private static final Pattern FILE =
             Pattern.compile("00\\d{18}-(\\d{1,18})-(\\d{1,9})-(\\d{1,9})-([0-9a-f]{16})\\.(?:log|index|verified)");
     private static final int BASE_DIGITS = 20;
+
+    /** Returns whether the segment is empty, and stands for records that were lost before their upload. */
+    public boolean isGap() {
+        return attempt == GAP;
+    }
 
     /** Parses the segment name in an object key, or returns null if the key does not belong to a segment. */
     public static @Nullable SegmentName ofKey(String key) {

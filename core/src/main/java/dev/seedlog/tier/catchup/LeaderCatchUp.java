@@ -303,10 +303,11 @@ public final class LeaderCatchUp {
     /**
      * Calls {@code action} for each transaction whose marker was lost, passing true if the transaction was committed.
      * The outcome is known because only records below the last stable offset are uploaded: every transaction in a
-     * remote segment has completed, and the segment index lists the aborted transactions.
+     * remote segment has completed, and the segment index lists the aborted transactions. A segment
+     * for lost records proves nothing about their transactions.
      */
     public void forEachLostMarker(BiConsumer<ProducerEntry, Boolean> action) {
-        if (last != null) {
+        if (last != null && !last.name().isGap()) {
             List<AbortedTransaction> aborted = last.abortedBetween(uploadedEndOffset, uploadedEndOffset);
             openTransactions().forEach(producer -> action.accept(producer,
                     aborted.stream().noneMatch(each -> each.producerId() == producer.producerId())));

@@ -9,12 +9,10 @@ import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.Chunk;
-import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentIndex;
 import dev.seedlog.tier.bucket.SegmentName;
 import dev.seedlog.tier.task.TaskSteps;
-import dev.seedlog.tier.task.TierContext;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -27,28 +25,30 @@ import java.util.zip.CRC32C;
  * only batch is empty and has offset 59. Consumers then skip the lost offsets, and uploads continue at offset 60.
  */
 final class GapUpload {
+    /** The segment counts as expired, so that it does not delay the retention of later segments. */
+    private static final long UPLOADED_MS = 0;
+
     private final PartitionStores stores;
     private final BufferSlice batch;
     private final SegmentIndex index;
 
-    /** Prepares the segment for the gap between the end of {@code manifest} and the local log start offset. */
-    GapUpload(TierContext context, PartitionStores stores, PartitionManifest manifest, int leaderEpoch) {
-        RemoteSegments uploaded = manifest.segments();
+    /** Prepares the segment for the gap between the end of {@code uploaded} and the local log start offset. */
+    GapUpload(PartitionStores stores, RemoteSegments uploaded, int leaderEpoch) {
         long baseOffset = uploaded.endOffset();
         long endOffset = stores.log.logStartOffset();
-        // The epochs of the lost records may be unknown, so the previous epoch lasts as long as possible.
+        // The lost records' epochs are unknown. A consumer sees no truncation if each epoch seems to end late.
         LeaderEpochCache epochs = new LeaderEpochCache();
-        epochs.assign(uploaded.epochOf(baseOffset - 1), baseOffset - 1);
-        int lastEpoch = Math.max(Math.max(0, epochs.latestEpoch()), stores.log.leaderEpochs().epochOf(endOffset - 1));
-        epochs.assign(lastEpoch, epochs.earliest() == null ? baseOffset : endOffset - 1);
+        if (!epochs.assign(uploaded.epochOf(baseOffset - 1), baseOffset - 1)) {
+            epochs.assign(0, baseOffset);
+        }
+        int lastEpoch = Math.max(epochs.latestEpoch(), stores.log.leaderEpochs().epochOf(endOffset - 1));
+        epochs.assign(lastEpoch, endOffset - 1);
         ProducerSnapshot producers = stores.local.producersAt(endOffset);
 
         this.stores = stores;
         this.batch = MutableRecordBatch.empty(endOffset - 1, lastEpoch);
-        this.index = new SegmentIndex(
-                new SegmentName(baseOffset, endOffset, lastEpoch, leaderEpoch, context.random.nextLong()),
-                manifest.deletedBelow(), context.env.clock().epochMillis(), List.of(chunkOf(batch, endOffset)),
-                epochs.entries(), stores.log.lookup().abortedTransactions(baseOffset, endOffset),
+        this.index = new SegmentIndex(new SegmentName(baseOffset, endOffset, lastEpoch, leaderEpoch, SegmentName.GAP),
+                /* logStartOffset= */ 0, UPLOADED_MS, List.of(chunkOf(batch, endOffset)), epochs.entries(), List.of(),
                 producers == null ? BufferSlice.EMPTY : BufferSlice.of(producers.bytes()));
     }
 

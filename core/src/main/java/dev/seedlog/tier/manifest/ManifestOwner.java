@@ -333,7 +333,7 @@ public final class ManifestOwner {
             unchanged = stored.unchanged();
             write();
         } else if (stores.isLostLocally(fitted.segments().endOffset()) && uploadedGapEnd != log.logStartOffset()) {
-            uploadGap(fitted);
+            uploadGap(fitted.segments());
         } else {
             steps.succeeded();
             state = State.GAP;
@@ -342,20 +342,25 @@ public final class ManifestOwner {
     }
 
     /** Uploads an empty segment for the offsets after the manifest's end, and then searches for segments again. */
-    private void uploadGap(PartitionManifest fitted) {
+    private void uploadGap(RemoteSegments uploaded) {
         long endOffset = log.logStartOffset();
         try {
-            new GapUpload(context, stores, fitted, leaderEpoch).start(steps, () -> {
+            new GapUpload(stores, uploaded, leaderEpoch).start(steps, () -> {
                 probes.hit("tier.manifest.gap-uploaded");
                 LOG.warn("Partition {}: offsets {} to {} were lost before they were uploaded; uploads continue after"
-                        + " them", log.partition(), fitted.segments().endOffset(), endOffset - 1);
+                        + " them", log.partition(), uploaded.endOffset(), endOffset - 1);
                 uploadedGapEnd = endOffset;
                 read();
-            }, error -> steps.retry(error, this::read));
+            }, this::onGapUploadFailed);
         } catch (CorruptFileException e) {
-            steps.retry(new StoreError(StoreError.Kind.REJECTED, objects.url(), String.valueOf(e.getMessage())),
-                    this::read);
+            onGapUploadFailed(new StoreError(StoreError.Kind.REJECTED, objects.url(), String.valueOf(e.getMessage())));
         }
+    }
+
+    /** Retention continues until the next {@link #reload} tries again, because it may have to free space. */
+    private void onGapUploadFailed(StoreError error) {
+        steps.logFailure(error);
+        state = State.GAP;
     }
 
     private void reportCut(@Nullable PartitionManifest stored) {

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.tier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tiered partition's only replica loses its oldest local segments. Each segment has ten records. */
 class LostFirstSegmentTest {
@@ -155,6 +157,45 @@ class LostFirstSegmentTest {
             t.awaitUploaded(15).expectReadsFrom(0);
             assertEquals(15, t.produce(Batches.at(t.nowMs())));
             t.awaitLocalStart(16).expectReadsFrom(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGapDoesNotDelayRetention(boolean doUploadsFail) {
+        try (var t = TieredTopic.on(1, "retention.ms", "60000")) {
+            t.cluster.allowDataLoss();
+            t.produce(15).awaitLocalStart(10).fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
+            t.produce(30).runFor(50_000);
+            SimulatedNode broker = loseSegments(t, 10);
+            if (!doUploadsFail) {
+                t.store.clearFaults();
+            }
+
+            broker.start().awaitServing();
+
+            t.awaitLeading().runFor(20_000);
+            assertTrue(t.offset(TieredTopic.EARLIEST) >= 40);
+        }
+    }
+
+    @Test
+    void interruptedUploadsOfTheGapLeaveNoObjects() {
+        try (var t = TieredTopic.on(1)) {
+            t.cluster.allowDataLoss();
+            t.produce(15).awaitLocalStart(10).fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
+            SimulatedNode broker = loseSegments(t.produce(10), 10);
+            t.store.clearFaults();
+            t.fail(StoreFault.FULL).where(url -> url.endsWith(BucketLayout.INDEX_SUFFIX));
+            broker.start().awaitServing();
+            t.runFor(10_000);
+            broker.stop();
+            t.store.clearFaults();
+
+            broker.start().awaitServing();
+
+            t.awaitUploaded(20).runFor(10_000);
+            assertEquals(2, t.urls(BucketLayout.LOG_SUFFIX).size());
         }
     }
 

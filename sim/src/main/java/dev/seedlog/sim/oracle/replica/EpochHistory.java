@@ -1,7 +1,6 @@
 package dev.seedlog.sim.oracle.replica;
 
 import dev.seedlog.log.epoch.EpochEntry;
-import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ final class EpochHistory {
         epochs.forEach(entry -> onRecord(entry.epoch(), entry.startOffset()));
         for (int i = 1; i < epochs.size(); i++) {
             long offset = epochs.get(i).startOffset();
-            if (listed.between(offset - 1, offset + 1).stream().noneMatch(RemoteSegment::isEmpty)) {
+            if (!listed.hasLostRecords(offset - 1, offset + 1)) {
                 checkSuccessor(epochs.get(i - 1).epoch(), epochs.get(i).epoch(), offset, wrong);
             }
         }
