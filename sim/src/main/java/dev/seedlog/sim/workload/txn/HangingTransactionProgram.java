@@ -94,7 +94,8 @@ public record HangingTransactionProgram(Workload workload, ClientSettings settin
                         return new AdminCall.Response<>(ErrorCode.forCode(result.errorCode()), result.errorMessage(),
                                 result.activeProducers());
                     });
-            admin().call(call, new Expected<>(recorder(), "describing the producers of " + partition, Set.of(),
+            admin().call(call, new Expected<>(recorder(), "describing the producers of " + partition,
+                    Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
                     producers -> producers.forEach(producer -> abortIfHanging(partition, producer)),
                     (error, certain) -> {}));
         }
@@ -122,9 +123,10 @@ public record HangingTransactionProgram(Workload workload, ClientSettings settin
                     version -> request, (body, version) -> AdminCall.Response.failed(WriteTxnMarkersResponse
                             .read(body, version).markers().get(0).topics().get(0).partitions().get(0).errorCode(),
                             null));
-            // The coordinator may have ended the transaction in the meantime.
+            // The coordinator may have ended the transaction in the meantime, or the topic may have been deleted.
             admin().call(call, new Expected<>(recorder(), "aborting a transaction in " + partition,
-                    Set.of(ErrorCode.INVALID_PRODUCER_EPOCH, ErrorCode.TRANSACTION_COORDINATOR_FENCED),
+                    Set.of(ErrorCode.INVALID_PRODUCER_EPOCH, ErrorCode.TRANSACTION_COORDINATOR_FENCED,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
                     done -> recorder().reached(RunSituation.HANGING_TRANSACTION_ABORTED), (error, certain) -> {}));
         }
     }
