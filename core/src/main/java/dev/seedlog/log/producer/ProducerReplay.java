@@ -138,7 +138,7 @@ public final class ProducerReplay {
             }
             segmentNumber++;
             located = false;
-            resumeAfterHole(segment);
+            resumeAfterCorruption(segment);
             noteMissing();
         }
         return isDone();
@@ -148,14 +148,14 @@ public final class ProducerReplay {
         return nextOffset >= endOffset || segmentNumber >= segments.size();
     }
 
-    /** Continues from the snapshot after a hole, because only that snapshot reflects the missing batches. */
-    private void resumeAfterHole(Segment replayed) {
+    /** Continues from the snapshot after a corrupt segment, which alone reflects the unreadable batches. */
+    private void resumeAfterCorruption(Segment replayed) {
         if (segmentNumber == segments.size()) {
             return;
         }
         long base = segments.get(segmentNumber).baseOffset();
-        if (replayed.corruption().ranges().stream().anyMatch(range -> range.isHole() && range.endOffset() == base)
-                && compactedBelow <= base && base <= endOffset && snapshots.isValid(base)) {
+        if (!replayed.corruption().ranges().isEmpty() && compactedBelow <= base && base <= endOffset
+                && snapshots.isValid(base)) {
             nextOffset = loadSnapshot(base);
             segmentNumber = segments.floor(nextOffset);
         }

@@ -180,6 +180,29 @@ class LeaderCatchUpTest {
         }
     }
 
+    /** Seed 171632347058: the transaction stayed open after the corrupt segment was deleted, which stopped uploads. */
+    @Test
+    void aCorruptMarkerInAnUploadedSegmentLeavesNoTransactionOpen() {
+        try (var t = TieredTopic.cluster(1, "transaction.partition.verification.enable", "false")
+                .create("local.retention.bytes", "-2", "local.retention.ms", "-2")) {
+            t.produce(7).produce(Batches.at(t.nowMs()).producer(7, 0, 0).transactional());
+            t.endTransaction(7, true);
+            SimulatedNode broker = t.produce(3).awaitUploaded(10).leader().stop();
+            String segment = LogFileNames.file("/data/" + PARTITION, 0, LogFileNames.LOG);
+            BatchCursor batches = ReplicaLog.batches(broker.disk().content(segment));
+            int markerEnd = 0;
+            while (batches.next() == BatchCursor.Step.BATCH && batches.batch().baseOffset() <= 8) {
+                markerEnd += batches.batch().sizeBytes();
+            }
+            broker.disk().media().rot(segment, markerEnd - 1, 1);
+            broker.disk().lose(LogFileNames.file("/data/" + PARTITION, 0, LogFileNames.INDEX));
+
+            broker.start().awaitServing();
+
+            t.awaitLocalStart(10).produce(20).awaitUploaded(30);
+        }
+    }
+
     /** Seed 6561093787: the transaction looked open, and the leader ended it a second time, always as committed. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
