@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>A Kafka controller may not elect another member, so there is no check while such a controller is registered.
+ * There is also no check if the metadata version has no directory assignments, which the report requires.
  */
 public final class LogEndChecks {
 
@@ -110,7 +111,7 @@ public final class LogEndChecks {
         PartitionImage partition = replica.metadata();
         boolean hasKafkaController = metadata.image().cluster().controllers().values().stream()
                 .anyMatch(controller -> !controller.isSeedlog());
-        if (hasKafkaController) {
+        if (hasKafkaController || !metadata.image().metadataVersion().hasDirectories()) {
             onVerified(replica);
         } else if (partition.leader() == brokerId) {
             return replica.isWaitingToLead() ? advanceElected(replica, check) : List.of();
