@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +158,7 @@ final class OperatorMistakes {
             mistake.run();
             if (before != null) {
                 recordLoss(partition, before,
-                        disk().isDirectory(log) ? ReplicaLog.read(disk(), log, 0).records().keySet() : Set.of());
+                        disk().isDirectory(log) ? ReplicaLog.read(disk(), log, 0).records() : Map.of());
             }
         };
     }
@@ -170,10 +169,15 @@ final class OperatorMistakes {
         return state != null && state.replicas().size() == 1;
     }
 
-    /** A partition's only replica may skip the offsets of its lost records, instead of reusing them. */
-    private void recordLoss(TopicPartition partition, ReplicaLog before, Set<Long> keptOffsets) {
-        List<Long> lost = before.records().keySet().stream().filter(offset -> !keptOffsets.contains(offset)).toList();
-        if (keptOffsets.isEmpty() && before.endOffset() > 0) {
+    /**
+     * A partition's only replica may skip the offsets of its lost records, instead of reusing them. A backup from
+     * before a power failure may have other records at those offsets.
+     */
+    private void recordLoss(TopicPartition partition, ReplicaLog before, Map<Long, ReplicaLog.Entry> after) {
+        List<Long> lost = before.records().entrySet().stream()
+                .filter(record -> !record.getValue().equals(after.get(record.getKey()))).map(Map.Entry::getKey)
+                .toList();
+        if (after.isEmpty() && before.endOffset() > 0) {
             recorder.discards(partition, 0, before.endOffset());
         } else if (!lost.isEmpty()) {
             recorder.discards(partition, lost.get(0), lost.get(lost.size() - 1) + 1);
