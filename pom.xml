@@ -39,7 +39,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes every jar byte-identical for the same sources. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -57,11 +57,11 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
-    <!-- ci/build/slow-tests.sh runs the slow tests. The windows and newest-jdk checks run the other-platform tests. -->
+    <!-- ci/build/slow-tests.sh runs the slow tests. The windows check runs the other-platform tests. -->
     <excludedGroups>slow,other-platform</excludedGroups>
   </properties>
 
-  <!-- Every module marks nullness with JSpecify, and tests with JUnit 5 and jqwik. -->
+  <!-- Every module marks nullness with JSpecify, and tests with JUnit and jqwik. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -100,7 +100,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -200,6 +200,29 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tool-versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -321,7 +344,7 @@
       <!-- Warnings fail the build on the JDK of CI. A newer one has new warnings, which must not stop its users. -->
       <id>lint</id>
       <activation>
-        <jdk>[17,18)</jdk>
+        <jdk>[25,26)</jdk>
       </activation>
       <build>
         <pluginManagement>
@@ -352,7 +375,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

@@ -17,24 +17,8 @@ updates:
     ignore:
       # The wire types are generated from these jars, so a new version changes what a node advertises.
       - dependency-name: org.apache.kafka:*
-      # Kafka's jars run in our tests with these, so the versions follow Kafka's.
-      - dependency-name: com.dynatrace.hash4j:hash4j
+      # Both brokers must accept the same subscription patterns, so the version follows Kafka's.
       - dependency-name: com.google.re2j:re2j
-      - dependency-name: org.pcollections:pcollections
-      # These need a newer JDK than 17.
-      - dependency-name: com.google.errorprone:error_prone_core
-        versions: ['>= 2.43']
-      - dependency-name: com.puppycrawl.tools:checkstyle
-        versions: ['>= 13']
-      # These need a newer Maven than 3.8, which mvnw accepts when it cannot download its own.
-      - dependency-name: org.codehaus.mojo:build-helper-maven-plugin
-        versions: ['>= 3.7']
-      - dependency-name: org.codehaus.mojo:exec-maven-plugin
-        versions: ['>= 3.7']
-      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
-        versions: ['>= 3.7']
-      - dependency-name: org.apache.maven.plugins:maven-source-plugin
-        versions: ['>= 3.5']
       # The test kit is compiled with JUnit 5, so that it runs with 5 and 6.
       - dependency-name: org.junit*
         update-types: [version-update:semver-major]
@@ -64,9 +48,6 @@ updates:
       - dependency-name: dev.seedlog:*
       # Tests name old and new versions of Kafka on purpose, and published figures name theirs.
       - dependency-name: org.apache.kafka:*
-      # Later versions need Maven 3.9.
-      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
-        versions: ['>= 3.7']
       # It must fit the slf4j-api 1.7 that Kafka's jars bring.
       - dependency-name: org.slf4j:slf4j-simple
       # Flink must be the release that its Kafka connector is built for. A new connector shows when to upgrade both.

@@ -53,7 +53,7 @@
       <!-- The mutation operators, for SampledMutants. -->
       <groupId>org.pitest</groupId>
       <artifactId>pitest</artifactId>
-      <version>1.30.2</version>
+      <version>1.31.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -18,35 +18,31 @@
   </licenses>
 
   <properties>
-    <agrona.version>2.6.1</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <avro.version>1.12.2</avro.version>
-    <byte-buddy.version>1.18.17</byte-buddy.version>
-    <!-- Version 13 needs JDK 21. -->
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <edn.version>0.7.1</edn.version>
-    <!-- The last version that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <jackson.version>2.23.1</jackson.version>
     <jose4j.version>0.9.7</jose4j.version>
+    <!-- Later versions print a message for AI agents into the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- The test kit is compiled with JUnit 5, so that it runs with 5 and 6. -->
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <lz4.version>1.17.1</lz4.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <!-- The version that Kafka's jars use in our tests. -->
-    <pcollections.version>4.0.2</pcollections.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <!-- The version that Kafka's jars use in our tests. -->
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- Kafka's version, so that both brokers accept the same subscription patterns. -->
     <re2j.version>1.8</re2j.version>
-    <!-- The version that Kafka's jars use in our tests. -->
-    <hash4j.version>0.22.0</hash4j.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.13</snappy.version>
     <spring.version>7.1.1</spring.version>
@@ -213,7 +209,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
@@ -248,6 +244,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -269,12 +270,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -14,7 +14,7 @@
   <description>The object store for s3:// locations, by the AWS SDK. Only a node that tiers to S3 needs it.</description>
 
   <properties>
-    <aws.version>2.61.7</aws.version>
+    <aws.version>2.61.10</aws.version>
   </properties>
 
   <dependencies>

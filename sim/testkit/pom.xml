@@ -13,6 +13,11 @@
   <name>Seedlog test kit</name>
   <description>Tests a Kafka application against an embedded cluster, or in the simulator with faults.</description>
 
+  <properties>
+    <!-- The test kit is compiled with JUnit 5, so that it runs with 5 and 6. -->
+    <junit.version>5.14.5</junit.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.seedlog</groupId>

@@ -51,7 +51,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
     </dependency>
     <dependency>
       <groupId>com.puppycrawl.tools</groupId>

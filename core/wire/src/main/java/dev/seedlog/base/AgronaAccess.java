@@ -2,7 +2,7 @@ package dev.seedlog.base;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Checks whether Agrona's buffers work in this JVM. Since JDK 17 they need access to {@code jdk.internal.misc}. */
+/** Checks whether Agrona's buffers work in this JVM. They need access to {@code jdk.internal.misc}. */
 public final class AgronaAccess {
 
     /** The JVM option that gives the access. */

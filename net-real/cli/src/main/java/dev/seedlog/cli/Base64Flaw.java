@@ -14,7 +14,7 @@ final class Base64Flaw {
     private static final String FLAG = "UseBASE64Intrinsics";
     /** Set by the launcher together with the option, because asking the JVM for its options takes 50 ms. */
     private static final String AVOIDED = "seedlog.base64.safe";
-    private static final int PATCHES_PER_UPDATE = 100;
+    private static final Runtime.Version FIRST_FIXED = Runtime.Version.parse("25.0.5.1");
 
     private Base64Flaw() {
     }
@@ -39,19 +39,8 @@ final class Base64Flaw {
         }
     }
 
-    /** Whether a version has the flaw. Versions between those with long support were never repaired. */
+    /** Whether a supported Java version has the flaw. */
     static boolean isIn(Runtime.Version version) {
-        int[] numbers = new int[4];
-        for (int i = 0; i < Math.min(numbers.length, version.version().size()); i++) {
-            numbers[i] = version.version().get(i);
-        }
-        int update = numbers[2] * PATCHES_PER_UPDATE + numbers[3];
-        return switch (version.feature()) {
-            case 17 -> update >= 600 && update < 2_200;
-            case 21 -> update < 1_301;
-            case 25 -> update < 501;
-            case 18, 19, 20, 22, 23, 24 -> true;
-            default -> false;
-        };
+        return version.compareToIgnoreOptional(FIRST_FIXED) < 0;
     }
 }

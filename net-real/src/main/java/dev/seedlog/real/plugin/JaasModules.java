@@ -1,9 +1,9 @@
 package dev.seedlog.real.plugin;
 
 import dev.seedlog.base.config.JaasEntry;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
@@ -29,10 +29,13 @@ public final class JaasModules extends Configuration {
     }
 
     /** Runs SASL code that takes its credentials from the current subject. */
-    public static <T> T runAs(Subject subject, PrivilegedExceptionAction<T> action) throws SaslException {
+    public static <T> T runAs(Subject subject, Callable<T> action) throws SaslException {
         try {
-            return Subject.doAs(subject, action);
-        } catch (PrivilegedActionException e) {
+            return Subject.callAs(subject, action);
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException unchecked) {
+                throw unchecked;
+            }
             throw e.getCause() instanceof SaslException failure ? failure : new SaslException("SASL failed", e);
         }
     }

@@ -13,26 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 
-/** Virtual threads are simulated like any other. Reflection lets this compile for Java 17. */
-@EnabledForJreRange(minVersion = 21)
-@Tag("other-platform")
+/** Virtual threads are simulated like any other. */
 class VirtualThreadsTest {
-
-    private static ExecutorService newExecutor() throws ReflectiveOperationException {
-        return (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
-    }
 
     @SimulatedTest(seeds = 1, brokers = 1)
     void theyWaitInVirtualTimeAndEndWithTheirProcess(Simulation sim) {
         List<Integer> done = new ArrayList<>();
-        var app = sim.process("app", () -> newExecutor().invokeAll(
+        var app = sim.process("app", () -> Executors.newVirtualThreadPerTaskExecutor().invokeAll(
                 Stream.of(3, 2, 1).<Callable<Boolean>>map(seconds -> () -> {
                     TimeUnit.SECONDS.sleep(seconds);
                     return done.add(seconds);
@@ -46,7 +37,7 @@ class VirtualThreadsTest {
 
     @SimulatedTest(seeds = 1, brokers = 1)
     void anInterruptEndsTheirWaitOnASocket(Simulation sim) throws Exception {
-        var threads = newExecutor();
+        var threads = Executors.newVirtualThreadPerTaskExecutor();
         var accepted = threads.submit(new ServerSocket(0)::accept);
         sim.runFor(ofMillis(1));
         threads.shutdownNow();

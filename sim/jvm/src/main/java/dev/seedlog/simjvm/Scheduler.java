@@ -47,7 +47,7 @@ final class Scheduler {
     }
 
     @Nullable SimulatedThread find(@Nullable Thread thread) {
-        return thread == null ? null : byId.get(thread.getId());
+        return thread == null ? null : byId.get(thread.threadId());
     }
 
     boolean isInside() {
@@ -62,7 +62,7 @@ final class Scheduler {
             throw failHere("starts a thread, but a run may have only " + MAX_THREADS);
         }
         threads.add(thread);
-        byId.put(thread.thread().getId(), thread);
+        byId.put(thread.thread().threadId(), thread);
     }
 
     void remove(SimulatedThread thread) {
@@ -140,7 +140,7 @@ final class Scheduler {
         }
         // One snapshot, because a thread that has just yielded control may hold a monitor for a moment.
         List<ThreadInfo> all = List.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 1));
-        return all.stream().filter(each -> each.getThreadId() == holder.thread().getId()
+        return all.stream().filter(each -> each.getThreadId() == holder.thread().threadId()
                 && each.getThreadState() == Thread.State.BLOCKED && byId.containsKey(each.getLockOwnerId()))
                 .anyMatch(blocked -> all.stream().anyMatch(owner -> owner.getThreadId() == blocked.getLockOwnerId()
                         && owner.getThreadState() == Thread.State.WAITING

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole runs: a correct node passes and is deterministic, and a node with a bug is found. */
-@Tag("whole-runs")
 class SeedRunTest {
 
     private static final int SEEDS = 60;

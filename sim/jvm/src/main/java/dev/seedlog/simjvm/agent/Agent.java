@@ -46,7 +46,7 @@ public final class Agent {
         } catch (IOException | ReflectiveOperationException | UnmodifiableClassException | RuntimeException
                 | LinkageError e) {
             problem =
-                    "The simulation does not support " + jdk() + " (" + e + "); run it on a current OpenJDK 17 or 25.";
+                    "The simulation does not support " + jdk() + " (" + e + "); run it on a current OpenJDK 25.";
         }
     }
 

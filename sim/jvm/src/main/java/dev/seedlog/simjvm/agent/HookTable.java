@@ -42,7 +42,7 @@ final class HookTable {
     HookTable() {
         HOOK_CLASSES.stream().flatMap(type -> Stream.of(type.getMethods())).forEach(method -> {
             Hook hook = method.getAnnotation(Hook.class);
-            if (hook != null && hook.since() <= Runtime.version().feature()) {
+            if (hook != null) {
                 for (String member : hook.of()) {
                     add(new Entry(member, hook.at(), StaticCall.of(method), StaticCall.of(hook.in(), hook.when())));
                 }

@@ -41,7 +41,4 @@ public @interface Hook {
 
     /** The class of the guard. */
     Class<?> in() default ScheduledThread.class;
-
-    /** The first Java release that has the members. */
-    int since() default 17;
 }

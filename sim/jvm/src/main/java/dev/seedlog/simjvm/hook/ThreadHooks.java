@@ -40,7 +40,7 @@ public final class ThreadHooks {
                 && !thread.getName().equals("Keep-Alive-Timer");
     }
 
-    @Hook(at = At.BODY, of = "java/lang/ThreadBuilders.newVirtualThread", when = "isScheduled", since = 19)
+    @Hook(at = At.BODY, of = "java/lang/ThreadBuilders.newVirtualThread", when = "isScheduled")
     public static Thread newVirtualThread(@Nullable Object scheduler, @Nullable String name, int characteristics,
             Runnable task) {
         return ScheduledThread.require().process().newVirtualThread(Objects.requireNonNullElse(name, ""), task,
@@ -86,7 +86,7 @@ public final class ThreadHooks {
         return peer(other).state();
     }
 
-    @Hook(at = At.BODY, of = THREAD + "threadState", when = "isPeer", since = 19)
+    @Hook(at = At.BODY, of = THREAD + "threadState", when = "isPeer")
     public static Thread.State internalState(Thread other) {
         return state(other);
     }
@@ -110,7 +110,7 @@ public final class ThreadHooks {
         }
     }
 
-    @Hook(at = At.BODY, of = THREAD + "sleep(Ljava/time/Duration;)V", when = "isScheduled", since = 19)
+    @Hook(at = At.BODY, of = THREAD + "sleep(Ljava/time/Duration;)V", when = "isScheduled")
     public static void sleep(Duration duration) throws InterruptedException {
         ScheduledThread.require().sleep(TimeUnit.NANOSECONDS.convert(duration));
     }

@@ -105,12 +105,6 @@ public final class ValueHooks {
         return true;
     }
 
-    /** JDK 17 replaces the frames of a reflective call once it is warm, and records may carry stack traces. */
-    @Hook(at = At.RESULT, of = "jdk/internal/reflect/ReflectionFactory.inflationThreshold()I")
-    public static int inflationThreshold(int configured) {
-        return Integer.MAX_VALUE;
-    }
-
     /** A JVM numbers its proxy classes and their modules in the order of their first use. */
     @Hook(at = At.RESULT, of = "java/lang/StackTraceElement.toString")
     public static String frameText(String text) {
