@@ -96,7 +96,7 @@ final class Queues implements AutoCloseable {
                     Map.of(new ConfigResource(ConfigResource.Type.GROUP, id), List.of(earliest))).all().get();
             for (int i = 0; i < consumers; i++) {
                 members.add(cluster.shareConsumer(Map.of("group.id", id)));
-                members.get(members.size() - 1).subscribe(List.of(topic));
+                members.getLast().subscribe(List.of(topic));
             }
         }
         BrokerCluster.await("all share consumers have their partitions", () -> {

@@ -81,7 +81,7 @@ final class ScaleReport {
         for (int half = 0; half <= 2; half++) {
             chart.gridLine(left, top + PLOT_HEIGHT - half * PLOT_HEIGHT / 2, PLOT_WIDTH, Spread.format(max * half / 2));
         }
-        double range = Math.log((double) sizes.get(sizes.size() - 1) / sizes.get(0));
+        double range = Math.log((double) sizes.getLast() / sizes.get(0));
         IntUnaryOperator xOf = size -> left + (int) (PLOT_WIDTH * Math.log((double) size / sizes.get(0)) / range);
         sizes.forEach(size -> chart.text(xOf.applyAsInt(size), top + PLOT_HEIGHT + Chart.LINE_HEIGHT, "note middle",
                 "%,d".formatted(size)));

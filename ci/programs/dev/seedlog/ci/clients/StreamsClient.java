@@ -169,7 +169,7 @@ public final class StreamsClient {
             long window = timestamp(number) / StreamsInstance.WINDOW_MS * StreamsInstance.WINDOW_MS;
             List<Long> values = expected.computeIfAbsent(counts ? key(number) + "@" + window : key(number),
                     unseen -> new ArrayList<>());
-            long last = values.isEmpty() ? 0 : values.get(values.size() - 1);
+            long last = values.isEmpty() ? 0 : values.getLast();
             values.add(counts ? last + 1 : topic.equals(StreamsInstance.TOTALS) ? last + number
                     : number * (number % KEYS + 1L));
         }
@@ -212,7 +212,7 @@ public final class StreamsClient {
      */
     private static boolean isCovered(String topic, List<Long> expected, List<Long> found) {
         return topic.equals(StreamsInstance.JOINED) ? found.containsAll(expected) : !found.isEmpty()
-                && found.get(found.size() - 1) >= expected.get(expected.size() - 1);
+                && found.getLast() >= expected.getLast();
     }
 
     private static void compare(String topic, Map<String, List<Long>> expected, Map<String, List<Long>> read,

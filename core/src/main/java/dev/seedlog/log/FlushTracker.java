@@ -266,14 +266,14 @@ public final class FlushTracker {
     /** Takes a producer snapshot; it is written when the records below {@code offset} are flushed. */
     void snapshotAt(long offset) {
         if (!log.snapshots.contains(offset) && (snapshots.isEmpty()
-                || snapshots.get(snapshots.size() - 1).offset() != offset)) {
+                || snapshots.getLast().offset() != offset)) {
             snapshots.add(ProducerSnapshot.of(offset, log.producers().entries()));
         }
     }
 
     /** Whether the latest producer snapshot is large and still in memory. Each roll would buffer another snapshot. */
     boolean holdsLargeSnapshot() {
-        return !snapshots.isEmpty() && snapshots.get(snapshots.size() - 1).bytes().length > LARGE_SNAPSHOT_BYTES;
+        return !snapshots.isEmpty() && snapshots.getLast().bytes().length > LARGE_SNAPSHOT_BYTES;
     }
 
     /** Queues an existing producer snapshot for writing, for example a snapshot rebuilt by recovery. */

@@ -73,7 +73,7 @@ public final class MetricTable {
         List<String> smallestFirst = new ArrayList<>(bytesByTag.keySet());
         smallestFirst.sort(Comparator.comparingLong(tag -> bytesByTag.getOrDefault(tag, 0L)));
         while (totalBytes > maxBytes) {
-            totalBytes -= requireNonNull(bytesByTag.remove(smallestFirst.remove(smallestFirst.size() - 1)));
+            totalBytes -= requireNonNull(bytesByTag.remove(smallestFirst.removeLast()));
         }
         long rowsBefore = rows.size();
         rows.removeIf(row -> !bytesByTag.containsKey(row.tags[0]));

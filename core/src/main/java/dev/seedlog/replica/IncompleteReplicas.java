@@ -160,7 +160,7 @@ final class IncompleteReplicas {
         if (ranges.isEmpty() || log.corruption().isOutdated() || !log.isOnline() || !log.isAppendable()) {
             return;
         }
-        CorruptRange last = ranges.get(ranges.size() - 1);
+        CorruptRange last = ranges.getLast();
         try {
             if (last.startOffset() >= log.highWatermark() && last.endOffset() >= log.logEndOffset()) {
                 log.truncateTo(last.startOffset());

@@ -18,7 +18,7 @@ public record Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType
      */
     public static boolean append(List<Acknowledgement> to, long firstOffset, long lastOffset, List<Byte> typeIds,
             boolean mayRenew) {
-        long previousLast = to.isEmpty() ? -1 : to.get(to.size() - 1).lastOffset;
+        long previousLast = to.isEmpty() ? -1 : to.getLast().lastOffset;
         boolean hasWrongTypeCount = typeIds.size() > 1 && lastOffset - firstOffset != typeIds.size() - 1;
         if (firstOffset > lastOffset || firstOffset < previousLast || typeIds.isEmpty() || hasWrongTypeCount) {
             return false;

@@ -122,10 +122,10 @@ public final class Acquisition {
 
     private void add(long firstOffset, long lastOffset, int deliveryCount) {
         count += lastOffset - firstOffset + 1;
-        StateBatch previous = acquired.isEmpty() ? null : acquired.get(acquired.size() - 1);
+        StateBatch previous = acquired.isEmpty() ? null : acquired.getLast();
         boolean continues = previous != null && previous.lastOffset() + 1 == firstOffset
                 && previous.deliveryCount() == deliveryCount && firstOffset - previous.firstOffset() < batchSize;
-        long runFirst = continues ? acquired.remove(acquired.size() - 1).firstOffset() : firstOffset;
+        long runFirst = continues ? acquired.removeLast().firstOffset() : firstOffset;
         acquired.add(new StateBatch(runFirst, lastOffset, RecordState.ACQUIRED, (short) deliveryCount));
     }
 

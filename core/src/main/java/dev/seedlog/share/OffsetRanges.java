@@ -22,7 +22,7 @@ final class OffsetRanges {
 
     /** The offset after the last range. */
     long endOffset() {
-        return ranges.isEmpty() ? startOffset : ranges.get(ranges.size() - 1).lastOffset + 1;
+        return ranges.isEmpty() ? startOffset : ranges.getLast().lastOffset + 1;
     }
 
     List<InFlightRange> all() {

@@ -38,7 +38,7 @@ public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int 
 
     /** The offset after the last one that has a state. */
     long endOffset() {
-        return batches.isEmpty() ? startOffset : batches.get(batches.size() - 1).lastOffset() + 1;
+        return batches.isEmpty() ? startOffset : batches.getLast().lastOffset() + 1;
     }
 
     /** This state without the offsets from one on. */

@@ -53,7 +53,7 @@ public record StateBatch(long firstOffset, long lastOffset, RecordState state, s
     }
 
     private static void append(List<StateBatch> batches, StateBatch next) {
-        StateBatch last = batches.isEmpty() ? null : batches.get(batches.size() - 1);
+        StateBatch last = batches.isEmpty() ? null : batches.getLast();
         if (last != null && last.lastOffset + 1 == next.firstOffset && PROGRESS.compare(last, next) == 0) {
             batches.set(batches.size() - 1,
                     new StateBatch(last.firstOffset, next.lastOffset, next.state, next.deliveryCount));

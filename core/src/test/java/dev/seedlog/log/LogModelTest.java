@@ -119,7 +119,7 @@ class LogModelTest {
             return;
         }
         assertEquals(model, LogWorld.readAll(log, log.logStartOffset(), 1 + number % 1_500));
-        assertEquals(model.get(model.size() - 1).lastOffset() + 1, log.logEndOffset());
+        assertEquals(model.getLast().lastOffset() + 1, log.logEndOffset());
         Read first = null;
         for (Read batch : model) {
             if (first == null && batch.maxTimestampMs() >= number) {

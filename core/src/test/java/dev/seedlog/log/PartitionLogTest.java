@@ -63,7 +63,7 @@ class PartitionLogTest {
         List<Read> found = new ArrayList<>();
         LogWorld.decode(log.read(13, 1_000_000, false, Long.MAX_VALUE), found);
         assertEquals(10, found.get(0).baseOffset());
-        assertEquals(49, found.get(found.size() - 1).lastOffset());
+        assertEquals(49, found.getLast().lastOffset());
         assertTrue(log.read(51, 100, true, Long.MAX_VALUE).outOfRange());
         assertFalse(log.read(50, 100, true, Long.MAX_VALUE).outOfRange());
     }
@@ -99,7 +99,7 @@ class PartitionLogTest {
         PartitionLog log = withBatches(10, 5);
         List<Read> found = new ArrayList<>();
         LogWorld.decode(log.read(0, 1_000_000, false, 25), found);
-        assertEquals(24, found.get(found.size() - 1).lastOffset());
+        assertEquals(24, found.getLast().lastOffset());
         assertNull(log.read(25, 1_000_000, true, 25).region());
     }
 

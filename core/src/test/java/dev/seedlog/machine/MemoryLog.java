@@ -96,7 +96,7 @@ public final class MemoryLog<T> implements StateMachineLog<T> {
     public void regain() {
         lost = false;
         while (records.size() > highWatermark) {
-            records.remove(records.size() - 1);
+            records.removeLast();
         }
     }
 

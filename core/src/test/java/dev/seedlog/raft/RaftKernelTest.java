@@ -162,7 +162,7 @@ class RaftKernelTest {
                 new ControlHistory(VoterSet.EMPTY), List.of(TestCluster.endpoints(1))), QuorumState.INITIAL,
                 new SeededRandom(1));
         List<RaftEffect> sent = kernel.step(new RaftInput.Start(), 0).effects();
-        RaftEffect.SendRequest send = (RaftEffect.SendRequest) sent.get(sent.size() - 1);
+        RaftEffect.SendRequest send = (RaftEffect.SendRequest) sent.getLast();
         assertEquals(TestCluster.endpoints(1), send.destination());
         RaftOutput found = kernel.step(new RaftInput.ResponseReceived(send.correlationId(), new RaftResponse.Fetch(
                 ErrorCode.FENCED_LEADER_EPOCH, new LeaderInfo(3, 2, TestCluster.endpoints(2)), -1, 0,

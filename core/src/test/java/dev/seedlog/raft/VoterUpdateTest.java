@@ -142,7 +142,7 @@ class VoterUpdateTest {
         start(2, TestCluster.endpoints(2), 1, voter(2));
         assertEquals(ErrorCode.NONE, update(new Voter(key(2), ELSEWHERE, 0, 2)));
         assertEquals(new Voter(key(2), ELSEWHERE, 0, 2), kernel.voters().voter(2));
-        assertEquals("voters", log.entries.get(log.entries.size() - 1).value());
+        assertEquals("voters", log.entries.getLast().value());
         int size = log.entries.size();
         assertEquals(ErrorCode.VOTER_NOT_FOUND, update(voter(3)));
         assertEquals(ErrorCode.VOTER_NOT_FOUND,

@@ -26,6 +26,6 @@ public record HistoryViolation(String anomaly, int key, String what, List<Long> 
 
     /** The index of the last entry that shows it, or -1. */
     public long shownAt() {
-        return operations.isEmpty() ? -1 : operations.get(operations.size() - 1);
+        return operations.isEmpty() ? -1 : operations.getLast();
     }
 }

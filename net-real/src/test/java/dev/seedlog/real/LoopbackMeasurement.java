@@ -47,7 +47,7 @@ public final class LoopbackMeasurement {
         BlockingQueue<HostPort> ready = new ArrayBlockingQueue<>(1);
         Meter meter = new Meter();
         RealNode node = RealNode.start(RealNodeOptions.named("measured"), (env, control) -> {
-            meter.shardThread = Thread.currentThread().getId();
+            meter.shardThread = Thread.currentThread().threadId();
             return new Server(env, control, meter);
         }, new NodeListener() {
             @Override

@@ -159,7 +159,7 @@ public final class TlsMeasurement {
         ShardProgram on(ShardEnv shard, NodeControl node) {
             env = shard;
             control = node;
-            thread = Thread.currentThread().getId();
+            thread = Thread.currentThread().threadId();
             return this;
         }
 

@@ -94,7 +94,7 @@ final class ApiEmitter {
 
     /** A switch over all APIs would not fit a screen, so the table is cut by key. */
     private void emitLookupInChunks() {
-        int last = requests.get(requests.size() - 1).apiKey() / CHUNK;
+        int last = requests.getLast().apiKey() / CHUNK;
         text.blank();
         text.line("private static @Nullable Api forId(short id, int chunk) {");
         text.line("return switch (chunk) {");
@@ -138,7 +138,7 @@ final class ApiEmitter {
         text.line(" */");
         text.line("public WireMessage " + method + "(WireReader in, short version) {");
         text.line("WireMessage message = switch (id / " + CHUNK + ") {");
-        int last = requests.get(requests.size() - 1).apiKey() / CHUNK;
+        int last = requests.getLast().apiKey() / CHUNK;
         for (int chunk = 0; chunk < last; chunk++) {
             text.line("case " + chunk + " -> " + method + chunk + "(in, version);");
         }

@@ -111,7 +111,7 @@ final class ExtensionEmitter {
     }
 
     private boolean isLast(Part part) {
-        return extension.parts().get(extension.parts().size() - 1) == part;
+        return extension.parts().getLast() == part;
     }
 
     private static String method(FieldType type) {

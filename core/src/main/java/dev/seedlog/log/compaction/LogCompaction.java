@@ -323,7 +323,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
             Segment segment = segments.get(number);
             bytes += segment.sizeBytes();
             indexBytes += segment.indexes().sizeBytes();
-            List<Segment> last = all.isEmpty() ? null : all.get(all.size() - 1);
+            List<Segment> last = all.isEmpty() ? null : all.getLast();
             if (last == null || bytes > log.config().segmentBytes() || indexBytes > log.config().segmentIndexBytes()
                     || endOf(number) - 1 - last.get(0).baseOffset() > Integer.MAX_VALUE) {
                 last = new ArrayList<>();
@@ -348,7 +348,7 @@ final class LogCompaction implements SegmentRewrites.Rewrite {
         if (segmentNumber == group.size()) {
             requireOutput().flush();
             requireOutput().segment().seal();
-            requireOutput().segment().inheritAge(group.get(group.size() - 1));
+            requireOutput().segment().inheritAge(group.getLast());
             swap = new SegmentSwap(log, group, requireOutput().segment(), range.endOffset(), wake);
             state = State.SWAPPING;
             swap.begin(group.get(0) == segments.get(0));

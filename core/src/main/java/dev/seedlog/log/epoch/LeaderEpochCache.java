@@ -139,17 +139,17 @@ public final class LeaderEpochCache {
             return false;
         }
         if (!entries.isEmpty()) {
-            EpochEntry last = entries.get(entries.size() - 1);
+            EpochEntry last = entries.getLast();
             if (last.epoch() == epoch && startOffset >= last.startOffset()) {
                 return false;
             }
         }
         while (!entries.isEmpty()) {
-            EpochEntry last = entries.get(entries.size() - 1);
+            EpochEntry last = entries.getLast();
             if (last.epoch() < epoch && last.startOffset() < startOffset) {
                 break;
             }
-            entries.remove(entries.size() - 1);
+            entries.removeLast();
         }
         entries.add(new EpochEntry(epoch, startOffset));
         return true;
@@ -186,7 +186,7 @@ public final class LeaderEpochCache {
 
     /** The newest epoch, or -1. */
     public int latestEpoch() {
-        return entries.isEmpty() ? -1 : entries.get(entries.size() - 1).epoch();
+        return entries.isEmpty() ? -1 : entries.getLast().epoch();
     }
 
     /** The oldest entry. */
@@ -249,8 +249,8 @@ public final class LeaderEpochCache {
 
     /** Removes the epochs that begin at {@code endOffset} or later. */
     public void truncateFromEnd(long endOffset) {
-        while (!entries.isEmpty() && entries.get(entries.size() - 1).startOffset() >= endOffset) {
-            entries.remove(entries.size() - 1);
+        while (!entries.isEmpty() && entries.getLast().startOffset() >= endOffset) {
+            entries.removeLast();
         }
         deletedBelow = Math.min(deletedBelow, endOffset);
     }

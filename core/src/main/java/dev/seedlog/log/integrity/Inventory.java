@@ -160,7 +160,7 @@ public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, 
 
     /** The base offset of the last listed segment; -1 if there is none. */
     public long lastBaseOffset() {
-        return segments.isEmpty() ? -1 : segments.get(segments.size() - 1).baseOffset;
+        return segments.isEmpty() ? -1 : segments.getLast().baseOffset;
     }
 
     /** The summary of the segment at an offset; null if there is none. */

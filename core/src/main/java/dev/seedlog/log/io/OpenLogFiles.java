@@ -135,7 +135,7 @@ final class OpenLogFiles {
 
     /** Removes a closed file from the list, and moves the last entry into its slot. */
     void closed(Entry file) {
-        Entry last = open.remove(open.size() - 1);
+        Entry last = open.removeLast();
         if (last != file) {
             open.set(file.place, last);
             last.place = file.place;

@@ -146,10 +146,10 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         List<ProducerEntry> producers = new ArrayList<>();
         for (int at = HEADER_BYTES; at < bytes.length; at += ENTRY_BYTES) {
             long producerId = buffer.getLong(at, ByteOrder.BIG_ENDIAN);
-            if (producers.isEmpty() || producers.get(producers.size() - 1).producerId != producerId) {
+            if (producers.isEmpty() || producers.getLast().producerId != producerId) {
                 producers.add(new ProducerEntry(producerId));
             }
-            decodeInto(producers.get(producers.size() - 1), buffer, at);
+            decodeInto(producers.getLast(), buffer, at);
         }
         return producers;
     }

@@ -92,7 +92,7 @@ public final class CorruptBatchDiscarder {
         steps.add(this::flushDirectory);
         if (log.inventory != null) {
             List<Long> baseOffsets = excisions.stream().map(excision -> excision.segment().baseOffset()).toList();
-            long endOffset = ranges().get(ranges().size() - 1).endOffset();
+            long endOffset = ranges().getLast().endOffset();
             Inventory inventory = log.inventory.withGaps(endOffset, baseOffsets);
             steps.add(next -> inventory.write(log.context.disk(), log.directory(), next));
         }

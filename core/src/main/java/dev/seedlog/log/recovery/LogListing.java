@@ -182,7 +182,7 @@ final class LogListing {
     private void deleteBelowStart() {
         long firstKept = hints.firstKept(baseOffsets, log.snapshots);
         boolean startReached = !baseOffsets.isEmpty()
-                && baseOffsets.get(baseOffsets.size() - 1) >= hints.logStartOffset();
+                && baseOffsets.getLast() >= hints.logStartOffset();
         boolean isStartListed = log.inventory == null || log.inventory.startOffset() >= firstKept;
         while (startReached && isStartListed && baseOffsets.get(0) < firstKept) {
             Segment.open(log.context, log.directory, baseOffsets.remove(0), log.config).delete();

@@ -27,7 +27,7 @@ public final class SegmentList {
 
     /** The last segment, to which batches are appended. */
     public Segment active() {
-        return segments.get(segments.size() - 1);
+        return segments.getLast();
     }
 
     /** Whether there is no segment. */
@@ -64,7 +64,7 @@ public final class SegmentList {
     }
 
     public Segment removeLast() {
-        return segments.remove(segments.size() - 1);
+        return segments.removeLast();
     }
 
     /** Removes the segment at this index. */

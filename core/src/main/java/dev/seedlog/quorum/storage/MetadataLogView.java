@@ -29,7 +29,7 @@ public final class MetadataLogView implements RaftLogView {
         log.write();
         List<EpochEntry> epochs = epochs();
         return new OffsetAndEpoch(log.logEndOffset(),
-                epochs.isEmpty() ? earliestSnapshotEpoch() : epochs.get(epochs.size() - 1).epoch());
+                epochs.isEmpty() ? earliestSnapshotEpoch() : epochs.getLast().epoch());
     }
 
     @Override

@@ -108,7 +108,7 @@ public final class ApiRow<Q extends WireMessage> {
 
     /** The nodes of the cluster do not need the last permission. */
     public ApiRow<Q> exceptNodes() {
-        Permission<Q> last = permissions.remove(permissions.size() - 1);
+        Permission<Q> last = permissions.removeLast();
         permissions.add(new Permission<>(last.operation(), last.resourceType(), last.resourceName(), true));
         return this;
     }

@@ -59,10 +59,10 @@ public final class Listing {
             @Override
             public void onSuccess(List<ListedObject> page) {
                 found.addAll(page);
-                if (page.size() < ObjectStore.MAX_PAGE_OBJECTS || isEnough.test(page.get(page.size() - 1).key())) {
+                if (page.size() < ObjectStore.MAX_PAGE_OBJECTS || isEnough.test(page.getLast().key())) {
                     done.onSuccess(found);
                 } else {
-                    store.list(prefix, page.get(page.size() - 1).key(), this);
+                    store.list(prefix, page.getLast().key(), this);
                 }
             }
 

@@ -27,7 +27,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
 
     /** Returns the offset at which the next upload starts. */
     public long endOffset() {
-        return all.isEmpty() ? startOffset : all.get(all.size() - 1).endOffset();
+        return all.isEmpty() ? startOffset : all.getLast().endOffset();
     }
 
     /** Returns the gaps in order: before the first segment, between segments, and from the end up to the offset. */

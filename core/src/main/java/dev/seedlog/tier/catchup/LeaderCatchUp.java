@@ -224,7 +224,7 @@ public final class LeaderCatchUp {
     }
 
     private void readLast(RemoteSegments uploaded, State next) {
-        RemoteSegment segment = uploaded.all().isEmpty() ? null : uploaded.all().get(uploaded.all().size() - 1);
+        RemoteSegment segment = uploaded.all().isEmpty() ? null : uploaded.all().getLast();
         if (segment == null || segment.isRestored() || segment.isCut()) {
             continueWith(next);
             return;

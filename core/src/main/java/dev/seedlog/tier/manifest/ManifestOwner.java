@@ -206,7 +206,7 @@ public final class ManifestOwner {
                 + (gaps.size() > 1 ? " and later ones" : "") + " are in neither tier, so uploads are paused; copy their"
                 + " objects back, or delete all records up to the end of the gap with seedlog topic trim "
                 + log.partition().topic() + " -p " + log.partition().partition() + " --before "
-                + gaps.get(gaps.size() - 1).toOffset();
+                + gaps.getLast().toOffset();
     }
 
     public void stop() {

@@ -190,7 +190,7 @@ public abstract class ObjectStoreContract extends WorldTest {
         keys.stream().map(key -> client.put(key, ONE)).toList().forEach(Request::value);
         List<String> page = client.keys("p/", "");
         assertEquals(keys.subList(0, ObjectStore.MAX_PAGE_OBJECTS), page);
-        assertEquals(keys.subList(page.size(), keys.size()), client.keys("p/", page.get(page.size() - 1)));
+        assertEquals(keys.subList(page.size(), keys.size()), client.keys("p/", page.getLast()));
     }
 
     @Test

@@ -78,7 +78,7 @@ public abstract class SharedListenersContract extends WorldTest {
     void aSharedConnectionIsServedOnTheShardThatSharesIt() {
         share(1);
         Peer peer = open();
-        while (acceptedBy.get(acceptedBy.size() - 1) != 1) {
+        while (acceptedBy.getLast() != 1) {
             peer = open();
         }
         Connection connection = peer.connection();

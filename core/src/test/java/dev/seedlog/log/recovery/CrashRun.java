@@ -368,7 +368,7 @@ final class CrashRun {
     }
 
     private static long endOf(List<Written> batches) {
-        return batches.isEmpty() ? 0 : batches.get(batches.size() - 1).read.lastOffset() + 1;
+        return batches.isEmpty() ? 0 : batches.getLast().read.lastOffset() + 1;
     }
 
     private boolean matching(List<Read> found, List<Written> expected) {

@@ -179,7 +179,7 @@ class TransactionVerifierTest {
         /** Gives all partitions this result. */
         void respond(ErrorCode error) {
             List<AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult> topics = new ArrayList<>();
-            for (var topic : asked.get(asked.size() - 1).transactions().get(0).topics()) {
+            for (var topic : asked.getLast().transactions().get(0).topics()) {
                 topics.add(AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult.builder().name(topic.name())
                         .resultsByPartition(topic.partitions().stream()
                                 .map(partition -> AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult.builder()

@@ -113,7 +113,7 @@ final class EdnParser {
 
     private static Map<Object, Object> map(List<Object> elements) {
         if (elements.size() % 2 != 0) {
-            throw new EdnSyntaxException("a map has the key " + elements.get(elements.size() - 1) + " without a value");
+            throw new EdnSyntaxException("a map has the key " + elements.getLast() + " without a value");
         }
         Map<Object, Object> map = new LinkedHashMap<>();
         for (int i = 0; i < elements.size(); i += 2) {

@@ -61,7 +61,7 @@ final class QueueExport {
         history.forEach(export::survey);
         history.forEach(export::convert);
         if (export.hasDrain) {
-            export.complete(history.get(history.size() - 1), F.DRAIN, new OpValue.Numbers(export.drained), Extras.NONE);
+            export.complete(history.getLast(), F.DRAIN, new OpValue.Numbers(export.drained), Extras.NONE);
         }
     }
 

@@ -78,8 +78,8 @@ final class GroupLife {
         member.process = process;
         member.generation = value.generation();
         member.gone = false;
-        while (!largest.isEmpty() && largest.get(largest.size() - 1).generation <= value.generation()) {
-            largest.remove(largest.size() - 1);
+        while (!largest.isEmpty() && largest.getLast().generation <= value.generation()) {
+            largest.removeLast();
         }
         largest.add(new Joined(value.generation(), index));
         violations.reachedIf(HistorySituation.GENERATION_SHARED,

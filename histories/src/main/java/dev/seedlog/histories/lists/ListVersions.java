@@ -52,7 +52,7 @@ final class ListVersions {
     }
 
     private static @Nullable Long last(List<Long> values) {
-        return values.isEmpty() ? NOTHING : values.get(values.size() - 1);
+        return values.isEmpty() ? NOTHING : values.getLast();
     }
 
     /** Each read must be a prefix of every longer one. */
@@ -83,7 +83,7 @@ final class ListVersions {
     void addEdges(DependencyGraph graph, List<ListTxn> transactions) {
         List<List<Long>> sorted = sorted();
         List<Long> order = new ArrayList<>(new LinkedHashSet<>(sorted.isEmpty() ? List.of()
-                : sorted.get(sorted.size() - 1)));
+                : sorted.getLast()));
         Map<Long, Long> previous = new HashMap<>();
         Long before = NOTHING;
         for (Long value : order) {

@@ -84,14 +84,14 @@ final class ReadCheck {
                         writer);
             }
         }
-        ListTxn writer = values.isEmpty() ? null : list.writer(values.get(values.size() - 1));
+        ListTxn writer = values.isEmpty() ? null : list.writer(values.getLast());
         violations.reachedIf(HistorySituation.LIST_MULTIPLE_APPENDS_READ,
                 writer != null
                         && writer != reader
                         && values.size() > 1
                         && list.writer(values.get(values.size() - 2)) == writer);
-        if (writer != null && writer != reader && !isLast(writer, key, values.get(values.size() - 1))) {
-            report(ListAnomaly.G1B, reader, "list " + key + " was read up to value " + values.get(values.size() - 1)
+        if (writer != null && writer != reader && !isLast(writer, key, values.getLast())) {
+            report(ListAnomaly.G1B, reader, "list " + key + " was read up to value " + values.getLast()
                     + ", but the transaction that appended that value appended more afterwards", writer);
         }
     }

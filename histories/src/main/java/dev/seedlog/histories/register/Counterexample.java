@@ -49,7 +49,7 @@ record Counterexample(List<Access> accesses, Access impossible, List<Access> ord
         if (order.isEmpty()) {
             return ", but the register was empty";
         }
-        Access last = order.get(order.size() - 1);
+        Access last = order.getLast();
         // The impossible operation must follow each one that had completed when it was invoked.
         int predecessor = lastIndex(order.size(), access -> access.returnedAt() < impossible.invokedAt());
         boolean isStale = predecessor >= 0 && !leavesExpected(order.get(predecessor));

@@ -95,7 +95,7 @@ final class ProgressCheck {
     private void checkRecords(Start start) {
         Call call = start.call();
         List<Reset> earlier = partition.resets.stream().filter(reset -> reset.call().from() < call.to()).toList();
-        Reset reset = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1);
+        Reset reset = earlier.isEmpty() ? null : earlier.getLast();
         if (reset != null && !evidence.mustSee(call, reset.call().end())) {
             return;
         }

@@ -274,6 +274,6 @@ public final class ShareChecker implements OpSink {
         Group group = groups.get(sent.group());
         SharePartitionHistory partition = group == null ? null : group.partitions.get(sent.key());
         return partition != null && sent.acks().stream().map(ack -> partition.at(ack.offset()).deliveries())
-                .anyMatch(all -> !all.isEmpty() && !all.get(all.size() - 1).call().member().equals(sent.member()));
+                .anyMatch(all -> !all.isEmpty() && !all.getLast().call().member().equals(sent.member()));
     }
 }

@@ -55,9 +55,9 @@ final class CommitOrder {
         }
         enter(last);
         while (!path.isEmpty()) {
-            Visit visit = path.get(path.size() - 1);
+            Visit visit = path.getLast();
             if (visit.next == visit.txn.readFrom().size()) {
-                path.remove(path.size() - 1);
+                path.removeLast();
                 leave(visit);
                 continue;
             }
@@ -97,7 +97,7 @@ final class CommitOrder {
             visit.because = txn;
         }
         if (!path.isEmpty()) {
-            path.get(path.size() - 1).follows(visit.earliest, visit.because);
+            path.getLast().follows(visit.earliest, visit.because);
         }
     }
 

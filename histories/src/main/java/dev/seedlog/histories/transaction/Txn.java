@@ -93,7 +93,7 @@ final class Txn {
     void readFrom(Txn writer) {
         if (readFrom.isEmpty()) {
             readFrom = new ArrayList<>(List.of(writer));
-        } else if (readFrom.get(readFrom.size() - 1) != writer) {
+        } else if (readFrom.getLast() != writer) {
             readFrom.add(writer);
         }
     }

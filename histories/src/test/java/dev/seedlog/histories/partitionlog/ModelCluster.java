@@ -132,7 +132,7 @@ final class ModelCluster {
                 Extras.of(Extras.PRODUCER, producer));
         underWay.add(new Sending(invocation, producer, key, values, generation));
         if (random.nextBoolean()) {
-            write(underWay.get(underWay.size() - 1));
+            write(underWay.getLast());
         }
     }
 

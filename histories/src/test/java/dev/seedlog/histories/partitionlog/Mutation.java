@@ -202,7 +202,7 @@ enum Mutation {
     private static int lastFinal(List<Op> ops, int size) {
         List<Integer> places = places(ops, op -> op.extras().flag(Extras.FINAL) && polledOf(op) != null
                 && polledOf(op).size() >= size);
-        return places.isEmpty() ? -1 : places.get(places.size() - 1);
+        return places.isEmpty() ? -1 : places.getLast();
     }
 
     private static boolean sends(Op op, long value) {

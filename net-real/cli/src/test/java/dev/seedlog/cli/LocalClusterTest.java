@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.main.Main;
 import java.io.IOException;
-import java.net.URL;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -66,7 +66,7 @@ class LocalClusterTest {
                 assertEquals("localhost:" + (port + line.charAt(0) - '1'), line.substring(2));
             }
             for (int i = 0; i < NODES; i++) {
-                new URL("http://localhost:" + (metricsPort + i) + "/healthz").openStream().close();
+                URI.create("http://localhost:" + (metricsPort + i) + "/healthz").toURL().openStream().close();
             }
         }
         for (int i = 0; i < NODES; i++) {

@@ -7,10 +7,10 @@ import dev.seedlog.base.config.security.PluginConfig;
 import dev.seedlog.base.config.security.PluginConfigKeys;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.SaslPlugin;
-import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.sasl.Sasl;
@@ -62,7 +62,7 @@ final class KerberosClient implements SaslPlugin {
         };
     }
 
-    private <T> T run(Subject subject, String serverHost, PrivilegedExceptionAction<T> action) throws PluginException {
+    private <T> T run(Subject subject, String serverHost, Callable<T> action) throws PluginException {
         try {
             return JaasModules.runAs(subject, action);
         } catch (SaslException e) {

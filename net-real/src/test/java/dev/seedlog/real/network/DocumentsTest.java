@@ -97,7 +97,7 @@ class DocumentsTest {
         try {
             while (true) {
                 waiting.add(new Socket());
-                waiting.get(waiting.size() - 1).connect(provider.getLocalSocketAddress(), TIMEOUT_MS);
+                waiting.getLast().connect(provider.getLocalSocketAddress(), TIMEOUT_MS);
             }
         } catch (SocketTimeoutException e) {
             // The backlog is full.

@@ -89,7 +89,7 @@ public final class SimDirectory extends Inode {
 
     /** The last change that a flush covers if it is requested now. */
     public long lastChange() {
-        return unflushed.isEmpty() ? -1 : unflushed.get(unflushed.size() - 1).operation.number;
+        return unflushed.isEmpty() ? -1 : unflushed.getLast().operation.number;
     }
 
     /** Completes a flush: the changes up to this one are durable. */

@@ -65,7 +65,7 @@ class FrameworksTest {
 
     private static String failureOf(DiscoverySelector selector) {
         var failures = run(selector).getFailures();
-        return failures.get(failures.size() - 1).getException().getMessage();
+        return failures.getLast().getException().getMessage();
     }
 
     @Test

@@ -345,7 +345,7 @@ public final class ServerNode {
         BrokerImage registered = metadata.newest().cluster().broker(id());
         List<Uuid> sent = metadata.processesOf(id());
         return node.running() && registered != null && sent.size() > formerRegistrations
-                && registered.incarnationId().equals(sent.get(sent.size() - 1));
+                && registered.incarnationId().equals(sent.getLast());
     }
 
     /** Whether it has completed its start and is not paused. A broker must also be registered and not fenced. */

@@ -139,7 +139,7 @@ public final class LogCorruption {
             String directory = server.directoryOf(partition);
             List<String> names = directory == null ? List.of() : ReplicaLog.segments(disk(), directory);
             if (directory != null && !names.isEmpty()) {
-                String path = directory + "/" + names.get(names.size() - 1);
+                String path = directory + "/" + names.getLast();
                 if (tryFlipInTail(new Segment(partition, directory, path, batches(path)), random)) {
                     return true;
                 }

@@ -180,7 +180,7 @@ final class OperatorMistakes {
         if (after.isEmpty() && before.endOffset() > 0) {
             recorder.discards(partition, 0, before.endOffset());
         } else if (!lost.isEmpty()) {
-            recorder.discards(partition, lost.get(0), lost.get(lost.size() - 1) + 1);
+            recorder.discards(partition, lost.get(0), lost.getLast() + 1);
         }
     }
 

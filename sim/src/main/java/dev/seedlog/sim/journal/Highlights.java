@@ -93,7 +93,7 @@ public final class Highlights {
         }
         return all.stream()
                 .collect(Collectors.groupingBy(index -> entries.get(index).source() + entries.get(index).text().get()))
-                .values().stream().flatMap(equal -> Stream.of(equal.get(0), equal.get(equal.size() - 1))).distinct()
+                .values().stream().flatMap(equal -> Stream.of(equal.get(0), equal.getLast())).distinct()
                 .sorted().toList();
     }
 

@@ -32,7 +32,7 @@ final class LogLayout {
     /** Adds the next batch. */
     void add(RecordBatch batch) {
         long epoch = batch.partitionLeaderEpoch();
-        if (epochs.isEmpty() || epochs.get(epochs.size() - 1).get(0) != epoch) {
+        if (epochs.isEmpty() || epochs.getLast().get(0) != epoch) {
             epochs.add(List.of(epoch, batch.baseOffset()));
         }
         skipTo(batch.baseOffset());

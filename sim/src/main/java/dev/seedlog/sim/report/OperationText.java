@@ -136,7 +136,7 @@ public final class OperationText {
             return numbers.isEmpty() ? "no " + noun : noun + " " + numbers.get(0);
         }
         long first = numbers.get(0);
-        long last = numbers.get(numbers.size() - 1);
+        long last = numbers.getLast();
         if (numbers.equals(LongStream.range(0, numbers.size()).map(i -> first + i).boxed().toList())) {
             return noun + "s " + first + " to " + last;
         }

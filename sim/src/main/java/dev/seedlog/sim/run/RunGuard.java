@@ -95,7 +95,8 @@ public final class RunGuard {
                     return task.get(POLL_MS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException | OutOfMemoryError stillRunning) {
                     // Any run may have filled the heap, and fails by itself.
-                    if (ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()) > maxCpuTime.toNanos()) {
+                    if (ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()) > maxCpuTime
+                            .toNanos()) {
                         return neverEnds(seed, thread);
                     }
                 }

@@ -71,7 +71,7 @@ public final class ScenarioMetadataLog {
         for (SimulatedNode source : sources) {
             paths.add("/copy-of-" + source.id());
             new ScenarioMetadataLog(context, source).files.copyTo(context.cluster().world(), machine,
-                    paths.get(paths.size() - 1));
+                    paths.getLast());
         }
         return recover(paths);
     }

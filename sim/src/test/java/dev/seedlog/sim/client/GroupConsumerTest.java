@@ -386,7 +386,7 @@ class GroupConsumerTest {
         private List<String> sorted() {
             List<String> distinct = new ArrayList<>();
             for (String each : told) {
-                if (distinct.isEmpty() || !distinct.get(distinct.size() - 1).equals(each)) {
+                if (distinct.isEmpty() || !distinct.getLast().equals(each)) {
                     distinct.add(each);
                 }
             }

@@ -54,7 +54,7 @@ class BalancerScenariosTest {
     /** Creates {@code orders} with records while the last broker is down, and starts that broker again. */
     private static Scenario withEmptyBroker(SimulatedCluster.Builder cluster, int partitions, int replicas) {
         Scenario t = Scenario.on(cluster);
-        SimulatedNode last = t.nodes().get(t.nodes().size() - 1).stop();
+        SimulatedNode last = t.nodes().getLast().stop();
         fill(t.topic("orders", partitions(partitions), replicas(replicas)), "orders");
         last.start().awaitServing();
         return t;

@@ -39,7 +39,7 @@ final class ShareDeliveries {
         List<RecordRange> ranges = new ArrayList<>();
         incomplete.getOrDefault(group, Map.of()).forEach((partition, offsets) -> {
             for (long offset : offsets.headSet(startOffsets.getOrDefault(partition, 0L))) {
-                long first = offsets.contains(offset - 1) ? ranges.remove(ranges.size() - 1).first() : offset;
+                long first = offsets.contains(offset - 1) ? ranges.removeLast().first() : offset;
                 ranges.add(new RecordRange(partition, first, offset));
             }
         });

@@ -28,7 +28,7 @@ final class Acknowledgements {
         pending.forEach((partition, ranges) -> {
             List<Range> joined = new ArrayList<>();
             for (Range range : ranges.values()) {
-                Range last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+                Range last = joined.isEmpty() ? null : joined.getLast();
                 if (last != null && last.type() == range.type() && last.lastOffset() + 1 == range.firstOffset()) {
                     joined.set(joined.size() - 1, new Range(last.firstOffset(), range.lastOffset(), range.type()));
                 } else {

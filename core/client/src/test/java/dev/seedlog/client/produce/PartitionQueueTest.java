@@ -125,7 +125,7 @@ class PartitionQueueTest {
         assertEquals(List.of(1000L, 2000L, 4000L, 8000L, 10_000L, 10_000L), delays);
         queue.acknowledged(first);
         queue.backOff();
-        assertEquals(1000L, delays.get(delays.size() - 1));
+        assertEquals(1000L, delays.getLast());
     }
 
     private PartitionQueue queue(boolean idempotent) {

@@ -105,9 +105,9 @@ class NodeConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "listeners; PLAINTEXT:9092; 'PLAINTEXT:9092' is not NAME://HOST:PORT",
+        "listeners; PLAINTEXT:9092; '''PLAINTEXT:9092'' is not NAME://HOST:PORT'",
         "listeners; 'PLAINTEXT://a:70000,CONTROLLER://:3'; port 70000",
-        "listeners; 'PLAINTEXT://a:x,CONTROLLER://:3'; 'x' is not a number",
+        "listeners; 'PLAINTEXT://a:x,CONTROLLER://:3'; '''x'' is not a number'",
         "listeners; 'PLAINTEXT://:1,CONTROLLER://:1'; two listeners have the address :1",
         "listeners; 'PLAINTEXT://:1,plaintext://:2,CONTROLLER://:3'; the listener PLAINTEXT is defined twice",
         "listeners; 'PLAINTEXT://:1'; a controller needs a listener for each of controller.listener.names=CONTROLLER",
@@ -133,12 +133,12 @@ class NodeConfigTest {
         "controller.quorum.voters; '1@a:1,1@b:1'; voter 1 is listed twice",
         "controller.quorum.voters; 2@a:1; node 1 is a controller but not a voter",
         "controller.quorum.bootstrap.servers; a; no port",
-        "listener.security.protocol.map; CONTROLLER; 'CONTROLLER' is not NAME:PROTOCOL",
+        "listener.security.protocol.map; CONTROLLER; '''CONTROLLER'' is not NAME:PROTOCOL'",
         "listener.security.protocol.map; CONTROLLER:TLS; there is no protocol 'TLS'",
         "broker.id; 2; differs from node.id=1",
         "queued.max.request.bytes; 5; it must be at least socket.request.max.bytes=104857600",
         "replica.lag.time.max.ms; 400; must not exceed replica.lag.time.max.ms=400",
-        "advertised.listeners; PLAINTEXT://$HOST:1; '$HOST' is neither a host name nor an IP address",
+        "advertised.listeners; PLAINTEXT://$HOST:1; '''$HOST'' is neither a host name nor an IP address'",
         "log.cleaner.max.compaction.lag.ms; 5; ''",
         "replica.selector.class; org.example.Selector; "
                 + "use org.apache.kafka.common.replica.RackAwareReplicaSelector",

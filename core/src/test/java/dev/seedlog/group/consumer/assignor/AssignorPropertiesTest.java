@@ -75,7 +75,7 @@ class AssignorPropertiesTest {
     void overlappingTargetsGetOneOwner(@ForAll("groups") GroupSpec group) {
         for (Assignor assignor : List.of(uniform, range)) {
             List<Assignment<Uuid>> targets = new ArrayList<>(assignor.assign(group));
-            targets.set(0, targets.get(0).plus(targets.get(targets.size() - 1)));
+            targets.set(0, targets.get(0).plus(targets.getLast()));
             GroupSpec overlapping = AssignorFixtures.withTargets(group, targets);
             AssignorFixtures.owners(overlapping, assignor.assign(overlapping));
         }

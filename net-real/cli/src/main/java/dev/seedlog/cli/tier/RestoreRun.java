@@ -59,7 +59,7 @@ final class RestoreRun {
         List<RemoteSegment> before = written.get().segments().all();
         List<RemoteSegment> now = partition.segments().all();
         return before.isEmpty() || now.isEmpty()
-                || before.get(before.size() - 1).origin().equals(now.get(now.size() - 1).origin());
+                || before.getLast().origin().equals(now.getLast().origin());
     }
 
     /** Gives each partition its first manifest, and waits until its leader serves the records. */

@@ -8,8 +8,8 @@ import dev.seedlog.base.config.security.PluginConfigKeys;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.env.plugin.SaslPlugin;
 import dev.seedlog.real.plugin.PluginFailures;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -64,7 +64,7 @@ final class CallbackSaslClient implements SaslPlugin {
                 () -> SaslPlugin.Step.of(client.evaluateChallenge(message), client.isComplete(), null));
     }
 
-    private <T> T run(SessionCallbacks callbacks, PrivilegedExceptionAction<T> action) throws PluginException {
+    private <T> T run(SessionCallbacks callbacks, Callable<T> action) throws PluginException {
         try {
             return callbacks.run(login.subject(), action);
         } catch (SaslException e) {

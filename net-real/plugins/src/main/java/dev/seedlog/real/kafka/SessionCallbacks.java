@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.env.plugin.PluginException;
 import dev.seedlog.real.plugin.JaasModules;
 import java.io.IOException;
-import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
@@ -27,7 +27,7 @@ final class SessionCallbacks implements AuthenticateCallbackHandler {
     }
 
     /** Runs SASL code, all of whose callbacks go to the same handler instance. */
-    <T> T run(Subject subject, PrivilegedExceptionAction<T> action) throws PluginException, SaslException {
+    <T> T run(Subject subject, Callable<T> action) throws PluginException, SaslException {
         AuthenticateCallbackHandler handler = handlers.acquire();
         current = handler;
         try {

@@ -129,7 +129,7 @@ final class Poller {
 
     /** The offset to commit after some records of a partition. */
     static OffsetAndMetadata nextOffset(List<ConsumerRecord<byte[], byte[]>> records) {
-        ConsumerRecord<byte[], byte[]> last = records.get(records.size() - 1);
+        ConsumerRecord<byte[], byte[]> last = records.getLast();
         return new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), "");
     }
 

@@ -42,7 +42,7 @@ final class RealProducer extends RealClient {
     void run(RandomSource random) throws InterruptedException {
         BatchGenerator generator = new BatchGenerator(workload, plan, random);
         long value = Values.of(recorder.producer(plan.settings()), 0);
-        Compression compression = plan.compressions().get(plan.compressions().size() - 1);
+        Compression compression = plan.compressions().getLast();
         try (var producer = new ClientBuilder(workload, plan.client())
                 .set("compression.type", compression.configName()).producer(plan.settings())) {
             Metric retries = producer.metrics().values().stream()

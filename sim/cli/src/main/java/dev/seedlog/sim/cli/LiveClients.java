@@ -123,7 +123,7 @@ final class LiveClients {
                 + live.counts().polled() + ", retried " + live.counts().retries() + " batches");
         List<Violation> violations = new ArrayList<>(Violation.findIn(live.history()));
         boolean stuck = !live.converged() && violations.size() == 1;
-        long endNanos = live.history().get(live.history().size() - 1).timeNanos();
+        long endNanos = live.history().getLast().timeNanos();
         ending.get().forEach(what -> violations.add(new Violation("node-exit", what, endNanos, List.of())));
         List<Excerpt> timelines = violations.isEmpty() ? List.of() : timeline(live).explain(violations);
         if (json) {

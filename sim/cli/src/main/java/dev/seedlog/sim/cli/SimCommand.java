@@ -414,7 +414,7 @@ final class SimCommand implements Callable<Integer> {
 
     /** Runs the same seeds again in this JVM, and compares the hashes. */
     private int runAgain(SeedChoice choice, LongFunction<SeedResult> run, List<SeedResult> first) {
-        SeedChoice same = new SeedChoice(choice.first(), first.get(first.size() - 1).seed(), null);
+        SeedChoice same = new SeedChoice(choice.first(), first.getLast().seed(), null);
         SeedRange again = new SeedRange(same.first(), same.last(), jobs, false);
         LongFunction<SeedResult> compare =
                 seed -> SeedRange.compared(first.get((int) (seed - choice.first())), run.apply(seed));

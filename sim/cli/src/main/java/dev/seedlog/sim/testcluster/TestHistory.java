@@ -219,7 +219,7 @@ final class TestHistory {
     /** The events that best explain a failure message. */
     synchronized List<Line> highlights(String failure) {
         List<Line> lines = new ArrayList<>(new Highlights(journal, failure).lines());
-        long lastNanos = lines.isEmpty() ? 0 : lines.get(lines.size() - 1).nanos();
+        long lastNanos = lines.isEmpty() ? 0 : lines.getLast().nanos();
         List<Journal.Entry> later =
                 journal.entries(kind -> kind != Kind.DETAIL).stream().filter(each -> each.nanos() > lastNanos).toList();
         later.stream().limit(LATER_LINES).forEach(entry -> lines.add(entry.line()));

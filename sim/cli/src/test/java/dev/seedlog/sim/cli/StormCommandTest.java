@@ -71,6 +71,6 @@ class StormCommandTest {
         assertEquals(ExitStatus.OK, storm("--nodes", "1", "--for", "1s", "--without", "full-disk", "--json", "--dir",
                 directory.toString()), err.toString());
         List<String> lines = out.toString().lines().toList();
-        assertTrue(lines.get(lines.size() - 1).contains("\"verdict\":\"valid\""), out.toString());
+        assertTrue(lines.getLast().contains("\"verdict\":\"valid\""), out.toString());
     }
 }

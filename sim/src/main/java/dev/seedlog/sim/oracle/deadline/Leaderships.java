@@ -257,7 +257,7 @@ final class Leaderships implements QuorumObserver {
     /** Searches backwards for the batch that ends a corrupt log. If that batch is corrupt, the next append helps. */
     private static long endOfLastBatch(SimDisk disk, String directory) {
         List<String> segments = ReplicaLog.segments(disk, directory);
-        byte[] bytes = disk.soundContent(directory + "/" + segments.get(segments.size() - 1));
+        byte[] bytes = disk.soundContent(directory + "/" + segments.getLast());
         for (int position = bytes.length - RecordBatch.HEADER_SIZE_BYTES; position >= 0; position--) {
             BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(bytes), position, bytes.length - position);
             if (ReplicaLog.isNext(cursor, 0) && position + cursor.batch().sizeBytes() == bytes.length) {

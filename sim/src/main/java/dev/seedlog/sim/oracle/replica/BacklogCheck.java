@@ -126,7 +126,7 @@ final class BacklogCheck {
         String directory = leader.directoryOf(partition);
         List<String> segments = directory == null ? List.of() : ReplicaLog.segments(leader.node().disk(), directory);
         long endOffset = uploaded.endOffset();
-        long closedEnd = segments.isEmpty() ? 0 : LogFileNames.offsetOf(segments.get(segments.size() - 1));
+        long closedEnd = segments.isEmpty() ? 0 : LogFileNames.offsetOf(segments.getLast());
         // A healthy leader has usually uploaded its segments by now, but a leader that is stuck would still have them.
         recorder.reachedIf(RunSituation.UPLOAD_DUE, closedEnd > 0);
         if (segments.size() < 2 || closedEnd <= endOffset) {

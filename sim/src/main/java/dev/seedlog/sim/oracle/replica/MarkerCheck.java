@@ -83,7 +83,7 @@ final class MarkerCheck {
     /** Adds a marker unless it is repeated: a coordinator sends a marker until it gets the response. */
     private static void add(Map<Writer, List<Marker>> markers, Writer writer, Marker marker) {
         List<Marker> known = markers.computeIfAbsent(writer, unseen -> new ArrayList<>());
-        if (known.isEmpty() || !known.get(known.size() - 1).equals(marker)) {
+        if (known.isEmpty() || !known.getLast().equals(marker)) {
             known.add(marker);
         }
     }

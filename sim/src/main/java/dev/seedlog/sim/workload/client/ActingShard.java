@@ -29,6 +29,7 @@ public abstract class ActingShard<A> extends ClientShard {
     private final Timer next;
     private @Nullable AdminClient admin;
 
+    @SuppressWarnings("this-escape") // The timer is not started yet.
     protected ActingShard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control, String name,
             List<A> actions, long meanPauseNanos) {
         super(workload, client, env, control);

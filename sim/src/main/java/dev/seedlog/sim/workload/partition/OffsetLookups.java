@@ -145,7 +145,7 @@ final class OffsetLookups {
         /** An epoch ends after its last record, or after removed records that followed it. */
         private void askEpoch(int epoch) {
             List<Long> offsets = offsetsWhere(record -> record.epoch() == epoch);
-            long expected = offsets.get(offsets.size() - 1) + 1;
+            long expected = offsets.getLast() + 1;
             call(partition, RecordCalls.epochEnd(partition, epoch), result -> {
                 long found = result.endOffset();
                 boolean isInLog = found <= endOffset || isLateMarker(found - 1);

@@ -197,7 +197,7 @@ class CommandConnectionTest {
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, null);
         store.setKeyEntry("own", own.key(), SECRET.toCharArray(), own.chain().toArray(Certificate[]::new));
-        store.setCertificateEntry("authority", own.chain().get(own.chain().size() - 1));
+        store.setCertificateEntry("authority", own.chain().getLast());
         Path file = folder.resolve("store." + type);
         try (OutputStream out = Files.newOutputStream(file)) {
             store.store(out, SECRET.toCharArray());

@@ -64,7 +64,7 @@ class KafkaReadsOurCompactedLogTest {
             config.setProperty("cleanup.policy", "compact");
             UnifiedLog log = KafkaFiles.open(target.resolve(LogWorld.PARTITION.toString()), config, clean, 0);
             try {
-                long end = ours.get(ours.size() - 1).lastOffset() + 1;
+                long end = ours.getLast().lastOffset() + 1;
                 assertEquals(end, log.logEndOffset());
                 List<Read> found = new ArrayList<>();
                 for (long offset = 0; offset < end;) {
@@ -88,7 +88,7 @@ class KafkaReadsOurCompactedLogTest {
         writeLog();
         OffsetCheckpointFile file = new OffsetCheckpointFile(target.resolve("cleaner-offset-checkpoint").toFile(),
                 null);
-        assertEquals(ours.get(ours.size() - 1).baseOffset(),
+        assertEquals(ours.getLast().baseOffset(),
                 file.read().get(new org.apache.kafka.common.TopicPartition("orders", 0)));
     }
 }

@@ -119,7 +119,7 @@ class KafkaReadsOurLogTest {
         Properties config = new Properties();
         UnifiedLog log = KafkaFiles.open(target.resolve(LogWorld.PARTITION.toString()), config, clean, 0);
         try {
-            long end = ours.get(ours.size() - 1).lastOffset() + 1;
+            long end = ours.getLast().lastOffset() + 1;
             assertEquals(end, log.logEndOffset());
             List<Read> found = new ArrayList<>();
             for (long offset = 0; offset < end;) {
@@ -147,7 +147,7 @@ class KafkaReadsOurLogTest {
         assertEquals("cluster", ensemble.clusterId().get());
         assertEquals(1, ensemble.nodeId().getAsInt());
         assertEquals(5, new CleanShutdownFileHandler(target.toString()).read().getAsLong());
-        long end = ours.get(ours.size() - 1).lastOffset() + 1;
+        long end = ours.getLast().lastOffset() + 1;
         for (String name : List.of("recovery-point-offset-checkpoint", "replication-offset-checkpoint",
                 "log-start-offset-checkpoint")) {
             OffsetCheckpointFile file = new OffsetCheckpointFile(target.resolve(name).toFile(), null);

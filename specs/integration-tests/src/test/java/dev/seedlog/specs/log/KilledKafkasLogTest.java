@@ -89,7 +89,7 @@ class KilledKafkasLogTest {
         WITHIN_A_WRITE {
             @Override
             void leave(Path log, List<String> segments) throws IOException {
-                Path last = log.resolve(segments.get(segments.size() - 1) + ".log");
+                Path last = log.resolve(segments.getLast() + ".log");
                 byte[] bytes = Files.readAllBytes(last);
                 Files.write(last, Arrays.copyOf(bytes, bytes.length - 10));
             }

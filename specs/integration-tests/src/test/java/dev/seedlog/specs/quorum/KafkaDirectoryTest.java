@@ -79,7 +79,6 @@ class KafkaDirectoryTest {
                 .setMetadataLogDirectory(real.toString()).setControllerListenerName("CONTROLLER");
     }
 
-    /** Turns off what is not implemented here. */
     /** Starts a node on a copy of the directory that Kafka has formatted. */
     private void startOnCopy(SimulatedNode target) {
         target.run((env, control) -> new ToolShard(() -> {

@@ -19,7 +19,7 @@ final class AllocationMeter {
     }
 
     private static long once(Runnable work) {
-        long thread = Thread.currentThread().getId();
+        long thread = Thread.currentThread().threadId();
         long before = THREADS.getThreadAllocatedBytes(thread);
         work.run();
         return THREADS.getThreadAllocatedBytes(thread) - before;

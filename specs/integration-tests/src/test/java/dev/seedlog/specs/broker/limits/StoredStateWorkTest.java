@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 @OnOneAndThreeShards
 class StoredStateWorkTest extends SingleNodeTest {
     private static final List<String> IDS = IntStream.range(0, 150).mapToObj(i -> "id-" + i).toList();
-    private static final String LAST = IDS.get(IDS.size() - 1);
+    private static final String LAST = IDS.getLast();
     private static final int CHECK_INTERVAL_MS = 90_000;
 
     @Override

@@ -102,7 +102,7 @@ class AlterReplicaLogDirsTest extends SingleNodeTest {
                 return all;
             }
             all.addAll(found);
-            next = found.get(found.size() - 1) + 1;
+            next = found.getLast() + 1;
         }
     }
 

@@ -158,7 +158,7 @@ class QuorumUnderFaultsTest {
 
         private void findDirectories() {
             cluster.runFor(Duration.ofSeconds(1));
-            HostPort broker = cluster.nodes().get(cluster.nodes().size() - 1).address();
+            HostPort broker = cluster.nodes().getLast().address();
             for (SimulatedNode node : cluster.nodes()) {
                 if (node.isController()) {
                     directories.put(node.id(), voters.directory(broker, node.id()));
