@@ -34,5 +34,5 @@ if [[ -x $maven_home/bin/mvn ]] || install_maven; then
 elif command -v mvn >/dev/null; then
     exec mvn "$@"
 fi
-echo "mvnw: could not download ${MVNW_URL:-$url}, and no mvn is installed. Install Maven 3.8 or newer." >&2
+echo "mvnw: could not download ${MVNW_URL:-$url}, and no mvn is installed. Install Maven 3.10 or newer." >&2
 exit 1

@@ -43,5 +43,5 @@ echo mvnw: "%_distributionUrl%" has the wrong checksum, and is not used 1>&2
 exit /b 1
 
 :no_maven
-echo mvnw: could not download "%_distributionUrl%", and no mvn is installed. Install Maven 3.8 or newer. 1>&2
+echo mvnw: could not download "%_distributionUrl%", and no mvn is installed. Install Maven 3.10 or newer. 1>&2
 exit /b 1

@@ -9,8 +9,8 @@ setlocal EnableExtensions DisableDelayedExpansion
 for %%d in ("%~dp0..") do set "_root=%%~fd"
 set "_java=java.exe"
 if defined JAVA_HOME set "_java=%JAVA_HOME%\bin\java.exe"
-rem Older versions of Java reject this option.
-"%_java%" --enable-native-access=ALL-UNNAMED -version <nul >nul 2>&1
+rem Java 24 and older reject this option.
+"%_java%" -XX:+UseCompactObjectHeaders -version <nul >nul 2>&1
 if errorlevel 1 goto no_java
 
 set _options="@%_root%\bin\lib\jvm.options" "-Dseedlog.launcher=%~0"
@@ -74,7 +74,7 @@ set "_projects=%_projects%,%1/%2"
 exit /b 0
 
 :no_java
-echo seedlog: "%_java%" is missing or too old; install a JDK 17 or newer, or set JAVA_HOME to one 1>&2
+echo seedlog: "%_java%" is missing or too old; install a JDK 25 or newer, or set JAVA_HOME to one 1>&2
 exit /b 2
 
 :build_failed

@@ -247,7 +247,7 @@ class Cluster {
     await this.#api.close();
   }
 
-  [Symbol.asyncDispose ?? Symbol.for('nodejs.asyncDispose')]() {
+  [Symbol.asyncDispose]() {
     return this.close();
   }
 }

@@ -6,7 +6,7 @@ const { createHash } = require('node:crypto');
 const fs = require('node:fs');
 const { delimiter, dirname, join, resolve } = require('node:path');
 
-const INSTALL_JAVA = 'install a JDK 17 or newer, or set JAVA_HOME to one';
+const INSTALL_JAVA = 'install a JDK 25 or newer, or set JAVA_HOME to one';
 const IS_WINDOWS = process.platform === 'win32';
 const STICKY = 0o1000;
 
@@ -49,21 +49,19 @@ function findInstallation(home) {
   }
   const java = findJava(home);
   const version = versionOf(java);
-  const major = parseInt(version, 10);
-  if (major < 17) throw new Error(`${java} is Java ${version}; ${INSTALL_JAVA}.`);
+  if (parseInt(version, 10) < 25) throw new Error(`${java} is Java ${version}; ${INSTALL_JAVA}.`);
   const jars = ['lib', 'lib/sim'].flatMap((folder) => list(join(home, folder), /\.jar$/));
   const modules = ['s3', 'plugins'].map((name) => `-Dseedlog.${name}.path=${join(home, 'lib', name)}`);
   const jvm = [java, ...options.map((file) => `@${file}`), ...modules, '-cp', jars.join(delimiter)];
-  // JDK 25 would run the classes of a stale cache, so the name changes with the JVM and the jars.
+  // The JVM would run the classes of a stale cache, so the name changes with the JVM and the jars.
   const files = [...jars, ...options].map((file) => fs.statSync(file)).map(({ size, mtimeMs }) => [size, mtimeMs]);
   const key = createHash('sha256').update(JSON.stringify([jvm, version, files])).digest('hex').slice(0, 16);
-  return { jvm, hasAotCache: major >= 25, cache: join(home, 'lib', '.classes', `npm-${key}.jsa`) };
+  return { jvm, cache: join(home, 'lib', '.classes', `npm-${key}.jsa`) };
 }
 
-function cacheOptions({ cache, hasAotCache }) {
+function cacheOptions({ cache }) {
   if (process.env.SEEDLOG_CDS === 'off' || !isTrusted(cache)) return [];
-  if (hasAotCache) return [`-XX:AOTCache=${cache}`, '-Xlog:aot=off', '-Xlog:cds=off'];
-  return [`-XX:SharedArchiveFile=${cache}`, '-Xlog:cds=off'];
+  return [`-XX:AOTCache=${cache}`, '-Xlog:aot=off', '-Xlog:cds=off'];
 }
 
 // The command line of `seedlog test-cluster`. It never builds a class cache.
@@ -83,12 +81,12 @@ function command() {
 function buildCache() {
   if (IS_WINDOWS) throw new Error('The class cache is not supported on Windows.');
   if (isCheckout(findHome())) throw new Error('SEEDLOG_HOME is a checkout; run its `bin/seedlog build-cache` instead.');
-  const { jvm: [java, ...args], hasAotCache, cache } = findInstallation(findHome());
+  const { jvm: [java, ...args], cache } = findInstallation(findHome());
   fs.mkdirSync(dirname(cache), { mode: 0o755, recursive: true });
   const folder = fs.mkdtempSync(`${cache}.`);
   try {
     const built = join(folder, 'cache');
-    const option = `-XX:${hasAotCache ? 'AOTCacheOutput' : 'ArchiveClassesAtExit'}=${built}`;
+    const option = `-XX:AOTCacheOutput=${built}`;
     const run = spawnSync(java, [...args, option, 'dev.seedlog.sim.cli.TestClusterTraining'], { env: {} });
     if (run.status !== 0 || !fs.existsSync(built)) {
       throw new Error(`Failed to build the class cache. ${run.error ?? `${run.stdout}${run.stderr}`.slice(-2_000)}`);

@@ -15,7 +15,7 @@ from ._errors import SeedlogError
 
 __tracebackhide__ = True
 
-_INSTALL_JAVA = "install a JDK 17 or newer, or set JAVA_HOME to one"
+_INSTALL_JAVA = "install a JDK 25 or newer, or set JAVA_HOME to one"
 
 
 def _home() -> Path:
@@ -66,22 +66,19 @@ class _Installation:
         java = _find_java(home)
         version = _version_of(java)
         major = int(re.split(r"\D", version)[0])
-        if major < 17:
+        if major < 25:
             raise SeedlogError(f"{java} is Java {version}; {_INSTALL_JAVA}.")
         jars = [jar for folder in ("lib", "lib/sim") for jar in sorted((home / folder).glob("*.jar"))]
         modules = [f"-Dseedlog.{name}.path={home / 'lib' / name}" for name in ("s3", "plugins")]
         self.jvm = [str(java), *(f"@{file}" for file in options), *modules, "-cp", os.pathsep.join(map(str, jars))]
-        self.has_aot_cache = major >= 25
-        # JDK 25 would run the classes of a stale cache, so the name changes with the JVM and the jars.
+        # The JVM would run the classes of a stale cache, so the name changes with the JVM and the jars.
         key = repr([self.jvm, version, [(file.stat().st_size, file.stat().st_mtime) for file in jars + options]])
         self.cache = home / "lib" / ".classes" / f"python-{hashlib.sha256(key.encode()).hexdigest()[:16]}.jsa"
 
     def cache_options(self) -> list[str]:
         if os.environ.get("SEEDLOG_CDS") == "off" or not _is_trusted(self.cache):
             return []
-        if self.has_aot_cache:
-            return [f"-XX:AOTCache={self.cache}", "-Xlog:aot=off", "-Xlog:cds=off"]
-        return [f"-XX:SharedArchiveFile={self.cache}", "-Xlog:cds=off"]
+        return [f"-XX:AOTCache={self.cache}", "-Xlog:aot=off", "-Xlog:cds=off"]
 
 
 def command() -> list[str]:
@@ -108,8 +105,7 @@ def build_cache() -> Path:
     cache.parent.mkdir(mode=0o755, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=cache.parent) as folder:
         built = Path(folder, "cache")
-        option = "AOTCacheOutput" if installation.has_aot_cache else "ArchiveClassesAtExit"
-        training = [*installation.jvm, f"-XX:{option}={built}", "dev.seedlog.sim.cli.TestClusterTraining"]
+        training = [*installation.jvm, f"-XX:AOTCacheOutput={built}", "dev.seedlog.sim.cli.TestClusterTraining"]
         run = subprocess.run(training, env={}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         if run.returncode or not built.is_file():
             raise SeedlogError(f"Failed to build the class cache. {run.stdout.decode(errors='replace')[-2000:]}")
