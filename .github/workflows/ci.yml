@@ -17,8 +17,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '26'
       - run: .ci/run
 
   macos:
@@ -29,7 +32,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       # /bin/bash is the system's bash 3.2.
       - run: /bin/bash bin/seedlog --version
@@ -48,7 +51,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: bin\seedlog.cmd sim --seeds 1..3
       - name: Test the real environment, the commands and the test kit

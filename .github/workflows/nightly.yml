@@ -35,10 +35,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: '25'
           cache: maven
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '26'
       # The checks of the image run podman as root.
       - run: sudo --preserve-env env "PATH=$PATH" ci/full "$CHECK"
         env:
@@ -63,7 +64,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - name: Run seeds that no other job or night runs
         env:

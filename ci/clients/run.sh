@@ -238,8 +238,9 @@ run_librdkafka-2() {
 # npm package of the Node.js binding, because that package would download its library from elsewhere.
 need_librdkafka() {
     local package
-    for package in gcc make libzstd-dev zlib1g-dev npm; do
-        [[ $package == npm ]] && command -v npm >/dev/null || need_package "$package"
+    require_nodejs
+    for package in gcc make libzstd-dev zlib1g-dev; do
+        need_package "$package"
     done
     local source=$target/librdkafka-$LIBRDKAFKA_PACKAGE
     if [[ ! -e $source/complete ]]; then
@@ -262,8 +263,7 @@ build_librdkafka() (
 )
 
 run_kafkajs() {
-    command -v node >/dev/null || need_package nodejs
-    command -v npm >/dev/null || need_package npm
+    require_nodejs
     local modules=$target/kafkajs file
     for file in package.json package-lock.json; do
         cmp -s "ci/clients/kafkajs/$file" "$modules/$file" || rm -rf "$modules"

@@ -2,7 +2,7 @@
 # Measures the time from the start of bin/seedlog until its `ready` line, for a new data directory and for one after a
 # clean shutdown. Prints the minimum, the median and the maximum, a line for each. The script has no time limit.
 #
-#   ci/cluster/startup.sh [TIMES]    10 by default, on each installed JDK 17 and 25
+#   ci/cluster/startup.sh [TIMES]    10 by default
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -52,31 +52,18 @@ summary() {
     }'
 }
 
-measure() {
-    local java_home=$1 what=$2 i
-    export JAVA_HOME=$java_home
-    start_once "$work/first" # makes the archive of loaded classes, which later starts have
-    for ((i = 0; i < times; i++)); do
-        start_once "$work/new-$i"
-        echo "$elapsed_us" >>"$work/new"
-        start_once "$work/new-$i"
-        echo "$elapsed_us" >>"$work/again"
-        rm -rf "$work/new-$i"
-    done
-    summary "$what, new directory" <"$work/new"
-    summary "$what, after a clean stop" <"$work/again"
-    rm -rf "${work:?}"/*
-}
-
+select_jdk
 node_take_port
 controller_port=$port
 node_take_port
 bin/seedlog --version
-found=
-for major in 17 25; do
-    home=$(jdk_home $major)
-    [[ -n $home ]] || continue
-    found=yes
-    measure "$home" "JDK $major"
+start_once "$work/first" # builds the class cache if it is missing
+for ((i = 0; i < times; i++)); do
+    start_once "$work/new-$i"
+    echo "$elapsed_us" >>"$work/new"
+    start_once "$work/new-$i"
+    echo "$elapsed_us" >>"$work/again"
+    rm -rf "$work/new-$i"
 done
-[[ -n $found ]] || measure "${JAVA_HOME:-}" "this Java"
+summary "new directory" <"$work/new"
+summary "after a clean stop" <"$work/again"

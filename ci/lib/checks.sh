@@ -107,15 +107,10 @@ check_scripts() {
     git grep -l '^#!/usr/bin/env bash' | xargs shellcheck --external-sources --check-sourced --severity=warning
 }
 
-# Installs the tools that are missing, prints their versions, and selects JDK 17.
+# Installs Git if it is missing, selects JDK 25, and prints the versions of the tools. mvnw finds or downloads Maven.
 prepare_tools() {
     need git git
-    need javac openjdk-17-jdk-headless
-    need mvn maven
-    [[ -n $(jdk_home 17) ]] || need javac-17 openjdk-17-jdk-headless
-    JAVA_HOME=$(jdk_home 17)
-    [[ -n $JAVA_HOME ]] || fail "there is no JDK 17"
-    export JAVA_HOME
+    select_jdk
     git --version
     # sed reads all of it; head would close the pipe early, and fail the line every now and then.
     ./mvnw --batch-mode --version | sed -n 1p

@@ -52,6 +52,19 @@ jdk_home() {
     done
 }
 
+# Exports JAVA_HOME with the folder of JDK 25.
+select_jdk() {
+    JAVA_HOME=$(jdk_home 25)
+    [[ -n $JAVA_HOME ]] || fail "there is no JDK 25; install it in /usr/lib/jvm, or set JAVA_HOME to its folder"
+    export JAVA_HOME
+}
+
+# Fails unless Node.js 26 or newer is installed. Debian's package is too old.
+require_nodejs() {
+    [[ $(node --version 2>/dev/null) =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= 26)) && command -v npm >/dev/null \
+        || fail "install Node.js 26 or newer, with npm"
+}
+
 # build_once NAME COMMAND...: runs a build step, unless an earlier check in the same run of ci/full has completed it
 build_once() {
     local marker=${SEEDLOG_CI_BUILDS:+$SEEDLOG_CI_BUILDS/$1}

@@ -26,7 +26,7 @@ copy_testkit() {
 }
 
 # maven_with_testkit FOLDER ARGUMENT...: runs Maven with the built jars in a local repository of its own.
-# Links share all other groups with the user's repository, because Maven 3.8 cannot chain repositories.
+# Links share all other groups with the user's repository, because Maven saves no downloads in a chained repository.
 maven_with_testkit() {
     local repository=$PWD/$1/target/repository folder
     rm -rf "$1/target/surefire-reports"

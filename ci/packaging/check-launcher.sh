@@ -32,6 +32,10 @@ expect 0 ""
 expect 2 "there is no command 'frobnicate'" frobnicate
 expect 2 "there is no option '--frobnicate'" start --frobnicate
 expect 2 "takes no arguments" build-cache now
+mkdir -p "$work/old-jdk/bin"
+install -m 755 /dev/null "$work/old-jdk/bin/java"
+echo 'JAVA_VERSION="24.0.2"' >"$work/old-jdk/release"
+JAVA_HOME=$work/old-jdk expect 2 "is Java 24.0.2; install a JDK 25 or newer" --version
 expect 2 "is not KEY=VALUE" start --override nonsense
 expect 2 "there is no such file" start --config /does/not/exist
 expect 2 "it must be an int of at least 1" start --override num.partitions=0

@@ -34,8 +34,7 @@ END
 chmod +x "$work"/tools/{stat,readlink}
 as_macos() { PATH=$work/tools BASH_COMPAT=32 "$@"; }
 
-JAVA_HOME=$(jdk_home 17)
-export JAVA_HOME
+select_jdk
 as_macos bin/seedlog >/dev/null
 as_macos bin/seedlog sim --seeds 3..3 --jobs 1
 (cd "$work" && as_macos "$root/bin/plant" TORN_BATCH_KEPT "$root/specs/tour/log.edn" >/dev/null)
@@ -45,15 +44,14 @@ cp bin/lib/*.options "$release/bin/lib"
 cp net-real/cli/target/{lib/,}*.jar "$release/lib"
 rm -f "$release"/lib/*-{tests,sources,javadoc}.jar
 ln -s 'my release/bin/seedlog' "$work/link"
-jdk=$(jdk_home 25)
-ln -s "${jdk:-$JAVA_HOME}/bin/java" "$work/tools"
+ln -s "$JAVA_HOME/bin/java" "$work/tools"
 unset JAVA_HOME
 
 loads_cache() {
     [[ $(SEEDLOG_OPTS=-XX:+PrintCommandLineFlags as_macos "$work/link" --version) == *.jsa* ]]
 }
 
-# Whether a JVM notices a stale class cache depends on its version, so this checks that the launcher omits the cache.
+# The JVM would run the classes of a stale cache, so this checks that the launcher omits the cache.
 for SEEDLOG_CDS in on "$release/named.jsa"; do
     export SEEDLOG_CDS
     rm -rf "$release/lib/.classes"

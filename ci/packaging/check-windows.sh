@@ -57,7 +57,7 @@ prepare() {
     need wine wine
     command -v micromamba >/dev/null || fail "micromamba is missing; it installs the Windows JDK from conda-forge"
     windows ver
-    micromamba create -q -y -p "$work/jdk" -c conda-forge --platform win-64 --no-deps openjdk=17
+    micromamba create -q -y -p "$work/jdk" -c conda-forge --platform win-64 --no-deps openjdk=25
     mv "$work/jdk/Library/lib/jvm" "$drive/Program Files/jdk"
     copy_sources "$drive/my projects/seedlog"
     ./mvnw -q -B -P-lint package -pl sim/apps -am -Dtest=WindowsFilesTest -Dsurefire.failIfNoSpecifiedTests=false
@@ -78,7 +78,7 @@ prepare() {
 
 check_release() {
     cd "$drive/my release"
-    JAVA_HOME='C:\no jdk' expect 2 'install a JDK 17' --version
+    JAVA_HOME='C:\no jdk' expect 2 'install a JDK 25' --version
     expect 2 "there is no command 'frobnicate'" frobnicate
     SEEDLOG_OPTS=-XshowSettings:properties expect 0 'seedlog.s3.path = C:\my release\lib\s3' --version
     start_node

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the simulated mode of the test kit with the applications of sim/examples.
 #
-#   ci/sim/check-examples.sh [--no-build] [--jdk VERSION] CHECK...
+#   ci/sim/check-examples.sh [--no-build] CHECK...
 #
 #   faulty    each faulty example fails within its 100 seeds, for its own reason
 #   hashes    20 seeds of plain clients, transactions, Spring and Streams repeat in a fresh JVM, in the opposite order
@@ -16,10 +16,9 @@ source ci/lib/common.sh
 source ci/lib/testkit.sh
 
 target=sim/examples/target
-options=(-DskipEmbedded)
 
 simulate() {
-    maven_with_testkit sim/examples test "${options[@]}" "$@"
+    maven_with_testkit sim/examples test -DskipEmbedded "$@"
 }
 
 # expect_failure CLASS PATTERN...: the failure of this test needs a fault, and its report matches all patterns
@@ -90,12 +89,6 @@ if [[ ${1:-} == --no-build ]]; then
     shift
 else
     build_testkit
-fi
-if [[ ${1:-} == --jdk ]]; then
-    home=$(jdk_home "$2")
-    [[ -n $home ]] || { echo "note: there is no JDK $2 here"; exit 0; }
-    options+=("-Djvm=$home/bin/java")
-    shift 2
 fi
 for name in "${@:-}"; do
     [[ $name =~ ^(faulty|hashes|jpa|tools|web)$ ]] || fail "there is no check '$name': see the head of $0"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks that a seed always has the same run: twice in one JVM with other seeds in between, in a new JVM, and in JVMs of
-# JDK 17 and 25 with other hash codes, collectors, locales and compilers, or without a compiler.
+# Checks that a seed always has the same run: twice in one JVM with other seeds in between, in a new JVM, and in JVMs
+# with other hash codes, collectors, locales and compilers, or without a compiler.
 #
 #   ci/sim/determinism.sh              80 seeds in each JVM, 4 short ones without a compiler
 #   ci/sim/determinism.sh 200 10       more
@@ -50,23 +50,15 @@ interpret() {
     echo "ok: $name"
 }
 
-jdk17=$(jdk_home 17)
-[[ -n $jdk17 ]] || fail "there is no JDK 17"
+select_jdk
 started=$SECONDS
-JAVA_HOME=$jdk17 run first --seeds "1..$seeds" --jobs "$jobs" --twice
-echo "ok: JDK 17, $seeds seeds twice in one JVM with others in between"
-checked=
-for major in 17 25; do
-    home=$(jdk_home $major)
-    [[ -n $home ]] || { echo "note: there is no JDK $major here"; continue; }
-    checked+=" $major"
-    export JAVA_HOME=$home
-    run fresh --seeds "1..$seeds" --jobs 1
-    same fresh
-    SEEDLOG_OPTS="${other_world[*]}" run "other-world-$major" --seeds "1..$seeds" --jobs "$jobs"
-    same "other-world-$major"
-    SEEDLOG_OPTS="${other_compiler[*]}" run "other-compiler-$major" --seeds "1..$seeds" --jobs "$jobs"
-    same "other-compiler-$major"
-    interpret "no-compiler-$major"
-done
-echo "$seeds seeds are the same runs in all JVMs of JDK$checked ($((SECONDS - started)) s)"
+run first --seeds "1..$seeds" --jobs "$jobs" --twice
+echo "ok: $seeds seeds twice in one JVM with others in between"
+run fresh --seeds "1..$seeds" --jobs 1
+same fresh
+SEEDLOG_OPTS="${other_world[*]}" run other-world --seeds "1..$seeds" --jobs "$jobs"
+same other-world
+SEEDLOG_OPTS="${other_compiler[*]}" run other-compiler --seeds "1..$seeds" --jobs "$jobs"
+same other-compiler
+interpret no-compiler
+echo "$seeds seeds are the same runs in all JVMs ($((SECONDS - started)) s)"

@@ -142,7 +142,7 @@ packages() {
         (
             cd "$work/$kind"
             bin/pip install --quiet --no-index "$root/target/packages/$kind"/*.whl
-            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@20 jest@29 vitest@3 \
+            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@26 jest@29 vitest@3 \
                 kafkajs@2.2.4
             npx tsc --strict --noEmit --module nodenext test/types.mts
             env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
@@ -156,8 +156,8 @@ packages() {
     ls "$work"/linux-x64/{lib/python*/site-packages/seedlog,node_modules/seedlog-test}/bundle/java/legal/java.xml/LICENSE
     # No Java.
     cd "$work/portable"
-    expect 'install a JDK 17' -- env -u JAVA_HOME PATH="$work/bin" bin/python -c 'import seedlog; seedlog.Cluster()'
-    expect 'install a JDK 17' -- env -u JAVA_HOME PATH="$work/bin" node -e 'require("seedlog-test").startCluster()'
+    expect 'install a JDK 25' -- env -u JAVA_HOME PATH="$work/bin" bin/python -c 'import seedlog; seedlog.Cluster()'
+    expect 'install a JDK 25' -- env -u JAVA_HOME PATH="$work/bin" node -e 'require("seedlog-test").startCluster()'
 }
 
 [[ ${1:-} =~ ^(quick|packages|examples|clients)$ ]] || fail "usage: $0 quick|packages|examples [RUNS]|clients [SEEDS]"

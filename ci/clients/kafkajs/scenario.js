@@ -20,15 +20,12 @@ const MAX_RECOVERIES = 5
 
 CompressionCodecs[CompressionTypes.Snappy] = require('kafkajs-snappy')
 CompressionCodecs[CompressionTypes.LZ4] = require('./lz4.js')
+CompressionCodecs[CompressionTypes.ZSTD] = () => ({
+  compress: async encoder => zlib.zstdCompressSync(encoder.buffer),
+  decompress: async buffer => zlib.zstdDecompressSync(buffer),
+})
 const codecs = { none: CompressionTypes.None, gzip: CompressionTypes.GZIP, snappy: CompressionTypes.Snappy,
-  lz4: CompressionTypes.LZ4 }
-if (zlib.zstdCompressSync) { // Node.js has it since 22.15; before that, only packages that need a compiler do.
-  CompressionCodecs[CompressionTypes.ZSTD] = () => ({
-    compress: async encoder => zlib.zstdCompressSync(encoder.buffer),
-    decompress: async buffer => zlib.zstdDecompressSync(buffer),
-  })
-  codecs.zstd = CompressionTypes.ZSTD
-}
+  lz4: CompressionTypes.LZ4, zstd: CompressionTypes.ZSTD }
 
 const properties = Object.fromEntries(readFileSync(`${folder}/librdkafka.properties`, 'utf8').split('\n')
   .map(line => line.split('=')))

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the documentation site from the repository's Markdown into target/site/html. A broken link fails the build.
-# It needs a JDK and Node.js 20 or newer.
+# It needs JDK 25 and Node.js 26, or newer versions.
 #
 #   ci/docs/site/build.sh           builds the site
 #   ci/docs/site/build.sh --serve   also serves it on http://localhost:4173
@@ -12,7 +12,7 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=ci/lib/common.sh
 source ci/lib/common.sh
 [[ $# == 0 || $* == --serve ]] || fail "usage: ci/docs/site/build.sh [--serve]"
-command -v npm >/dev/null || fail "the site needs Node.js 20 or newer, with npm"
+require_nodejs
 
 work=target/site
 rm -rf $work/{pages,html}
@@ -27,9 +27,6 @@ bin/seedlog replay specs/tour/failover.edn --timeline $work/pages/public/failove
 "${JAVA_HOME:+$JAVA_HOME/bin/}javadoc" -quiet -Xdoclint:reference -encoding UTF-8 -notimestamp \
     -windowtitle 'Seedlog test kit' -classpath "$(<sim/testkit/target/site.classpath)" \
     -sourcepath sim/testkit/src/main/java -d $work/pages/public/javadoc dev.seedlog.testkit
-# Javadoc 17's stylesheet imports a font file that it does not generate.
-mkdir -p $work/pages/public/javadoc/resources/fonts
-touch $work/pages/public/javadoc/resources/fonts/dejavu.css
 
 node $work/stage.mjs $work/pages
 $work/node_modules/.bin/vitepress build $work/pages
