@@ -24,6 +24,10 @@ public enum ProtocolExcuse implements Excuse {
     LOST_SHARE_STATE("After the fault budget was exceeded, a share fetch may get `UNKNOWN_SERVER_ERROR`, and an offset"
             + " reset may get `FENCED_STATE_EPOCH`.",
             kafka("Brokers return these errors if the share coordinator or the group coordinator has lost records.")),
+    LATE_SHARE_REQUEST("A share consumer may get `INVALID_SHARE_SESSION_EPOCH` after one of its requests got no"
+            + " response.",
+            kafka("A session is identified only by group and member, so a delayed request can use up an epoch of the"
+                    + " member's next session (KIP-932).")),
     DELETED_PRODUCER_STATE("A transaction may fail with `OUT_OF_ORDER_SEQUENCE_NUMBER` if the producer's previous batch"
             + " in one of its partitions was deleted.",
             kafka("A follower that restarts at the leader's log start offset has no producer state, and after a marker"

@@ -78,6 +78,8 @@ public final class WorkerProgram implements KillableProgram {
         private @Nullable ShareConsumer consumer;
         private long deathNanos;
         private boolean isClosing;
+        /** Whether a request of the current consumer got no response, and may therefore still reach the broker. */
+        private boolean hasUnansweredRequest;
 
         private Shard(ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
@@ -128,6 +130,7 @@ public final class WorkerProgram implements KillableProgram {
         private void join() {
             consumer = new ShareConsumer(env(), cluster(), plan.settings(), new RecordReader(workload.codecs()), this);
             isClosing = false;
+            hasUnansweredRequest = false;
             deathNanos = plan.meanLifeNanos() == 0 ? Long.MAX_VALUE
                     : env().clock().nanoTime() + habits.around(plan.meanLifeNanos());
             consumer.subscribe(plan.topics());
@@ -196,6 +199,7 @@ public final class WorkerProgram implements KillableProgram {
         @Override
         public void onCompleted(ClientShareRequest request, ErrorCode error) {
             recording.completed(request, error);
+            hasUnansweredRequest |= error == ErrorCode.REQUEST_TIMED_OUT || error == ErrorCode.NETWORK_EXCEPTION;
             check(error, "a request");
         }
 
@@ -204,13 +208,15 @@ public final class WorkerProgram implements KillableProgram {
             check(error, "a fetch of " + partition.name());
         }
 
-        /** No fault explains a wrong session epoch, although the error is retriable. */
+        /** Only a delayed request explains a wrong session epoch, although the error is retriable. */
         private void check(ErrorCode error, String what) {
             if (recorder().excuses(ProtocolExcuse.LOST_SHARE_STATE,
                     error == ErrorCode.UNKNOWN_SERVER_ERROR && recorder().isBeyondBudget())) {
                 return;
             }
-            if (error == ErrorCode.INVALID_SHARE_SESSION_EPOCH || !workload.errors().isAllowed(error)) {
+            boolean isWrongEpoch = error == ErrorCode.INVALID_SHARE_SESSION_EPOCH
+                    && !recorder().excuses(ProtocolExcuse.LATE_SHARE_REQUEST, hasUnansweredRequest);
+            if (isWrongEpoch || !workload.errors().isAllowed(error)) {
                 rejected(what, error);
             }
         }
