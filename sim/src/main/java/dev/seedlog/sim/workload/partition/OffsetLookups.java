@@ -142,16 +142,24 @@ final class OffsetLookups {
                     || (isCandidate && areRemoved(candidates.stream().takeWhile(offset -> offset != found).toList())));
         }
 
-        /** An epoch ends after its last record, or after removed records that followed it. */
+        /** An epoch ends after its last record, after removed records that followed it, or at lost records. */
         private void askEpoch(int epoch) {
             List<Long> offsets = offsetsWhere(record -> record.epoch() == epoch);
             long expected = offsets.getLast() + 1;
             call(partition, RecordCalls.epochEnd(partition, epoch), result -> {
                 long found = result.endOffset();
                 boolean isInLog = found <= endOffset || isLateMarker(found - 1);
-                check("the end of epoch " + epoch, found, expected, found > expected && isInLog
-                        && areRemoved(LongStream.range(expected, Math.min(found, endOffset)).boxed().toList()));
+                boolean followsRemovedRecords = found > expected && isInLog
+                        && areRemoved(LongStream.range(expected, Math.min(found, endOffset)).boxed().toList());
+                boolean precedesLostRecords = found < expected && areLost(found, expected);
+                check("the end of epoch " + epoch, found, expected, followsRemovedRecords || precedesLostRecords);
             });
+        }
+
+        private boolean areLost(long fromOffset, long toOffset) {
+            List<Long> offsets = LongStream.range(fromOffset, toOffset).boxed().toList();
+            return offsets.stream().allMatch(offset -> workload.recorder().isDiscarded(partition, offset))
+                    && areRemoved(offsets);
         }
 
         private List<Long> offsetsWhere(Predicate<Header> condition) {
