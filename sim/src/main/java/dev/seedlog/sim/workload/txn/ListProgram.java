@@ -217,9 +217,11 @@ public final class ListProgram implements KillableProgram {
             }
             boolean hasRead = batches.stream().allMatch(batch -> transactions.offset(batch) >= 0
                     && reader.knows(batch.partition(), transactions.offset(batch)));
-            if (!hasRead) {
+            // Beyond the fault budget, the list may have lost the offsets that the transaction is waiting to read.
+            boolean mayWaitForever = workload().ending() && recorder().isBeyondBudget();
+            if (!hasRead && !mayWaitForever) {
                 commitTimer.startIn(POLL_NANOS);
-            } else if (random.nextInt(100) < ABORT_PERCENT) {
+            } else if (!hasRead || random.nextInt(100) < ABORT_PERCENT) {
                 producer.abort();
             } else {
                 transactions.committing();
