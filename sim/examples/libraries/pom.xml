@@ -249,12 +249,12 @@
         <dependency>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-netty-shaded</artifactId>
-          <version>1.87.0</version>
+          <version>1.86.0</version>
         </dependency>
         <dependency>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-stub</artifactId>
-          <version>1.87.0</version>
+          <version>1.86.0</version>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
