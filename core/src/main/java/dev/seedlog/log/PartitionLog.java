@@ -467,6 +467,17 @@ public final class PartitionLog {
         log.onChanged();
     }
 
+    /**
+     * Applies Kafka's stricter expiration to the producers that a recovery, truncation or catch-up has restored; see
+     * {@link ProducerStateManager#useTimestampsOfRestored}. Repeated calls do nothing.
+     */
+    public void expireRestoredProducers() {
+        if (log.producers().useTimestampsOfRestored(log.context.clock().nanoTime(),
+                log.context.clock().expiryMillis())) {
+            expireProducers();
+        }
+    }
+
     /** Decides when tombstones and transaction markers expire. Valid until the log moves to another log directory. */
     public TombstoneExpiration expiration() {
         return flushes().inventory().expiration();

@@ -7,7 +7,6 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.LogWorld;
-import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.CompressionLevels;
@@ -64,8 +63,7 @@ public final class LoneBroker {
                         producers),
                 PartitionOwners.ONLY, replication,
                 new DirectoryMoves(directories, DirectoryReports.NONE, Config.of(List.of()), clock, timers));
-        producers.countIn(() -> replicas.all().stream().map(Replica::log).filter(Objects::nonNull)
-                .map(PartitionLog::producers).toList());
+        producers.countIn(() -> replicas.all().stream().map(Replica::log).filter(Objects::nonNull).toList());
         return replicas;
     }
 

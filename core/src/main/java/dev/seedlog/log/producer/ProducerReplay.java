@@ -10,6 +10,7 @@ import dev.seedlog.log.segment.SegmentList;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ public final class ProducerReplay {
     private long nextOffset;
     private boolean located;
     private boolean expectsRepair;
+    private @Nullable ExpiredProducers expired;
     private Observer observer = new Observer() {
     };
 
@@ -83,6 +85,12 @@ public final class ProducerReplay {
      */
     public ProducerReplay expectingRepair(boolean isExpected) {
         expectsRepair = isExpected;
+        return this;
+    }
+
+    /** Makes the replay omit the {@link ExpiredProducers}, given {@code producer.id.expiration.ms}. */
+    public ProducerReplay omittingExpired(long expirationMs) {
+        expired = new ExpiredProducers(snapshots, context.clock().expiryMillis() - expirationMs);
         return this;
     }
 
@@ -213,6 +221,9 @@ public final class ProducerReplay {
             }
             observer.onBatch(segment, scan.batch(), (int) scan.position());
             producers.replay(scan.batch(), aborted -> observer.onAborted(segment, aborted));
+            if (expired != null && expired.includesProducerOf(scan.batch())) {
+                producers.remove(scan.batch().producerId());
+            }
             position = scan.nextPosition();
             nextOffset = scan.batch().nextOffset();
             left = Math.max(0, left - 1 - (needsCheck ? scan.batch().sizeBytes() / BYTES_OF_A_BATCH : 0));

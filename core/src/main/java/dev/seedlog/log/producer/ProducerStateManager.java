@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProducerStateManager {
 
+    /** The number of ended transactions that a replay remembers. A single segment can contain millions. */
+    static final int MAX_REPLAYED_TRANSACTIONS = 256;
+
     /** A transaction; {@code lastOffset} is the offset of its marker, or -1 while it is open. */
     private record Transaction(long producerId, long firstOffset, long lastOffset, boolean aborted) {
     }
@@ -62,8 +65,10 @@ public final class ProducerStateManager {
     private final TreeMap<Long, Transaction> unreplicated = new TreeMap<>();
     private final EndTransactionMarkerReader marker = new EndTransactionMarkerReader();
 
-    /** The offset of the loaded snapshot if it follows a marker, otherwise 0. */
-    private long loadedMarkersBelow;
+    /** {@link #unreplicated} may omit transactions whose markers are below this offset. */
+    private long omittedMarkersBelow;
+    /** Producers that last wrote below this offset are <i>restored</i>: the time of that write is unknown. */
+    private long restoredBelow;
     /** The number of staged entries for previously unknown producers. */
     private int newProducers;
     private long duplicateFirstOffset;
@@ -295,6 +300,19 @@ public final class ProducerStateManager {
     void replay(RecordBatch batch, Consumer<AbortedTransaction> aborted) {
         prepare(batch, batch.baseOffset(), AppendOrigin.REPLICATION);
         commit(aborted);
+        restoredBelow = batch.nextOffset();
+        if (unreplicated.size() > MAX_REPLAYED_TRANSACTIONS) {
+            long markerOffset = unreplicated.pollFirstEntry().getValue().lastOffset;
+            omittedMarkersBelow = Math.max(omittedMarkersBelow, markerOffset + 1);
+        }
+    }
+
+    /** Removes a producer, unless it has an open transaction. */
+    void remove(long producerId) {
+        ProducerEntry entry = producers.get(producerId);
+        if (entry != null && entry.transactionFirstOffset == ProducerEntry.NO_TRANSACTION) {
+            producers.remove(producerId);
+        }
     }
 
     /**
@@ -307,9 +325,10 @@ public final class ProducerStateManager {
      */
     boolean load(List<ProducerEntry> entries, long offset, long compactedBelow) {
         clear();
+        restoredBelow = offset;
         for (ProducerEntry entry : entries) {
             producers.put(entry.producerId, entry);
-            loadedMarkersBelow = entry.coordinatorEpoch >= 0 ? offset : loadedMarkersBelow;
+            omittedMarkersBelow = entry.coordinatorEpoch >= 0 ? offset : omittedMarkersBelow;
             if (entry.transactionFirstOffset != ProducerEntry.NO_TRANSACTION) {
                 ongoing.put(entry.transactionFirstOffset,
                         new Transaction(entry.producerId, entry.transactionFirstOffset, -1, false));
@@ -333,7 +352,8 @@ public final class ProducerStateManager {
         producers.clear();
         ongoing.clear();
         unreplicated.clear();
-        loadedMarkersBelow = 0;
+        omittedMarkersBelow = 0;
+        restoredBelow = 0;
     }
 
     /**
@@ -363,6 +383,31 @@ public final class ProducerStateManager {
     public void restoreIdleTimes(long nowNanos, long nowMs, ToLongFunction<ProducerEntry> lastActivityMs) {
         producers.values().forEach(entry -> entry.idleSinceNanos =
                 nowNanos - Nanos.ofMillis(Math.max(0, nowMs - lastActivityMs.applyAsLong(entry))));
+    }
+
+    /** Records that a follower has copied the batches below this offset after they were committed. */
+    public void onBacklogCopied(long endOffset) {
+        restoredBelow = Math.max(restoredBelow, endOffset);
+    }
+
+    /**
+     * Measures the idle times of restored producers from their last timestamps, as Kafka does. A replay or a follower's
+     * catch-up restores every producer that it reads, including producers that expired days ago. Producers that have
+     * written since then are not affected.
+     *
+     * @return false if nothing has been restored since the last call
+     */
+    public boolean useTimestampsOfRestored(long nowNanos, long nowMs) {
+        if (restoredBelow == 0) {
+            return false;
+        }
+        for (ProducerEntry entry : producers.values()) {
+            if (entry.lastOffset() < restoredBelow) {
+                entry.idleSinceNanos = nowNanos - Nanos.ofMillis(Math.max(0, nowMs - entry.lastTimestampMs));
+            }
+        }
+        restoredBelow = 0;
+        return true;
     }
 
     /**
@@ -399,10 +444,10 @@ public final class ProducerStateManager {
 
     /**
      * Whether {@link #firstUnstableOffset} may overlook a transaction. A snapshot omits every transaction whose marker
-     * has been written, even if the marker is still above the high watermark.
+     * has been written, even if the marker is still above the high watermark. A replay omits all but the most recent.
      */
     public boolean mayMissUncommittedMarker(long highWatermark) {
-        return highWatermark < loadedMarkersBelow;
+        return highWatermark < omittedMarkersBelow;
     }
 
     /** The first offset of the oldest open transaction, or {@link Long#MAX_VALUE} if none is open. */

@@ -62,7 +62,7 @@ public final class SnapshotFiles {
     }
 
     /** Returns null if the snapshot is missing or corrupt. */
-    private @Nullable List<ProducerEntry> read(long offset) {
+    @Nullable List<ProducerEntry> read(long offset) {
         try {
             byte[] bytes = contains(offset) ? SmallFiles.read(disk, path(offset)) : null;
             return bytes == null ? null : ProducerSnapshot.decode(path(offset), bytes);

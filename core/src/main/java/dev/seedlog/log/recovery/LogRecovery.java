@@ -304,7 +304,8 @@ public final class LogRecovery {
     private ProducerReplay beginReplay(List<Segment> checked) {
         long snapshotLimit = checked.isEmpty() ? log.logEndOffset : checked.get(0).baseOffset();
         ProducerReplay begun = new ProducerReplay(log.context, log.segments, log.contents.producers(), log.snapshots,
-                snapshotLimit, log.compactedBelow, log.logEndOffset).expectingRepair(log.isReplicated);
+                snapshotLimit, log.compactedBelow, log.logEndOffset).expectingRepair(log.isReplicated)
+                .omittingExpired(log.config.producerIdExpirationMs());
         if (!checked.isEmpty() && log.logEndOffset > 0) {
             log.context.probes().report(LOGGER, new RecoveryEvent.Recovered(log.partition, log.logStartOffset,
                     log.logEndOffset, checked.get(0).baseOffset(), begun.startOffset()));

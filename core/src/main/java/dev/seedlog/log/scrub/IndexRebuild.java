@@ -96,7 +96,8 @@ final class IndexRebuild implements ProducerReplay.Observer, SegmentRewrites.Rew
             if (replay == null) {
                 replay = new ProducerReplay(log.context, log.segments, new ProducerStateManager(), log.snapshots,
                         segment.baseOffset(), log.offsets.compactedBelow(),
-                        log.segments.endOffset(replayedSegments.size() - 1, Long.MAX_VALUE)).observedBy(this);
+                        log.segments.endOffset(replayedSegments.size() - 1, Long.MAX_VALUE)).observedBy(this)
+                        .omittingExpired(log.config().producerIdExpirationMs());
             }
             if (!replay.advance()) {
                 return;

@@ -8,7 +8,6 @@ import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
-import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -99,7 +98,7 @@ public final class DataPlane {
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
         replicas = new ReplicaManager(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
         tiers = ReplicaTiers.connect(replicas, env, config, metadata, controller);
-        producers.countIn(this::producerStates);
+        producers.countIn(this::logs);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
         recovery = new StartupLogLoader(all, configs, replicas, env.timers(), () -> {
@@ -167,9 +166,8 @@ public final class DataPlane {
         return turns;
     }
 
-    private List<ProducerStateManager> producerStates() {
-        return replicas.all().stream().map(Replica::log).filter(log -> log != null).map(PartitionLog::producers)
-                .toList();
+    private List<PartitionLog> logs() {
+        return replicas.all().stream().map(Replica::log).filter(log -> log != null).toList();
     }
 
     /** Applies the first complete metadata image. */

@@ -279,6 +279,9 @@ public final class FollowedPartition {
             return null;
         }
         AppendStatus status = log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes()).status();
+        if (first.baseOffset() < leaderHighWatermark) {
+            log.producers().onBacklogCopied(Math.min(leaderHighWatermark, log.queuedEndOffset()));
+        }
         return status == AppendStatus.APPENDED ? null
                 : "the batch at " + first.baseOffset() + " does not continue a log that ends at " + log.logEndOffset();
     }

@@ -5,7 +5,6 @@ import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.producer.ProducerStateManager;
 import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
@@ -26,7 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Producers are never evicted, so every newly filled partition would add another portion. The portions therefore
  * shrink as the total exceeds the limit, and at 150% of the limit, a partition admits only its first few producers. The
- * limit never applies to known producers, replication or recovery.
+ * limit never applies to known producers, replication or recovery. Replication and recovery can restore producers that
+ * had expired, so a full budget first {@linkplain PartitionLog#expireRestoredProducers expires them by timestamp}.
  */
 public final class ProducerBudget {
     /** The heap that a producer takes in a partition, with its last five batches. */
@@ -49,7 +49,7 @@ public final class ProducerBudget {
     private final LongSupplier maxBytes;
     private final Clock clock;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
-    private Supplier<List<ProducerStateManager>> logs = List::of;
+    private Supplier<List<PartitionLog>> logs = List::of;
     private long nextCountNanos = Long.MIN_VALUE;
     /** The number of producers at the last count, plus the producers admitted since. */
     private long producers;
@@ -66,8 +66,8 @@ public final class ProducerBudget {
         return Math.max(1, maxBytes.getAsLong() / PRODUCER_BYTES);
     }
 
-    /** Sets the source of the producer states of all logs of the shard. */
-    public void countIn(Supplier<List<ProducerStateManager>> all) {
+    /** Sets the source of all logs of the shard. */
+    public void countIn(Supplier<List<PartitionLog>> all) {
         logs = all;
     }
 
@@ -94,15 +94,19 @@ public final class ProducerBudget {
 
     private void countIfStale() {
         if (clock.nanoTime() >= nextCountNanos || producers - counts.total() > maxProducers() / COUNTS_PER_BUDGET) {
-            counts = new ProducerCounts(logs.get().stream().mapToLong(ProducerStateManager::sizeWithQueued));
+            List<PartitionLog> all = logs.get();
+            if (sizeBytes(all) >= PRODUCER_BYTES * maxProducers()) {
+                all.forEach(PartitionLog::expireRestoredProducers);
+            }
+            counts = new ProducerCounts(all.stream().mapToLong(log -> log.producers().sizeWithQueued()));
             producers = counts.total();
             nextCountNanos = clock.nanoTime() + COUNT_INTERVAL_NANOS;
         }
     }
 
     /** An estimate of the heap that the producer ids of these logs take. */
-    private static long sizeBytes(List<ProducerStateManager> logs) {
-        return PRODUCER_BYTES * logs.stream().mapToLong(ProducerStateManager::size).sum();
+    private static long sizeBytes(List<PartitionLog> logs) {
+        return PRODUCER_BYTES * logs.stream().mapToLong(log -> log.producers().size()).sum();
     }
 
     /** A warning if the budget is nearly full. */
