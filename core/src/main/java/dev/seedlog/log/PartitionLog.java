@@ -467,14 +467,11 @@ public final class PartitionLog {
         log.onChanged();
     }
 
-    /**
-     * Applies Kafka's stricter expiration to the producers that a recovery, truncation or catch-up has restored; see
-     * {@link ProducerStateManager#useTimestampsOfRestored}. Repeated calls do nothing.
-     */
-    public void expireRestoredProducers() {
-        if (log.producers().useTimestampsOfRestored(log.context.clock().nanoTime(),
-                log.context.clock().expiryMillis())) {
-            expireProducers();
+    /** See {@link ProducerStateManager#expireRestored}. */
+    public void expireRestoredProducers(int minCount) {
+        long expiredBeforeMs = log.context.clock().expiryMillis() - log.config().producerIdExpirationMs();
+        if (log.producers().expireRestored(expiredBeforeMs, minCount)) {
+            log.onChanged();
         }
     }
 

@@ -391,22 +391,25 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Measures the idle times of restored producers from their last timestamps, as Kafka does. A replay or a follower's
-     * catch-up restores every producer that it reads, including producers that expired days ago. Producers that have
-     * written since then are not affected.
+     * Removes the restored producers whose last timestamps are too old, as Kafka does. A replay or a follower's
+     * catch-up restores every producer that it reads, including producers that expired days ago. Each restore is
+     * examined only once.
      *
-     * @return false if nothing has been restored since the last call
+     * @param minCount no producer is removed if there are fewer, because a few may be active with old timestamps
+     * @return false if the state is unchanged
      */
-    public boolean useTimestampsOfRestored(long nowNanos, long nowMs) {
+    public boolean expireRestored(long expiredBeforeMs, int minCount) {
         if (restoredBelow == 0) {
             return false;
         }
-        for (ProducerEntry entry : producers.values()) {
-            if (entry.lastOffset() < restoredBelow) {
-                entry.idleSinceNanos = nowNanos - Nanos.ofMillis(Math.max(0, nowMs - entry.lastTimestampMs));
-            }
-        }
+        List<ProducerEntry> expired = producers.values().stream()
+                .filter(entry -> entry.lastOffset() < restoredBelow && entry.lastTimestampMs < expiredBeforeMs)
+                .toList();
         restoredBelow = 0;
+        if (expired.size() < minCount) {
+            return false;
+        }
+        expired.forEach(entry -> remove(entry.producerId));
         return true;
     }
 

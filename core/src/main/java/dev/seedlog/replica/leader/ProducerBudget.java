@@ -23,10 +23,12 @@ import org.slf4j.LoggerFactory;
  * admit producers. Smaller partitions count only with the ids that they have, so idle partitions do not reduce the
  * portion.
  *
- * <p>Producers are never evicted, so every newly filled partition would add another portion. The portions therefore
- * shrink as the total exceeds the limit, and at 150% of the limit, a partition admits only its first few producers. The
- * limit never applies to known producers, replication or recovery. Replication and recovery can restore producers that
- * had expired, so a full budget first {@linkplain PartitionLog#expireRestoredProducers expires them by timestamp}.
+ * <p>A new producer does not evict another, so every newly filled partition would add another portion. The portions
+ * therefore shrink as the total exceeds the limit, and at 150% of the limit, a partition admits only its first few
+ * producers.
+ *
+ * <p>The limit never applies to known producers, replication or recovery. Replication and recovery can restore expired
+ * producers, so a full budget first {@linkplain PartitionLog#expireRestoredProducers expires them by timestamp}.
  */
 public final class ProducerBudget {
     /** The heap that a producer takes in a partition, with its last five batches. */
@@ -96,7 +98,7 @@ public final class ProducerBudget {
         if (clock.nanoTime() >= nextCountNanos || producers - counts.total() > maxProducers() / COUNTS_PER_BUDGET) {
             List<PartitionLog> all = logs.get();
             if (sizeBytes(all) >= PRODUCER_BYTES * maxProducers()) {
-                all.forEach(PartitionLog::expireRestoredProducers);
+                all.forEach(log -> log.expireRestoredProducers(FIRST_PRODUCERS));
             }
             counts = new ProducerCounts(all.stream().mapToLong(log -> log.producers().sizeWithQueued()));
             producers = counts.total();

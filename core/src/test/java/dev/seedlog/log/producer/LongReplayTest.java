@@ -97,7 +97,16 @@ class LongReplayTest {
         killAndRecover();
         append(Batches.at(0).producer(2, 0, 1));
         assertEquals(List.of(1L, 2L, 3L, 4L), producerIds());
-        log.expireRestoredProducers();
+        log.expireRestoredProducers(1);
         assertEquals(List.of(2L, 3L, 4L), producerIds());
+    }
+
+    @Test
+    void aFewRestoredProducersWithOldTimestampsAreKept() {
+        append(Batches.at(0).producer(1, 0, 0));
+        append(Batches.at(world.nowMs).producer(2, 0, 0));
+        killAndRecover();
+        log.expireRestoredProducers(2);
+        assertEquals(AppendStatus.DUPLICATE, append(Batches.at(0).producer(1, 0, 0)));
     }
 }
