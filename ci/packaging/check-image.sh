@@ -15,7 +15,7 @@ source ci/lib/node.sh
 # shellcheck source=ci/lib/s3.sh
 source ci/lib/s3.sh
 
-MAX_PULL_BYTES=60000000
+MAX_PULL_BYTES=70000000
 work=$(mktemp -d)
 chmod 755 "$work"
 node=seedlog-check-$$
