@@ -101,7 +101,8 @@ function sampleRecords() {
   records.push({ key: Buffer.from('no value'), value: null })
   records.push({ key: null, value: Buffer.from('no key') })
   records.push({ key: Buffer.alloc(0), value: Buffer.alloc(0) })
-  return records.map((record, i) => ({ ...record, partition: 0, timestamp: String(1_700_000_000_000 + i),
+  const nowMs = Date.now()
+  return records.map((record, i) => ({ ...record, partition: 0, timestamp: String(nowMs + i),
     headers: { twice: [Buffer.from(`first ${i}`), Buffer.from('second')], 'ü': Buffer.from('ü') } }))
 }
 

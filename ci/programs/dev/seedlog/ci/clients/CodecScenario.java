@@ -20,6 +20,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class CodecScenario {
 
     private static final int LARGE_BYTES = 900 * 1024;
+    /** Recent, so that retention does not delete the records. */
+    private static final long FIRST_TIMESTAMP_MS = System.currentTimeMillis();
 
     private final Node node;
     private final Admin admin;
@@ -59,7 +61,7 @@ final class CodecScenario {
     }
 
     private static ProducerRecord<byte[], byte[]> record(String topic, int number, byte[] key, byte[] value) {
-        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, 0, 1_700_000_000_000L + number, key, value);
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, 0, FIRST_TIMESTAMP_MS + number, key, value);
         record.headers().add("twice", bytes("first " + number)).add("twice", bytes("second"));
         record.headers().add("null", null).add("Überschrift", bytes("ü"));
         return record;

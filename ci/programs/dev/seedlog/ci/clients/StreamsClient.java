@@ -37,7 +37,8 @@ public final class StreamsClient {
     private static final int TASKS = 2 * PARTITIONS;
     private static final int KEYS = 10;
     private static final int MANY = 500;
-    private static final long FIRST_TIMESTAMP_MS = 1_700_000_000_000L;
+    /** Recent, so that retention does not delete the records. */
+    private static final long FIRST_TIMESTAMP_MS = System.currentTimeMillis() - Duration.ofMinutes(1).toMillis();
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Node node;
@@ -111,7 +112,8 @@ public final class StreamsClient {
                     StreamsInstance.JOINED, StreamsInstance.TOTALS).stream()
                     .map(name -> new NewTopic(name, Optional.of(PARTITIONS), Optional.empty())).toList()).all().get();
             for (int key = 0; key < KEYS; key++) {
-                producer.send(new ProducerRecord<>(StreamsInstance.NAMES, null, 0L, "key-" + key, key + 1L)).get();
+                producer.send(new ProducerRecord<>(StreamsInstance.NAMES, null, timestamp(-1), key(key), key + 1L))
+                        .get();
             }
         }
     }
