@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
 
     /** Describes why a log must not advance its start offset from {@code before} to {@code start}; null if it may. */
     @Nullable String violation(SimNode node, String directory, long before, long start, long nowMs) {
-        List<String> segments = ReplicaLog.segments(node.disk(), directory);
+        List<String> segments = liveSegments(node, directory);
         if (!policy.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
             return "deletes the records before offset " + start + " without a DeleteRecords request";
         }
@@ -94,7 +95,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
 
     /** Whether retention must delete the first segment of a log that is not tiered, and whose records are committed. */
     boolean mustDeleteOldest(SimNode node, String directory, long nowMs) {
-        List<String> segments = ReplicaLog.segments(node.disk(), directory);
+        List<String> segments = liveSegments(node, directory);
         if (!policy.contains("delete") || segments.isEmpty()) {
             return false;
         }
@@ -111,6 +112,14 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
             newestMs = cursor.batch().isCrcValid() ? Math.max(newestMs, cursor.batch().maxTimestamp()) : newestMs;
         }
         return policy.contains("delete") && retentionMs >= 0 && nowMs - newestMs > retentionMs;
+    }
+
+    /** The log's segment files. A compacted segment keeps its swap suffix briefly after it has replaced others. */
+    private static List<String> liveSegments(SimNode node, String directory) {
+        List<String> names = node.disk().names(directory, false);
+        Predicate<String> isSwappedIn = name -> name.endsWith(LogFileNames.LOG + LogFileNames.SWAP)
+                && !names.contains(name.substring(0, name.length() - LogFileNames.SWAP.length()));
+        return names.stream().filter(isSwappedIn.or(name -> name.endsWith(LogFileNames.LOG))).toList();
     }
 
     private String tooEarly(String part, long endOffset, long bytesBehind) {
