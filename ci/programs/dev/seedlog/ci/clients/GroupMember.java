@@ -24,6 +24,7 @@ public final class GroupMember implements ConsumerRebalanceListener {
 
     private final GroupHistory history;
     private final String name;
+    private boolean isClosing;
 
     private GroupMember(GroupHistory history, String name) {
         this.history = history;
@@ -51,6 +52,7 @@ public final class GroupMember implements ConsumerRebalanceListener {
                     commit(consumer, records);
                 }
             }
+            isClosing = true;
         }
     }
 
@@ -75,7 +77,8 @@ public final class GroupMember implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
-        partitions.forEach(partition -> log("lost", partition));
+        // A classic member that is closed during a rebalance reports its partitions as lost, although it is not fenced.
+        partitions.forEach(partition -> log(isClosing ? "revoked" : "lost", partition));
     }
 
     private void log(Object... words) {
