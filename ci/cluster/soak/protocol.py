@@ -84,6 +84,13 @@ def fetch(topic, partitions, offset=0, wait_ms=0, min_bytes=1, new_session=False
         string(topic) + array(pack('iqqi', partition, offset, -1, 1 << 20) for partition in partitions)]) + array([]))
 
 
+def fetched(response, topic):
+    """The error code, the high watermark and the records in the response to a fetch for one partition."""
+    start = len(pack('ihi', 0, 0, 0) + array([string(topic) + array([pack('i', 0)])]))
+    error, high_watermark = struct.unpack_from('>hq', response, start)
+    return error, high_watermark, response[start + struct.calcsize('>hqqqii'):]
+
+
 def describe_configs(topic, times):
     """Asks for all configurations of a topic with their documentation, so many times."""
     return frame(DESCRIBE_CONFIGS, 3, repeated(pack('b', TOPIC) + string(topic) + pack('i', -1), times) + b'\1\1')

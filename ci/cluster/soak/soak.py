@@ -12,8 +12,8 @@ import time
 import attacks
 import overload
 import tenant
-from protocol import (CREATE_ACLS, CREATE_TOPICS, TOPIC, Listener, array, batch, call, fetch, frame, log_in, pack,
-                      produce, produced, string)
+from protocol import (CREATE_ACLS, CREATE_TOPICS, TOPIC, Listener, array, batch, call, fetch, fetched, frame, log_in,
+                      pack, produce, produced, string)
 
 MB = 1 << 20
 PACED_USER = PACED_TOPIC = 'alice'
@@ -38,7 +38,7 @@ class PacedClient(threading.Thread):
     def __init__(self, listener, partition, stopped):
         super().__init__(daemon=True)
         self.listener, self.partition, self.stopped = listener, partition, stopped
-        self.latencies, self.failure = [], None
+        self.latencies, self.empty_fetches, self.failure = [], 0, None
 
     def run(self):
         try:
@@ -54,14 +54,24 @@ class PacedClient(threading.Thread):
     def write_and_read(self, connection, records):
         error, offset = produced(call(connection, produce(PACED_TOPIC, self.partition, records)), PACED_TOPIC)
         assert error == 0, 'error %d for a produce' % error
+        deadline = time.monotonic() + MAX_LATENCY_SECONDS
+        # A fetch returns no records if the node takes them for uncached, and its prefetch thread is slow.
+        while not (read := self.read(connection, offset)) and time.monotonic() < deadline:
+            self.empty_fetches += 1
+        assert read[16:] == records[16:], 'a fetch did not return the batch at offset %d' % offset
+
+    def read(self, connection, offset):
         response = call(connection, fetch(PACED_TOPIC, [self.partition], offset))
-        assert response.endswith(records[16:]), 'a fetch did not return the batch at offset %d' % offset
+        error, high_watermark, records = fetched(response, PACED_TOPIC)
+        assert error == 0, 'error %d for a fetch' % error
+        assert high_watermark > offset, 'the acknowledged offset %d is not below the high watermark' % offset
+        return records
 
     def summary(self):
         ordered = sorted(self.latencies)
-        return 'paced client %s: %d writes and reads; median %d ms, 99%% %d ms, max %d ms' % (
-            self.listener.name, len(ordered), *(1000 * ordered[(len(ordered) - 1) * percent // 100]
-                                                for percent in (50, 99, 100)))
+        return 'paced client %s: %d writes and reads, %d empty fetches; median %d ms, 99%% %d ms, max %d ms' % (
+            self.listener.name, len(ordered), self.empty_fetches,
+            *(1000 * ordered[(len(ordered) - 1) * percent // 100] for percent in (50, 99, 100)))
 
 
 def create_topics(listener):
