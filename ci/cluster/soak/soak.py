@@ -22,8 +22,8 @@ MAX_LATENCY_SECONDS = 10
 WARM_UP_SECONDS = 3
 # Fetch sessions, and connections that were not read when their client left, expire within this time.
 SETTLE_SECONDS = 45
-# Pools of buffers and the cache of permissions stay filled.
-MAX_GROWTH = {'heap': 12 * MB, 'direct': 40 * MB, 'budget': 8 * MB, 'files': 30}
+# Buffer pools and the permission cache stay filled, and after a minute each latency histogram adds its second window.
+MAX_GROWTH = {'heap': 16 * MB, 'direct': 40 * MB, 'budget': 8 * MB, 'files': 30}
 METRICS = {'heap': 'jvm_memory_used_bytes{area="heap"}', 'direct': 'jvm_buffer_pool_used_bytes{pool="direct"}',
            'budget': 'kafka_network_socketserver_memorypoolused', 'files': 'process_open_fds',
            'evictions': 'kafka_network_socketserver_memorypoolevictions'}
