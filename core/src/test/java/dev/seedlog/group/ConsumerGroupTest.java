@@ -59,21 +59,6 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void aMemberThatIsStillAcquiringItsPartitionsMustRevokeThem() {
-        // The Java consumer acknowledges an empty assignment while it resolves the topic ids of a pattern subscription.
-        a.epoch(a.send().response().memberEpoch());
-        scenario.pass(INTERVAL_MS);
-        b.heartbeat();
-        a.send();
-        assertEquals("", b.heartbeat().assigned());
-
-        assertEquals("orders-0", a.claim("orders", 0).claim("orders", 1).heartbeat().assigned());
-        assertEquals("", b.heartbeat().assigned());
-        a.revoke().heartbeat();
-        assertEquals("orders-1", b.heartbeat().assigned());
-    }
-
-    @Test
     void aPartitionThatReturnsDuringItsRevocationKeepsItsOwner() {
         beginHandOver();
         b.leave(-1);

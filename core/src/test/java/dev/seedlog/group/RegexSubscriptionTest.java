@@ -24,20 +24,39 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void aPatternSelectsPresentAndLaterTopics() {
+    void aJoinWithANewPatternGetsNoPartitions() {
+        assertEquals("", a.heartbeat().assigned());
         assertEquals("log-a-0", a.heartbeat().assigned());
+    }
+
+    @Test
+    void aJoinWithAnInvalidPatternIsRejected() {
+        assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, a.pattern("[").tryHeartbeat());
+    }
+
+    /** Joins, and sends the heartbeat that resolves the pattern. */
+    private ModernConsumer join() {
+        a.heartbeat();
+        scenario.pass(ModernConsumer.INTERVAL_MS);
+        return a.heartbeat();
+    }
+
+    @Test
+    void aPatternSelectsPresentAndLaterTopics() {
+        assertEquals("log-a-0", join().assigned());
         scenario.metadata.topic("log-b", 1);
         assertEquals("log-a-0 log-b-0", a.heartbeat().assigned());
 
         scenario.failOver();
-        assertEquals(3, a.heartbeat().epoch());
+        assertEquals(4, a.heartbeat().epoch());
     }
 
     @Test
     void aPatternSelectsOnlyTopicsThatItsSubscriberMayDescribe() {
         scenario.metadata.set("group.consumer.regex.refresh.interval.ms", 20_000);
         scenario.metadata.topic("log-secret", 1);
-        assertEquals("log-a-0", a.mayDescribe(topic -> !topic.contains("secret")).heartbeat().assigned());
+        a.mayDescribe(topic -> !topic.contains("secret"));
+        assertEquals("log-a-0", join().assigned());
 
         a.mayDescribe(topic -> true);
         scenario.pass(19_000);
@@ -48,7 +67,7 @@ class RegexSubscriptionTest {
 
     @Test
     void aChangedAclTakesEffectBeforeTheRefreshInterval() {
-        a.heartbeat().mayDescribe(topic -> false);
+        join().mayDescribe(topic -> false);
         scenario.metadata.apply(List.of(AccessControlEntryRecord.builder().id(new Uuid(1, 1)).resourceType((byte) 2)
                 .resourceName("log-a").patternType((byte) 3).principal("User:a").host("*").operation((byte) 8)
                 .permissionType((byte) 2).build()));
@@ -74,7 +93,7 @@ class RegexSubscriptionTest {
 
     @Test
     void manyTopicsAreMatchedInLaterTurns() {
-        a.heartbeat();
+        join();
         for (int i = 0; i < 10_000; i++) {
             scenario.metadata.topic("other-" + i, 1);
         }
@@ -92,7 +111,7 @@ class RegexSubscriptionTest {
 
     @Test
     void aLoadedGroupContinuesAboveTheBudget() {
-        a.heartbeat();
+        join();
         scenario.budget(1);
         assertEquals(ErrorCode.NONE, a.tryHeartbeat());
     }
@@ -103,7 +122,7 @@ class RegexSubscriptionTest {
             scenario.metadata.topic("log-" + i, 1);
         }
         scenario.budget(500_000);
-        a.heartbeat();
+        join();
         long aloneBytes = scenario.sizeBytes();
         List<ModernConsumer> others = IntStream.range(0, 50)
                 .mapToObj(i -> new ModernConsumer(scenario, "m" + i).pattern("log-.*")).toList();
@@ -121,17 +140,17 @@ class RegexSubscriptionTest {
         for (int i = 0; i < 10_000; i++) {
             scenario.metadata.topic("other-" + i, 1);
         }
-        a.heartbeat().pattern("").heartbeat();
+        join().pattern("").heartbeat();
         long deadlineNanos = scenario.submit(groups -> at -> Decision.immediate(groups.nextDeadlineNanos())).response();
         assertTrue(deadlineNanos > scenario.clock.nanoTime(), "a timer keeps the scan, which no budget counts");
     }
 
     @Test
     void invalidAndExplosivePatternsAreRejected() {
-        a.heartbeat();
+        join();
         for (String regex : List.of("[", "(?=log)", "((a{1000}){1000}){1000}")) {
             assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, a.pattern(regex).tryHeartbeat(), regex);
         }
-        assertEquals(2, a.pattern("log-.*").heartbeat().epoch());
+        assertEquals(3, a.pattern("log-.*").heartbeat().epoch());
     }
 }

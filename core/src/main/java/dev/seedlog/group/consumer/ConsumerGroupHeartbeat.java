@@ -1,6 +1,5 @@
 package dev.seedlog.group.consumer;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.Uuid;
@@ -94,12 +93,11 @@ final class ConsumerGroupHeartbeat {
         Subscription subscription =
                 draft.update(before, memberId, merge(last, request, client)).metadata().subscription();
         if (!subscription.regex().isEmpty()) {
-            regexes.refresh(draft, subscription.regex(), mayDescribe);
+            regexes.refresh(draft, subscription.regex(), isJoin, mayDescribe);
         }
         draft.refreshTarget();
-        boolean isAcquiring = !isJoin && isAcquiring(requireNonNull(draft.group().member(memberId)), claimed);
-        ModernMember<Uuid, ConsumerMetadata> member = draft.reconcile(memberId, subscription != last.subscription(),
-                request.memberEpoch(), isAcquiring ? null : claimed);
+        ModernMember<Uuid, ConsumerMetadata> member =
+                draft.reconcile(memberId, subscription != last.subscription(), request.memberEpoch(), claimed);
         draft.renewSession(member);
         draft.finish();
         boolean hasNews = before == null || !before.current().assigned().equals(member.current().assigned())
@@ -136,17 +134,6 @@ final class ConsumerGroupHeartbeat {
         Claims<Uuid> claims = new Claims<>(current);
         request.topicPartitions().forEach(topic -> claims.add(topic.topicId(), topic.partitions()));
         return claims.build();
-    }
-
-    /**
-     * Whether a member has acknowledged only a part of its assignment, for example because it is waiting for topic
-     * metadata. It may be about to take the rest, so its claim releases nothing until it has been asked to revoke.
-     */
-    private static boolean isAcquiring(ModernMember<Uuid, ?> member, @Nullable Assignment<Uuid> claimed) {
-        if (claimed == null || !member.current().revoking().isEmpty()) {
-            return false;
-        }
-        return member.current().assigned().minus(claimed).anyMatch(member.target()::contains);
     }
 
     /** A client sends all fields after an error, because it may have missed a response. It then gets its assignment. */
