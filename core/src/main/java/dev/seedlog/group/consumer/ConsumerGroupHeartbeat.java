@@ -93,7 +93,7 @@ final class ConsumerGroupHeartbeat {
         Subscription subscription =
                 draft.update(before, memberId, merge(last, request, client)).metadata().subscription();
         if (!subscription.regex().isEmpty()) {
-            regexes.refresh(draft, subscription.regex(), isJoin, mayDescribe);
+            regexes.refresh(draft, subscription.regex(), before == null, mayDescribe);
         }
         draft.refreshTarget();
         ModernMember<Uuid, ConsumerMetadata> member =

@@ -37,18 +37,18 @@ final class RegexResolver {
     /**
      * Starts or finishes the scan for a member's expression, if either is due.
      *
-     * <p>A join only validates a new expression, so as in Kafka, its response has no partitions. Otherwise the Java
+     * <p>As in Kafka, a new member with a new expression gets no partitions in its first response. Otherwise the Java
      * consumer would acknowledge an empty assignment while it resolves the topic ids. If another member had joined in
      * the meantime, that would count as a revocation, and the partitions would get two owners.
      *
      * @throws RejectedException with INVALID_REGULAR_EXPRESSION if the expression is malformed or above a limit
      */
-    void refresh(ConsumerDraft draft, String regex, boolean isJoin, Predicate<String> mayDescribe) {
+    void refresh(ConsumerDraft draft, String regex, boolean isNewMember, Predicate<String> mayDescribe) {
         ConsumerGroup group = draft.group();
         TopicTracker tracker = context.env().topics();
         RegexScan last = group.scan(regex);
         RegexScan scan = next(last, group, regex, mayDescribe, draft.decision().at().nowNanos());
-        if (isJoin && last == null) {
+        if (isNewMember && last == null) {
             return;
         }
         if (scan != last) {

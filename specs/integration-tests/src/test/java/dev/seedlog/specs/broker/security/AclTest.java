@@ -419,6 +419,8 @@ class AclTest extends SingleNodeTest {
                 subscribe(alice, "alice", List.of("a"), "").errorCode());
         allow(admin, GROUP, "g", READ);
         assertEquals(DENIED, subscribe(alice, "alice", List.of("a", "secret"), "").errorCode());
+        assertEquals(0, subscribe(alice, "alice", List.of(), ".*").errorCode());
+        cluster.runFor(Duration.ofSeconds(1));
         assertEquals(1, subscribe(alice, "alice", List.of(), ".*").assignment().topicPartitions().size());
         assertEquals(0, describeErrorCode(alice));
 
