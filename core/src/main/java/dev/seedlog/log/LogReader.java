@@ -146,7 +146,7 @@ public final class LogReader {
         for (Segment segment : log.segments.all().subList(firstNumber, lastNumber + 1)) {
             if (segment.offsetsChecksum() != SegmentSummary.UNKNOWN
                     && !segment.corruption().clearance().tryUse(log.context.clock().nanoTime())) {
-                log.corruption.suspect(segment.baseOffset(), segment.sizeBytes());
+                log.corruption.requestClearance(segment);
                 all = false;
             }
         }

@@ -76,8 +76,12 @@ public final class CorruptRanges {
     private Runnable onSuspected = () -> {};
     private Runnable onChanged = () -> {};
 
-    /** A request to verify {@code sizeBytes} bytes, starting at the batch that contains {@code offset}. */
-    public record Suspicion(long offset, long sizeBytes) {
+    /**
+     * A request to verify {@code sizeBytes} bytes, starting at the batch that contains {@code offset}.
+     *
+     * @param maxBaseOffset no segment with a higher base offset is verified
+     */
+    public record Suspicion(long offset, long sizeBytes, long maxBaseOffset) {
     }
 
     public CorruptRanges(LogContext context, TopicPartition partition, SegmentList segments) {
@@ -114,7 +118,15 @@ public final class CorruptRanges {
 
     /** Asks the scrubber to verify {@code sizeBytes} bytes starting at an offset where a read failed. */
     public void suspect(long offset, long sizeBytes) {
-        Suspicion suspicion = new Suspicion(offset, sizeBytes);
+        request(new Suspicion(offset, sizeBytes, Long.MAX_VALUE));
+    }
+
+    /** Asks the scrubber to verify only this segment, because a follower is waiting to read it. */
+    public void requestClearance(Segment segment) {
+        request(new Suspicion(segment.baseOffset(), segment.sizeBytes(), segment.baseOffset()));
+    }
+
+    private void request(Suspicion suspicion) {
         if (log.kind().isRepairable() && suspicions.size() < MAX_SUSPICIONS && !suspicions.contains(suspicion)) {
             List<Suspicion> all = new ArrayList<>(suspicions);
             all.add(suspicion);

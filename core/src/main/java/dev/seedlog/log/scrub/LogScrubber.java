@@ -120,9 +120,7 @@ public final class LogScrubber {
             if (suspicion != null) {
                 // Move the log to the back of the queue, so that logs are served round-robin.
                 suspected.add(log);
-                // The verification starts at an index entry before the offset.
-                return new ScrubJob(log.storage(), suspicion.offset(),
-                        suspicion.sizeBytes() + SegmentVerification.SLICE_BYTES, suspicions::wake);
+                return ScrubJob.ofSuspicion(log.storage(), suspicion, suspicions::wake);
             }
         }
         return null;

@@ -9,6 +9,7 @@ import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.LogState;
 import dev.seedlog.log.LogStorage;
 import dev.seedlog.log.SegmentRewrites;
+import dev.seedlog.log.integrity.CorruptRanges;
 import dev.seedlog.log.segment.Segment;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +30,7 @@ final class ScrubJob {
 
     private final LogStorage storage;
     private final LogState log;
-    private final long endOffset;
+    private final long maxBaseOffset;
     private final Runnable onPrefetched;
     private long nextOffset;
     private long leftBytes;
@@ -48,19 +49,26 @@ final class ScrubJob {
     private int prefetching;
     private boolean prefetched;
 
-    /** Creates a job that verifies about {@code sizeBytes} bytes, starting at the batch containing {@code offset}. */
-    ScrubJob(LogStorage storage, long offset, long sizeBytes, Runnable onPrefetched) {
+    private ScrubJob(LogStorage storage, long offset, long sizeBytes, long maxBaseOffset, Runnable onPrefetched) {
         this.storage = storage;
         this.log = storage.state;
         this.nextOffset = offset;
-        this.endOffset = log.offsets.end();
+        this.maxBaseOffset = Math.min(maxBaseOffset, log.offsets.end());
         this.leftBytes = sizeBytes;
         this.onPrefetched = onPrefetched;
     }
 
+    /** Prepares to verify suspect data. */
+    static ScrubJob ofSuspicion(LogStorage storage, CorruptRanges.Suspicion suspicion, Runnable onPrefetched) {
+        // The verification starts at an index entry before the offset.
+        return new ScrubJob(storage, suspicion.offset(), suspicion.sizeBytes() + SegmentVerification.SLICE_BYTES,
+                suspicion.maxBaseOffset(), onPrefetched);
+    }
+
     /** Prepares to verify all files of a log. */
     static ScrubJob ofAll(LogStorage storage, Runnable onPrefetched) {
-        ScrubJob job = new ScrubJob(storage, storage.state.segments.first().baseOffset(), Long.MAX_VALUE, onPrefetched);
+        ScrubJob job = new ScrubJob(storage, storage.state.segments.first().baseOffset(), Long.MAX_VALUE,
+                Long.MAX_VALUE, onPrefetched);
         job.isOfPass = true;
         job.checksSmallFiles = true;
         return job;
@@ -71,7 +79,7 @@ final class ScrubJob {
         boolean isSearching = verification != null && verification.isSearching();
         boolean isRebuilding = rebuild != null && !rebuild.hasEnded();
         boolean isBusy = isSearching || verified != null || isRebuilding;
-        boolean isFinished = !isBusy && (nextOffset > endOffset || leftBytes <= 0);
+        boolean isFinished = !isBusy && (nextOffset > maxBaseOffset || leftBytes <= 0);
         return !log.isUsable() || isFinished;
     }
 

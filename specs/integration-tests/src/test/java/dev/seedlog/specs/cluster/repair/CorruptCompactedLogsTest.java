@@ -57,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CorruptCompactedLogsTest {
 
     private static final String CORRUPT = "kafka.server:type=ReplicaManager,name=CorruptReplicaCount";
+    private static final String VERIFIED = "kafka.log:type=LogScrubber,name=VerifiedBytesPerSec";
     private static final String OFFSETS = "__consumer_offsets";
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final int IN_BASE_OFFSET = 0;
@@ -372,6 +373,21 @@ class CorruptCompactedLogsTest {
         cluster.node(3).loseDisk().start().awaitServing();
 
         assertHealed();
+    }
+
+    /** A fetch that arrives during a segment's verification requests a second verification. */
+    @Test
+    void theLeaderVerifiesEachSegmentAtMostTwiceForANewFollower() {
+        cluster.config("seedlog.scrub.bytes.per.second", "0").start();
+        topic = TopicClient.create(cluster, TopicSpec.named("prices").replicas(1, 2, 3)
+                .configs(Map.of("cleanup.policy", "compact", "internal.segment.bytes", "500")));
+        fillTo(100);
+        letCleanersRun();
+        cluster.node(3).loseDisk().start().awaitServing();
+        awaitIntact("prices");
+
+        double passes = cluster.node(1).metric(VERIFIED) / (100.0 * replica(1).batchBytes(1));
+        assertTrue(passes > 0.9 && passes < 2.1, "the log was verified " + passes + " times");
     }
 
     /** Kafka does not say that it has removed the tombstone, so only the whole log is safe. */
