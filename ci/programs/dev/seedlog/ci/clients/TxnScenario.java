@@ -30,6 +30,7 @@ final class TxnScenario {
     private static final String OUTPUT = "java-output";
     private static final int PARTITIONS = 3;
     private static final int MANY = 300;
+    private static final Duration MAX_STALL = Duration.ofSeconds(60);
 
     private final Node node;
     private final Admin admin;
@@ -95,7 +96,7 @@ final class TxnScenario {
         }
     }
 
-    /** Reads a topic until it has this many records, and a moment longer. */
+    /** Reads a topic until it has this many records or its writers have stalled, and a moment longer. */
     static List<ConsumerRecord<String, String>> read(Node node, String topic, int partitionCount, String isolation,
             int count) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
@@ -107,9 +108,12 @@ final class TxnScenario {
             }
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
-            long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (records.size() < count && System.nanoTime() < deadline) {
-                consumer.poll(Duration.ofMillis(200)).forEach(records::add);
+            long lastRecordNanos = System.nanoTime();
+            while (records.size() < count && System.nanoTime() - lastRecordNanos < MAX_STALL.toNanos()) {
+                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
+                    records.add(record);
+                    lastRecordNanos = System.nanoTime();
+                }
             }
             consumer.poll(Duration.ofMillis(200)).forEach(records::add);
         }
