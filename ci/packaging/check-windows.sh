@@ -57,7 +57,8 @@ prepare() {
     need wine wine
     command -v micromamba >/dev/null || fail "micromamba is missing; it installs the Windows JDK from conda-forge"
     windows ver
-    micromamba create -q -y -p "$work/jdk" -c conda-forge --platform win-64 --no-deps openjdk=25
+    micromamba create -q -y -p "$work/jdk" -c conda-forge --platform win-64 --no-deps openjdk=25 \
+        || fail "micromamba could not install JDK 25 for Windows"
     mv "$work/jdk/Library/lib/jvm" "$drive/Program Files/jdk"
     copy_sources "$drive/my projects/seedlog"
     ./mvnw -q -B -P-lint package -pl sim/apps -am -Dtest=WindowsFilesTest -Dsurefire.failIfNoSpecifiedTests=false
