@@ -18,7 +18,7 @@ drive=$WINEPREFIX/drive_c launcher='bin\seedlog.cmd'
 kill_all() { wineserver --kill || true; wineserver --wait; }
 trap 'kill_all; rm -rf "$work"' EXIT
 
-windows() { wine cmd /c "$@" 2>&1 | sed -u -e 's/\r$//' -e '/^wine: /d'; }
+windows() { wine cmd /c "$@" 2>&1 | sed -u -e 's/\r$//' -e '/^wine: /d' -e '/process group affinity/d'; }
 seedlog() { windows "$launcher" "$@"; }
 
 # expect STATUS TEXT ARGUMENT...: runs seedlog.cmd, and checks its exit status and output
@@ -60,6 +60,8 @@ prepare() {
     micromamba create -q -y -p "$work/jdk" -c conda-forge --platform win-64 --no-deps openjdk=25 \
         || fail "micromamba could not install JDK 25 for Windows"
     mv "$work/jdk/Library/lib/jvm" "$drive/Program Files/jdk"
+    # SecureRandom lists the network interfaces, and Wine 8 is missing one of the functions that the JDK uses for that.
+    LC_ALL=C sed -i s/GetAnycastIpAddressTable/GetUnicastIpAddressTable/ "$drive/Program Files/jdk/bin/net.dll"
     copy_sources "$drive/my projects/seedlog"
     ./mvnw -q -B -P-lint package -pl sim/apps -am -Dtest=WindowsFilesTest -Dsurefire.failIfNoSpecifiedTests=false
     ci/packaging/dist
