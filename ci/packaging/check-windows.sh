@@ -73,6 +73,8 @@ prepare() {
     ./mvnw -q -B -N dependency:copy "-Dartifact=org.apache.maven:apache-maven:$version:tar.gz:bin" \
         "-DoutputDirectory=$work"
     tar -xzf "$work"/apache-maven-*.tar.gz -C "$drive/m2/wrapper/dists/seedlog"
+    # Wine 8 cannot replace text in a delayed expansion, and .mvn/jvm.config has no placeholders.
+    sed -i '/set "line=!line:/d' "$drive"/m2/wrapper/dists/seedlog/*/bin/mvn.cmd
     # Maven's own script finds this jar with a quoted wildcard, which Wine 8 does not expand.
     CLASSWORLDS_JAR=Z:$(echo "$drive"/m2/wrapper/dists/seedlog/*/boot/plexus-classworlds-*.jar)
     export CLASSWORLDS_JAR JAVA_HOME='C:\Program Files\jdk' MAVEN_USER_HOME='C:\m2'
