@@ -48,6 +48,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RealClientSeedsTest {
 
     private static final String VERSION = ClientBuilder.version();
+    /** The known failures of the client's major version. */
+    private static final Path CLIENT_BUGS = Path.of("../../specs/regressions/kafka-clients",
+            VERSION.replaceAll("\\..*", ".x"));
     private static final String SEEDS = "seedlog.seeds";
     private static final String PLAN = "seedlog.plan";
     private static final int TWICE_EVERY = 10;
@@ -87,7 +90,7 @@ class RealClientSeedsTest {
                         Long.parseLong(ends[ends.length - 1])))
                 .toArray();
         assertTrue(seeds.length > 0, "the range of seeds is empty");
-        OpenSeeds clientBugs = OpenSeeds.read(Path.of("../../specs/regressions/kafka-clients"));
+        OpenSeeds clientBugs = OpenSeeds.read(CLIENT_BUGS);
         List<Long> failed = new ArrayList<>();
         for (long seed : seeds) {
             Run run = run(generate(seed), seed % TWICE_EVERY == 0);
