@@ -86,22 +86,49 @@ class PlannerTest {
     }
 
     @Property(tries = 200)
-    void addingABrokerCopiesFewExtraReplicas(@ForAll long seed, @ForAll @IntRange(min = 3, max = 12) int brokers) {
+    void addingABrokerBalancesTheReplicaCounts(@ForAll long seed, @ForAll @IntRange(min = 3, max = 12) int brokers) {
+        ReassignmentPlan plan = planForNewBroker(seed, brokers, MIB);
+
+        assertTrue(spread(plan, ReassignmentPlan.Load::replicas) <= 1, plan.brokers().toString());
+    }
+
+    @Property(tries = 200)
+    void addingABrokerCopiesFewExtraReplicasIfDiskUsageIsEqual(@ForAll long seed,
+            @ForAll @IntRange(min = 3, max = 12) int brokers) {
+        ReassignmentPlan plan = planForNewBroker(seed, brokers, 0);
+
+        int needed = plan.brokers().get(brokers).after().replicas();
+        assertTrue(copies(plan) <= needed * 1.1 + 3, copies(plan) + " copies for " + needed + " replicas");
+    }
+
+    /** Balancing disk usage swaps dozens of additional replicas in rare clusters, so only the total is bounded. */
+    @Test
+    void addingABrokerCopiesLittleExtraDataOnAverage() {
+        List<ReassignmentPlan> plans =
+                IntStream.range(0, 200).mapToObj(seed -> planForNewBroker(seed, 3 + seed % 10, MIB)).toList();
+        List<ReassignmentPlan.Load> needed = plans.stream().map(plan -> plan.brokers().getLast().after()).toList();
+
+        assertEquals(1, (double) plans.stream().mapToLong(PlannerTest::copies).sum()
+                / needed.stream().mapToLong(ReassignmentPlan.Load::replicas).sum(), 0.02);
+        assertEquals(1, (double) plans.stream().mapToLong(ReassignmentPlan::copiedBytes).sum()
+                / needed.stream().mapToLong(ReassignmentPlan.Load::sizeBytes).sum(), 0.02);
+    }
+
+    /** Adds a broker to a balanced cluster whose topics have a mean partition size of 1 to 512 units. */
+    private static ReassignmentPlan planForNewBroker(long seed, int brokers, long unitBytes) {
         SeededRandom random = new SeededRandom(seed);
         PlannedCluster cluster = new PlannedCluster().brokers(brokers, 1);
         for (int topic = 0; topic < 12; topic++) {
-            int meanMib = 1 << random.nextInt(10);
-            cluster.topic(1 + random.nextInt(50), any -> meanMib * MIB * (50 + random.nextInt(100)) / 100,
+            long meanBytes = unitBytes << random.nextInt(10);
+            cluster.topic(1 + random.nextInt(50), any -> meanBytes * (50 + random.nextInt(100)) / 100,
                     any -> IntList.of(IntStream.generate(() -> random.nextInt(brokers)).distinct().limit(3).toArray()));
         }
         cluster.balance();
+        return cluster.broker(brokers, "r0").plan();
+    }
 
-        ReassignmentPlan plan = cluster.broker(brokers, "r0").plan();
-
-        int share = plan.brokers().get(brokers).after().replicas();
-        long copies = plan.moves().stream().mapToLong(move -> move.change().added().size()).sum();
-        assertTrue(spread(plan, ReassignmentPlan.Load::replicas) <= 1, plan.brokers().toString());
-        assertTrue(copies <= share * 1.1 + 3, copies + " copies for a share of " + share);
+    private static long copies(ReassignmentPlan plan) {
+        return plan.moves().stream().mapToLong(move -> move.change().added().size()).sum();
     }
 
     @Test
