@@ -47,6 +47,8 @@ public final class LogCorruption {
 
     private static final String SEGMENT_SUFFIX = ".log";
     private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
+    /** A broker remembers a corruption until the operator has restarted it, and its response may be delayed. */
+    private static final long REMEMBERED_NANOS = 30_000 * FaultSite.MILLI;
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
     private static final int SECTOR_BYTES = 512;
@@ -212,6 +214,8 @@ public final class LogCorruption {
     private void beginInSegments(FaultKind kind, long nanos, CorruptBatches batches) {
         if (site.excuses(FaultExcuse.ONLY_COPY_RESTORED, !isReplicated(batches))) {
             begin(kind, nanos, batches);
+            batches.places.forEach(place -> recorder.unreadableAtLeastUntil(place.partition,
+                    site.world().nowNanos() + nanos + REMEMBERED_NANOS));
         } else {
             makeLasting(begin(kind, batches));
         }

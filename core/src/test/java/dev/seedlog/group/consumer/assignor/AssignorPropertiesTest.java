@@ -7,12 +7,15 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.group.consumer.assignor.GroupSpec.Member;
 import dev.seedlog.group.consumer.assignor.GroupSpec.Topic;
 import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -103,8 +106,16 @@ class AssignorPropertiesTest {
     void racksCostRangeNoStickinessWhenAMemberLeaves(@ForAll("groups") GroupSpec group) {
         List<Member> members = AssignorFixtures.withTargets(group, range.assign(group)).members();
         GroupSpec smaller = new GroupSpec(group.topics(), group.subscriptions(), members.subList(1, members.size()));
+        // If topics become co-partitioned, a partition number has several previous owners, and any of them may keep it.
+        Assume.that(countCopartitionedSets(smaller) == countCopartitionedSets(group));
         long[] without = AssignorFixtures.cost(AssignorFixtures.withRacks(smaller, member -> null), range);
         assertTrue(AssignorFixtures.cost(smaller, range)[1] <= without[1]);
+    }
+
+    private static long countCopartitionedSets(GroupSpec group) {
+        return IntStream.range(0, group.topics().size()).mapToObj(topic -> Map.entry(
+                group.topics().get(topic).partitionCount(), IntList.of(AssignorFixtures.subscribers(group, topic))))
+                .distinct().count();
     }
 
     @Property

@@ -4,6 +4,7 @@ import dev.seedlog.histories.Polled;
 import dev.seedlog.sim.workload.history.PollRecorder;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
@@ -31,6 +33,8 @@ final class Poller {
 
     private static final long UNKNOWN = -1;
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(300);
+    /** How the consumer reports the error code, as opposed to a corrupt batch in a response. */
+    private static final String CORRUPT_MESSAGE_ERROR = "Encountered corrupt message when fetching";
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Recorder recorder;
@@ -92,7 +96,8 @@ final class Poller {
 
     /**
      * Whether the consumer must be replaced. It keeps a corrupt batch, and does not fetch it again. With the consumer
-     * protocol, it also never joins again if its group was deleted or became a classic one after it was fenced.
+     * protocol, it also never joins again if its group was deleted or became a classic one after it was fenced. A full
+     * group is a fatal error too.
      */
     boolean isUnusable() {
         return isUnusable;
@@ -120,6 +125,11 @@ final class Poller {
                 reset(partition, true);
             });
         } catch (GroupIdNotFoundException e) {
+            isUnusable = true;
+        } catch (GroupMaxSizeReachedException e) {
+            if (!recorder.isGroupFull(consumer.groupMetadata().groupId(), ErrorCode.GROUP_MAX_SIZE_REACHED)) {
+                throw e;
+            }
             isUnusable = true;
         } catch (KafkaException e) {
             onFailed(e);
@@ -176,7 +186,11 @@ final class Poller {
         TopicPartition partition = positions.keySet().stream()
                 .filter(each -> message.matches("(?is)(?=.*corrupt).* " + each + "\\b.*")).findFirst()
                 .orElseThrow(() -> failure);
-        recorder.corrupt(KafkaTypes.partitionOf(partition), position(partition), message);
+        if (message.contains(CORRUPT_MESSAGE_ERROR)) {
+            recorder.unreadable(KafkaTypes.partitionOf(partition), position(partition), message);
+        } else {
+            recorder.corrupt(KafkaTypes.partitionOf(partition), position(partition), message);
+        }
         isUnusable = true;
     }
 }

@@ -6,12 +6,14 @@ import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.queue.ShareRecorder;
 import dev.seedlog.sim.workload.queue.WorkerBehavior;
 import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
 
 /** A KafkaShareConsumer that acknowledges each record by itself, leaves, and joins again. */
 final class RealWorker extends RealClient {
@@ -61,6 +63,10 @@ final class RealWorker extends RealClient {
                 if (habits.random().nextInt(2) == 0) {
                     consumer.commitAsync();
                 }
+            }
+        } catch (GroupMaxSizeReachedException e) {
+            if (!recorder.isGroupFull(plan.groupId(), ErrorCode.GROUP_MAX_SIZE_REACHED)) {
+                throw e;
             }
         } catch (KafkaException e) {
             // The watch checks corrupt batches.

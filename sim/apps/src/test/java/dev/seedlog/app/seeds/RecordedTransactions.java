@@ -97,16 +97,23 @@ final class RecordedTransactions implements AutoCloseable {
     }
 
     private void stop(KafkaException fatal) {
+        Errors error = errorOf(fatal);
+        if (error == Errors.UNKNOWN_SERVER_ERROR) {
+            throw fatal;
+        }
+        history.stopped(ErrorCode.forCode(error.code()));
+        history.ended(true);
+        isStopped = true;
+    }
+
+    private static Errors errorOf(KafkaException fatal) {
         Throwable cause = fatal;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        if (Errors.forException(cause) == Errors.UNKNOWN_SERVER_ERROR) {
-            throw fatal;
-        }
-        history.stopped(ErrorCode.forCode(Errors.forException(cause).code()));
-        history.ended(true);
-        isStopped = true;
+        // If a TxnOffsetCommit response has this error, the producer keeps only the error's text.
+        boolean isForgotten = cause.toString().endsWith(Errors.INVALID_PRODUCER_ID_MAPPING.message());
+        return isForgotten ? Errors.INVALID_PRODUCER_ID_MAPPING : Errors.forException(cause);
     }
 
     @Override

@@ -14,6 +14,10 @@ public enum ProtocolExcuse implements Excuse {
     WARM_CORRUPTION("A client may receive a corrupt batch that the running broker wrote or verified in the last"
             + " minute.",
             knownIssue("Consumers can receive a batch that was corrupted within a minute")),
+    ONLY_COPY_CORRUPT(
+            "A fetch by Kafka's consumer may fail with `CORRUPT_MESSAGE` while the only copy of a batch in the"
+                    + " partition is corrupt, and for 30 s afterward.",
+            knownIssue("Corruption of the only copy cannot be repaired")),
     KAFKA_LEADER_REMOVAL("A reassignment may remove a replica without confirmation by the leader if the leader is an"
             + " Apache Kafka broker.",
             knownIssue("A mixed Kafka and Seedlog cluster can lose acknowledged records")),

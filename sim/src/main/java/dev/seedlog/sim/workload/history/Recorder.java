@@ -85,6 +85,7 @@ public final class Recorder {
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
     private final Map<Partition, Long> logStartOffsets = new HashMap<>();
     private final Map<TopicPartition, Long> corruptUntilNanos = new TreeMap<>();
+    private final Map<TopicPartition, Long> unreadableUntilNanos = new TreeMap<>();
     private final List<OpValue.Bounds> discarded = new ArrayList<>();
     private final List<OpValue.Bounds> discardedBatches = new ArrayList<>();
     private final Map<Integer, String> clientsByProcess = new HashMap<>();
@@ -500,6 +501,19 @@ public final class Recorder {
         if (!excuses(ProtocolExcuse.WARM_CORRUPTION,
                 nowNanos.getAsLong() <= corruptUntilNanos.getOrDefault(partition, Long.MIN_VALUE))) {
             broken("corrupt", Scope.of(partition).at(position), partition + " at " + position + ": " + what);
+        }
+    }
+
+    /** Extends the time in which fetches may fail, because the only copy of a batch in the partition is corrupt. */
+    public void unreadableAtLeastUntil(TopicPartition partition, long untilNanos) {
+        unreadableUntilNanos.merge(partition, untilNanos, Math::max);
+    }
+
+    /** Records that a fetch has failed with CORRUPT_MESSAGE, and reports a violation unless a fault explains that. */
+    public void unreadable(TopicPartition partition, long position, String what) {
+        if (!excuses(ProtocolExcuse.ONLY_COPY_CORRUPT,
+                nowNanos.getAsLong() <= unreadableUntilNanos.getOrDefault(partition, Long.MIN_VALUE))) {
+            corrupt(partition, position, what);
         }
     }
 
