@@ -116,6 +116,7 @@ public final class FrameAssembler {
         } else {
             split(buffer, offset, offset + length);
         }
+        pauseOrResume();
     }
 
     /**

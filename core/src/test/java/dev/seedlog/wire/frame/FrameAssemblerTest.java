@@ -138,6 +138,22 @@ class FrameAssemblerTest {
     }
 
     @Test
+    void holdingTheNextFramePausesReadsOnceMoreBytesHaveArrived() {
+        assembler.holdNextFrame();
+        assertFalse(peer.paused, "a disconnect is still noticed");
+
+        peer.deliver(stream("one", "two"), 0);
+        assertTrue(peer.paused, "no additional bytes pile up");
+        assertEquals(List.of(), frames);
+
+        assembler.holdReads(false);
+        clock.advanceMillis(1);
+        timers.expire();
+        assertFalse(peer.paused);
+        assertEquals(List.of("one", "two"), frames);
+    }
+
+    @Test
     void aNewFrameDoesNotOvertakeOneThatWaits() {
         buffers = new FrameBuffers(8_192, timers);
         var first = buffers.acquire(8_000, () -> {});
