@@ -115,6 +115,11 @@ public record Inventory(long startOffset, int epochBeforeStart, long gapsBelow, 
                 next.next(), next.next());
     }
 
+    /** Returns the start offset that the log would have if it had not lost any of its first records. */
+    public long deletedBelow() {
+        return lostFrom >= 0 ? lostFrom : startOffset;
+    }
+
     /** Returns a copy that permits gaps below {@code belowOffset} and omits the summaries of the given segments. */
     public Inventory withGaps(long belowOffset, List<Long> baseOffsets) {
         List<Listed> listed = segments.stream()

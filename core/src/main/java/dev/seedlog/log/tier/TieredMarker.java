@@ -6,6 +6,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.integrity.Inventory;
 import dev.seedlog.log.io.LogContext;
 import java.util.List;
 import java.util.OptionalLong;
@@ -24,12 +25,20 @@ public final class TieredMarker {
     private TieredMarker() {
     }
 
-    /** The base offset of the first local segment; empty if the directory is unreadable or has no marker. */
+    /**
+     * Returns the offset below which the replica deleted its uploaded records, or empty if the directory is unreadable
+     * or has no marker. Segments that were lost instead of deleted do not count, because they may not have been
+     * uploaded.
+     */
     public static OptionalLong reliedOnBelow(Disk disk, String directory, int turnOffEpoch) {
         try {
-            return !disk.exists(directory + "/" + name(turnOffEpoch)) ? OptionalLong.empty()
-                    : names(disk, directory).filter(name -> name.endsWith(LogFileNames.LOG))
-                            .mapToLong(LogFileNames::offsetOf).min();
+            if (!disk.exists(directory + "/" + name(turnOffEpoch))) {
+                return OptionalLong.empty();
+            }
+            Inventory inventory = Inventory.read(disk, directory);
+            long deletedBelow = inventory == null ? Long.MAX_VALUE : inventory.deletedBelow();
+            return names(disk, directory).filter(name -> name.endsWith(LogFileNames.LOG))
+                    .mapToLong(name -> Math.min(LogFileNames.offsetOf(name), deletedBelow)).min();
         } catch (DiskException e) {
             // The shard that owns the log is responsible for taking the directory offline.
             return OptionalLong.empty();

@@ -79,6 +79,28 @@ class LostFirstSegmentTest {
         }
     }
 
+    /** Seed 646788512085: the broker rejected its object store because the lost records were not in it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStoreWithoutAFencingTokenNeedNotHaveTheLostRecords(boolean restartsAgain) {
+        try (var t = TieredTopic.withoutFencingToken()) {
+            t.cluster.allowDataLoss();
+            t.create().produce(15).awaitLocalStart(10);
+            t.fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
+            SimulatedNode broker = loseSegments(t.produce(10), 10);
+            expectLost(t, 10, 20);
+
+            broker.start().awaitServing();
+            if (restartsAgain) {
+                t.runFor(1_000);
+                broker.restart().awaitServing();
+            }
+            t.store.clearFaults();
+
+            t.produce(10).awaitLocalStart(30).expectReadsFrom(0);
+        }
+    }
+
     @Test
     void aLostSegmentIsServedFromAnUploadThatTheManifestDoesNotListYet() {
         try (var t = TieredTopic.on(1)) {
