@@ -162,6 +162,10 @@ public final class PartitionLog {
                 log.offsets.end(), copy.log.offsets.end());
         copy.storage.renameCopy(directory);
         copy.log.continueFrom(log);
+        if (log.corruption.lostFrom() >= 0) {
+            copy.log.corruption.onBeginningLost(log.corruption.lostFrom(), log.offsets.start());
+            copy.storage.flushes.inventory().onChanged();
+        }
         copy.expiration().continueFrom(expiration());
         copy.storage.truncated.continueFrom(storage.truncated);
         copy.storage.appender.dropQueued();

@@ -36,7 +36,8 @@ public final class TieredMarker {
                 return OptionalLong.empty();
             }
             Inventory inventory = Inventory.read(disk, directory);
-            long deletedBelow = inventory == null ? Long.MAX_VALUE : inventory.deletedBelow();
+            // Even if all earlier segments were lost, the marker shows that the object store covers the first offset.
+            long deletedBelow = inventory == null ? Long.MAX_VALUE : Math.max(1, inventory.deletedBelow());
             return names(disk, directory).filter(name -> name.endsWith(LogFileNames.LOG))
                     .mapToLong(name -> Math.min(LogFileNames.offsetOf(name), deletedBelow)).min();
         } catch (DiskException e) {

@@ -1,8 +1,10 @@
 package dev.seedlog.sim.tier;
 
+import static dev.seedlog.sim.tier.TieredTopic.PARTITION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.SimulatedNode;
@@ -94,6 +96,46 @@ class LostFirstSegmentTest {
             if (restartsAgain) {
                 t.runFor(1_000);
                 broker.restart().awaitServing();
+            }
+            t.store.clearFaults();
+
+            t.produce(10).awaitLocalStart(30).expectReadsFrom(0);
+        }
+    }
+
+    @Test
+    void aStoreWithoutAFencingTokenIsRecognizedIfTheManifestIsLostToo() {
+        try (var t = TieredTopic.withoutFencingToken()) {
+            t.cluster.allowDataLoss();
+            t.create("local.retention.bytes", "-2").produce(25).awaitUploaded(20);
+            loseSegments(t, 0, 10).start().awaitServing();
+            t.awaitLeading().runFor(1_000);
+            SimulatedNode broker = t.leader().stop();
+            t.store.delete(t.url(BucketLayout.MANIFEST));
+
+            broker.start().awaitServing();
+
+            t.produce(10).awaitUploaded(30).expectReadsFrom(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGapIsUploadedAfterALogDirectoryMove(boolean restartsAgain) {
+        try (var t = TieredTopic.cluster(1, "log.dirs", "/data/a,/data/b").create()) {
+            t.cluster.allowDataLoss();
+            t.produce(15).awaitLocalStart(10).fail(StoreFault.FULL).where(url -> url.endsWith(LogFileNames.LOG));
+            SimulatedNode broker = loseSegments(t.produce(10), 10);
+            expectLost(t, 10, 20);
+            broker.start().awaitServing();
+            t.awaitLeading();
+
+            String target = broker.server().directoryOf(PARTITION).startsWith("/data/a") ? "/data/b" : "/data/a";
+            assertTrue(t.cluster.call(PlacementCalls.moveToDirectory(PARTITION, target)).isOk());
+            t.cluster.awaitUntil(() -> (target + "/" + PARTITION).equals(broker.server().directoryOf(PARTITION)));
+            if (restartsAgain) {
+                t.runFor(1_000);
+                broker.kill().start().awaitServing();
             }
             t.store.clearFaults();
 
@@ -223,9 +265,10 @@ class LostFirstSegmentTest {
 
     /** Stops the broker, and deletes the log files of these segments. */
     private static SimulatedNode loseSegments(TieredTopic t, long... baseOffsets) {
+        String directory = t.leader().server().directoryOf(PARTITION);
         SimulatedNode broker = t.leader().stop();
         for (long baseOffset : baseOffsets) {
-            broker.disk().lose(LogFileNames.file("/data/orders-0", baseOffset, LogFileNames.LOG));
+            broker.disk().lose(LogFileNames.file(directory, baseOffset, LogFileNames.LOG));
         }
         return broker;
     }
