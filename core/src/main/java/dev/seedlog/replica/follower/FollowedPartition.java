@@ -180,6 +180,11 @@ public final class FollowedPartition {
         return leaderHighWatermark == UNKNOWN ? 0 : Math.max(0, leaderHighWatermark - log.logEndOffset());
     }
 
+    /** Whether a repair's next fetch may be at the leader's log end offset, which only an empty response shows. */
+    boolean mayRepairNeedEmptyResponse() {
+        return repair.isActive() && (leaderHighWatermark == UNKNOWN || repair.fetchOffset() >= leaderHighWatermark);
+    }
+
     /** Whether the log has to be flushed before the next fetch. */
     boolean isFlushing() {
         return log.isFlushRequired();

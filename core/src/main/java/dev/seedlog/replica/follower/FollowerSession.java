@@ -27,6 +27,8 @@ final class FollowerSession {
     private final Set<PartitionKey> members = new LinkedHashSet<>();
     /** The partitions that wait for the disk. */
     private final Set<PartitionKey> atDisk = new LinkedHashSet<>();
+    /** The partitions of the last fetch whose repair needs a response even if the leader has no records for them. */
+    private final Set<PartitionKey> awaited = new LinkedHashSet<>();
     private int id = NONE;
     private int epoch;
     private boolean repeatsAll;
@@ -39,10 +41,16 @@ final class FollowerSession {
      * Builds the next fetch.
      *
      * @param all all followed partitions
-     * @param changed the partitions whose position or state may have changed; cleared if there is a fetch
+     * @param changed the partitions whose position or state may have changed, including all partitions of the last
+     *     response; cleared if there is a fetch
      * @return null if there is nothing to fetch
      */
     @Nullable FetchRequest next(long brokerEpoch, Map<PartitionKey, FollowedPartition> all, Set<PartitionKey> changed) {
+        if (!changed.containsAll(awaited)) {
+            // Only the response to a full fetch includes the partitions that have no new data.
+            replace(all.values());
+        }
+        awaited.clear();
         List<FollowedPartition> wanted = new ArrayList<>();
         List<PartitionKey> forgotten = new ArrayList<>();
         int count = members.size();
@@ -57,6 +65,9 @@ final class FollowerSession {
                 atDisk.remove(key);
             }
             if (partition != null && partition.isReady()) {
+                if (partition.mayRepairNeedEmptyResponse()) {
+                    awaited.add(key);
+                }
                 if (repeatsAll || partition.movedInSession()) {
                     wanted.add(partition);
                     count += members.contains(key) ? 0 : 1;

@@ -338,6 +338,32 @@ class CorruptReplicasTest {
         }
     }
 
+    /** Seed 956251868191. The corruption starts at or just before the log end offset of the new leader. */
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "2, true", "2, false"})
+    void corruptUncommittedRecordsOfAnIdlePartitionAreTruncated(int committedBatches, boolean isSegmentLost) {
+        start("delete", 1, 2);
+        topic.produceAll(1, committedBatches);
+        cluster.node(2).stop();
+        original = records(2);
+        for (int i = 0; i < 2 * SEGMENT_BATCHES; i++) {
+            assertEquals(ErrorCode.NONE, topic.produce(1, (short) 1));
+        }
+        cluster.node(1).stop();
+        if (isSegmentLost) {
+            disk(1).lose(file(BATCHES, LogFileNames.LOG));
+        } else {
+            flip(1, BATCHES + committedBatches, IN_RECORD);
+            disk(1).lose(file(BATCHES, LogFileNames.INDEX));
+        }
+        startAgain(2);
+        cluster.awaitLeader("orders", 0, 2);
+
+        startAgain(1);
+
+        awaitRepaired(1, 2);
+    }
+
     @Test
     void twoReplicasRepairEachOther() {
         startScrubbing(1, 2);
