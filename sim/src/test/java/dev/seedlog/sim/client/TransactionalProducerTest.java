@@ -1,6 +1,7 @@
 package dev.seedlog.sim.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
@@ -113,8 +114,10 @@ class TransactionalProducerTest {
         coordinator.fails(Api.END_TXN, ErrorCode.NETWORK_EXCEPTION);
         commit();
         coordinator.requests.clear();
+        assertFalse(producer.mayUseTopicIds(), "seed 956251868280: the next transaction still uses Produce 11");
         commit();
         commit();
+        assertTrue(producer.mayUseTopicIds());
         assertEquals(List.of("AddPartitionsToTxn 3: orders", "Produce 11: payments in epoch 0 from 2",
                 "EndTxn 4: commit in epoch 0", "InitProducerId 5: epoch 0", "Produce 13: payments in epoch 1 from 0",
                 "EndTxn 5: commit in epoch 1"), coordinator.requests);

@@ -105,7 +105,7 @@ public final class TransactionalProducer {
 
     /** Whether the next transaction may identify topics by id. Protocol V1 needs an older Produce version. */
     public boolean mayUseTopicIds() {
-        return TransactionVersion.of(cluster) == TransactionVersion.V2;
+        return TransactionVersion.of(cluster) == TransactionVersion.V2 && !isEpochUsed;
     }
 
     /** Begins a transaction. The state must be {@link TransactionalProducerState#READY}. */
