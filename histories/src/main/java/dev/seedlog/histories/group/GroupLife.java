@@ -24,7 +24,10 @@ final class GroupLife {
         private int process;
         private long generation = -1;
         private long assignedAt;
-        /** Whether the member left or crashed. An empty group may then have expired without an entry in the history. */
+        /**
+         * Whether the member may have left: it crashed, or it has no partitions whose loss it would report. An empty
+         * group may then have expired without an entry in the history.
+         */
         private boolean gone;
 
         private Member(String id) {
@@ -77,7 +80,7 @@ final class GroupLife {
         }
         member.process = process;
         member.generation = value.generation();
-        member.gone = false;
+        member.gone = requireNonNull(value.keys()).isEmpty();
         while (!largest.isEmpty() && largest.getLast().generation <= value.generation()) {
             largest.removeLast();
         }

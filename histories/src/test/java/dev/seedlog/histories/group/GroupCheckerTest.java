@@ -104,6 +104,13 @@ class GroupCheckerTest {
         valid(B_2, revoked(1, "b", 2, "0"), A_1, commit(0, "ok", "a", 1, 5));
     }
 
+    /** Seed 956251868209: the group expired, and its generations restarted. */
+    @Test
+    void aMemberWithoutPartitionsMayLeaveWithoutARevocation() {
+        valid(assigned(1, "b", 2, ""), A_1, commit(0, "ok", "a", 1, 5));
+        shows("stale-commit", A_1, assigned(1, "b", 2, ""), commit(0, "ok", "a", 1, 5));
+    }
+
     @Test
     void aCommittedOffsetDoesNotDecrease() {
         shows("nonmonotonic-commit", A_1, commit(0, "ok", "a", 1, 5), commit(0, "ok", "a", 1, 4));
