@@ -49,10 +49,12 @@ final class CheckpointCheck {
     }
 
     private void await(ServerNode server, TopicPartition partition, long highWatermark) {
-        for (int seconds = 0; isStale(server, partition, highWatermark); seconds++) {
+        // A log that has been truncated may grow again, and its checkpoint always lags behind the new records.
+        long expected = Math.min(highWatermark, endOffset(server, partition));
+        for (int seconds = 0; isStale(server, partition, expected); seconds++) {
             if (seconds == MAX_WAIT_SECONDS) {
                 recorder.broken(ClusterOracle.NO_PROGRESS, Scope.of(partition), server.node()
-                        + " does not checkpoint the high watermark " + highWatermark + " of " + partition);
+                        + " does not checkpoint the high watermark " + expected + " of " + partition);
                 return;
             }
             world.runFor(Nanos.ofSeconds(1));
@@ -69,6 +71,12 @@ final class CheckpointCheck {
         // The log may be shorter now, after an unclean election or because the topic was recreated. It may also have
         // skipped ahead, and then has no record that the checkpoint should cover.
         return checkpoint < highWatermark && ReplicaLog.sizeFrom(disk, directory, 0) > 0
-                && checkpoint < ReplicaLog.read(disk, directory, Long.MAX_VALUE).endOffset();
+                && checkpoint < endOffset(server, partition);
+    }
+
+    /** Returns 0 if the broker has no log for the partition. */
+    private static long endOffset(ServerNode server, TopicPartition partition) {
+        String directory = server.directoryOf(partition);
+        return directory == null ? 0 : ReplicaLog.read(server.node().disk(), directory, Long.MAX_VALUE).endOffset();
     }
 }
