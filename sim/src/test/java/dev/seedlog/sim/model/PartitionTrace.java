@@ -70,6 +70,10 @@ final class PartitionTrace {
         private TraceStep openCrash;
         private boolean hasShorterLog;
         private boolean wasRemoved;
+        /** Whether a media fault has changed a segment. Recovery may mistake that for a torn write. */
+        private boolean hasCorruptSegment;
+        /** Set from the end of a new follower's process until the next registration. Its fetch may still arrive. */
+        private boolean mayHaveDelayedFetch;
         /** Whether the log has ever become shorter, so that a backup need not be a prefix of the current log. */
         private boolean hasDiscardedRecords;
         /** Commits in an unfinished event loop iteration. Nobody learns of them if the process dies first. */
@@ -189,8 +193,13 @@ final class PartitionTrace {
         }
     }
 
+    void onSegmentCorrupted(int broker) {
+        member(broker).hasCorruptSegment = true;
+    }
+
     void onProcessEnded(int broker) {
         Member member = member(broker);
+        member.mayHaveDelayedFetch |= member.role == Role.NEW_FOLLOWER;
         steps.removeAll(member.unsentCommits);
         setRole(member, Role.NONE, member.epoch);
     }
@@ -203,12 +212,17 @@ final class PartitionTrace {
      */
     void onRegistered(int broker, long diskEndOffset) {
         Member member = member(broker);
+        member.mayHaveDelayedFetch = false;
         if (member.role != Role.NONE) {
             end("a delayed registration of an earlier process");
         }
         long endOffset = current.replicas().containsInt(broker) ? diskEndOffset : member.endOffset;
         if (endOffset > member.endOffset) {
             end("a crash that undoes a truncation or completes a failed write");
+            return;
+        }
+        if (endOffset < member.endOffset && member.hasCorruptSegment) {
+            end("a corrupt log");
             return;
         }
         boolean isCandidate = current.isInSyncOrEligible(broker);
@@ -377,7 +391,7 @@ final class PartitionTrace {
     }
 
     private void poll(Member member) {
-        if (member.role == Role.NEW_FOLLOWER) {
+        if (member.role == Role.NEW_FOLLOWER || member.mayHaveDelayedFetch) {
             add(step(Action.POLL, member, 0));
         }
     }

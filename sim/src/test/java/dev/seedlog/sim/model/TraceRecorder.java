@@ -30,12 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Observes a simulated run, and passes its metadata records and events to a {@link PartitionTrace} per partition. */
 final class TraceRecorder implements RunObserver {
 
     private static final String MIN_ISR = "min.insync.replicas";
+    /** Media faults name a position in the file, unlike an operator's changes. */
+    private static final Pattern MEDIA_FAULT = Pattern.compile("(at|from) byte \\d+");
 
     private final String runName;
     private final Plan plan;
@@ -87,6 +90,10 @@ final class TraceRecorder implements RunObserver {
             TopicPartition restored = partitionOf(changed.path());
             (restored == null ? byName.keySet() : List.of(restored))
                     .forEach(partition -> traceOf(partition, broker).ifPresent(trace -> trace.onRestored(broker)));
+        } else if (event instanceof HostEvent.FileChanged(String path, String effect)
+                && path.endsWith(LogFileNames.LOG) && MEDIA_FAULT.matcher(effect).find()) {
+            traceOf(partitionOf(path.substring(0, path.lastIndexOf('/'))), broker)
+                    .ifPresent(trace -> trace.onSegmentCorrupted(broker));
         }
     }
 
