@@ -25,10 +25,10 @@ final class GroupLife {
         private long generation = -1;
         private long assignedAt;
         /**
-         * Whether the member may have left: it crashed, or it has no partitions whose loss it would report. An empty
+         * Whether the member may have left: it crashed, or it has no partitions and so reports no revocation. An empty
          * group may then have expired without an entry in the history.
          */
-        private boolean gone;
+        private boolean mayHaveLeft;
 
         private Member(String id) {
             this.id = id;
@@ -80,7 +80,7 @@ final class GroupLife {
         }
         member.process = process;
         member.generation = value.generation();
-        member.gone = requireNonNull(value.keys()).isEmpty();
+        member.mayHaveLeft = requireNonNull(value.keys()).isEmpty();
         while (!largest.isEmpty() && largest.getLast().generation <= value.generation()) {
             largest.removeLast();
         }
@@ -92,7 +92,7 @@ final class GroupLife {
             Owner owner = owners.put(key, new Owner(member, value.generation(), index));
             if (owner != null && owner.member != member && owner.generation == value.generation()
                     && owner.member.generation == owner.generation
-                    && !violations.excuses(HistoryExcuse.GROUP_RESTART, owner.member.gone)) {
+                    && !violations.excuses(HistoryExcuse.GROUP_RESTART, owner.member.mayHaveLeft)) {
                 violations.add(GroupAnomaly.OVERLAP, (int) key, "members " + owner.member.id + " and " + member.id
                         + " of group " + group + " both have the partition in generation " + value.generation(),
                         owner.since, index);
@@ -107,13 +107,13 @@ final class GroupLife {
             requireNonNull(value.keys())
                     .forEach(key -> owners.computeIfPresent(key, (same, owner) -> owner.member == member
                             ? null : owner));
-            member.gone |= owners.values().stream().noneMatch(owner -> owner.member == member);
+            member.mayHaveLeft |= owners.values().stream().noneMatch(owner -> owner.member == member);
         }
     }
 
     /** A process ended. */
     void crashed(int process) {
-        members.values().forEach(member -> member.gone |= member.process == process);
+        members.values().forEach(member -> member.mayHaveLeft |= member.process == process);
     }
 
     /** The entry in which a member got a generation, or -1. */
@@ -134,7 +134,7 @@ final class GroupLife {
         }
         return largest.stream().filter(joined -> joined.index > since && joined.generation > generation)
                 .mapToLong(Joined::index).findFirst().orElseGet(() -> members.values().stream()
-                        .filter(member -> !member.gone && member.generation > generation)
+                        .filter(member -> !member.mayHaveLeft && member.generation > generation)
                         .mapToLong(member -> member.assignedAt).min().orElse(-1));
     }
 }

@@ -49,7 +49,7 @@ final class CheckpointCheck {
     }
 
     private void await(ServerNode server, TopicPartition partition, long highWatermark) {
-        // A log that has been truncated may grow again, and its checkpoint always lags behind the new records.
+        // A truncated log may not reach the old high watermark in time, so expect only its current end offset.
         long expected = Math.min(highWatermark, endOffset(server, partition));
         for (int seconds = 0; isStale(server, partition, expected); seconds++) {
             if (seconds == MAX_WAIT_SECONDS) {

@@ -103,7 +103,10 @@ public final class TransactionalProducer {
         return state;
     }
 
-    /** Whether the next transaction may identify topics by id. Protocol V1 needs an older Produce version. */
+    /**
+     * Whether the next transaction may identify topics by id. Protocol V1 needs an older Produce version, and one more
+     * transaction may use V1 after an upgrade (see {@link #begin}).
+     */
     public boolean mayUseTopicIds() {
         return TransactionVersion.of(cluster) == TransactionVersion.V2 && !isEpochUsed;
     }
