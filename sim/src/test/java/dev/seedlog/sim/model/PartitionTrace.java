@@ -218,11 +218,11 @@ final class PartitionTrace {
         }
         long endOffset = current.replicas().containsInt(broker) ? diskEndOffset : member.endOffset;
         if (endOffset > member.endOffset) {
-            end("a crash that undoes a truncation or completes a failed write");
+            endBeforeRegistration("a crash that undoes a truncation or completes a failed write");
             return;
         }
         if (endOffset < member.endOffset && member.hasCorruptSegment) {
-            end("a corrupt log");
+            endBeforeRegistration("a corrupt log");
             return;
         }
         boolean isCandidate = current.isInSyncOrEligible(broker);
@@ -245,6 +245,14 @@ final class PartitionTrace {
         if (!current.replicas().containsInt(broker)) {
             deleteLog(member);
         }
+    }
+
+    /** Also drops the latest change, because only the registration may be able to explain that change. */
+    private void endBeforeRegistration(String reason) {
+        if (endReason == null && openChange != null) {
+            steps.subList(steps.lastIndexOf(openChange), steps.size()).clear();
+        }
+        end(reason);
     }
 
     /**
