@@ -70,6 +70,9 @@ enum Mutant {
     FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
             new Trait(seed -> PlanGenerator.generate(seed).has(FaultKind.FLUSH_ERROR), 1_000, "replicas-differ",
                     "lost-write", "no-progress", "node-failed")),
+    /** Inactive segments are not flushed. */
+    SEALED_NOT_FLUSHED(Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class),
+            Trait.losing(seed -> true, 100)),
     /** Compaction removes the newest record of each key. */
     NEWEST_COMPACTED(Bug.in("log.compaction.OffsetMap", "offsetOf/1", PlantedBugs.OneMore.class),
             new Trait(100, "lost-write", "wrong-compaction", "replicas-differ", "poll-skip")),

@@ -21,9 +21,9 @@ enum SharedCheckBug {
     /** The former log of a replica that has moved to another log directory is not deleted. */
     FORMER_LOG_KEPT("replica-twice", VerdictOfSeed.NONE,
             Bug.in("replica.DirectoryMove", "deleteFormerFiles/0", PlantedBugs.Nothing.class)),
-    /** Inactive segments are not flushed. */
-    SEALED_NOT_FLUSHED("unseen", VerdictOfSeed.ALL,
-            Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class)),
+    /** Consumers can read only the first half of each log. */
+    HALF_READABLE("unseen", VerdictOfSeed.NONE,
+            Bug.in("replica.served.ServedPartition", "readableEnd/1", PlantedBugs.Half.class)),
     /** Clients build batches in reverse order. */
     BACK_TO_FRONT("int-nonmonotonic-send", VerdictOfSeed.NONE,
             Bug.in("client.produce.ProducerBatch", "values/0", PlantedClientBugs.BackToFront.class)),
