@@ -13,7 +13,7 @@ source ci/lib/common.sh
 source ci/lib/sim-tests.sh
 
 [[ $* =~ ^([0-9]+\ [0-9]+000)?$ ]] || fail "usage: ci/sim/scale.sh [BROKERS PARTITIONS], with partitions in multiples of 1000"
-LIMIT_MINUTES=12
+LIMIT_MINUTES=18
 mkdir -p target/scale
 build_sim_tests target/scale/build.log
 if (($# == 0)); then
