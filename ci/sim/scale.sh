@@ -3,7 +3,7 @@
 #
 #   ci/sim/scale.sh                       30 brokers with 3,000 partitions grow, lose a rack and shrink, and must end
 #                                         balanced; see "A large cluster" in specs/results/feature-benchmarks.md
-#   ci/sim/scale.sh BROKERS PARTITIONS    a controller failover and a rolling restart, with a 4 GB heap; see
+#   ci/sim/scale.sh BROKERS PARTITIONS    a controller failover and a rolling restart, with a 6 GB heap; see
 #                                         specs/results/scale-projection.md
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -19,5 +19,5 @@ build_sim_tests target/scale/build.log
 if (($# == 0)); then
     run_sim_program "$LIMIT_MINUTES" -Xmx2g dev.seedlog.sim.scale.Scale || fail "the large cluster"
 else
-    run_sim_program "$LIMIT_MINUTES" -Xmx4g dev.seedlog.sim.scale.LargestCluster "$@" || fail "the cluster of $1 brokers"
+    run_sim_program "$LIMIT_MINUTES" -Xmx6g dev.seedlog.sim.scale.LargestCluster "$@" || fail "the cluster of $1 brokers"
 fi

@@ -7,6 +7,7 @@ import dev.seedlog.record.BatchCursor;
 import dev.seedlog.simworld.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,10 +58,12 @@ public final class CorruptFiles {
         if (directory == null) {
             return false;
         }
-        long startOffset = CheckpointFiles.offset(disk, directory, LogFileNames.LOG_STARTS, partition);
+        // Reading the checkpoint for every intact log would take quadratic time.
+        LongSupplier startOffset = () -> CheckpointFiles.offset(disk, directory, LogFileNames.LOG_STARTS, partition);
         return isMarked(disk, directory) || ReplicaLog.segments(disk, directory).stream()
                 .map(name -> directory + "/" + name).filter(disk::isCorrupt)
-                .anyMatch(path -> disk.isCorruptFrom(path, bytesBelow(startOffset, disk.soundContent(path))));
+                .anyMatch(
+                        path -> disk.isCorruptFrom(path, bytesBelow(startOffset.getAsLong(), disk.soundContent(path))));
     }
 
     /** The size of a segment's batches that end before an offset. */
