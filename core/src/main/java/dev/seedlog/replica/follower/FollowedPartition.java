@@ -180,8 +180,8 @@ public final class FollowedPartition {
         return leaderHighWatermark == UNKNOWN ? 0 : Math.max(0, leaderHighWatermark - log.logEndOffset());
     }
 
-    /** Whether a repair's next fetch may be at the leader's log end offset, which only an empty response shows. */
-    boolean mayRepairNeedEmptyResponse() {
+    /** Whether a repair's next fetch may be at the leader's log end offset, where the response is empty. */
+    boolean mayRepairBeAtLeadersEnd() {
         return repair.isActive() && (leaderHighWatermark == UNKNOWN || repair.fetchOffset() >= leaderHighWatermark);
     }
 

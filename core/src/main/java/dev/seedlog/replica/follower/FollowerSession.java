@@ -65,7 +65,7 @@ final class FollowerSession {
                 atDisk.remove(key);
             }
             if (partition != null && partition.isReady()) {
-                if (partition.mayRepairNeedEmptyResponse()) {
+                if (partition.mayRepairBeAtLeadersEnd()) {
                     awaited.add(key);
                 }
                 if (repeatsAll || partition.movedInSession()) {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After OFFSET_OUT_OF_RANGE, the follower asks for the leader's log end offset. If the leader's log is shorter, as
  * after an unclean election, the follower truncates to that offset. If the leader has deleted records beyond the
- * follower's log end, the follower empties its log and restarts at the leader's log start offset.
+ * follower's log end, the follower empties its log and restarts at the leader's log start offset. A repair uses the
+ * same lookup after an empty response, which does not show whether the leader's log ends at the fetch offset.
  *
  * <p>After OFFSET_MOVED_TO_TIERED_STORAGE, the follower restarts at the leader's first local offset, using the leader's
  * producer state. If the leader sends no producer state, the follower restarts at the end of an uploaded segment, using
@@ -55,7 +56,7 @@ final class OffsetLocator {
         this.listener = listener;
     }
 
-    /** Starts looking up the leader's offsets after a partition's fetch offset was out of range. */
+    /** Starts looking up the leader's offsets, because the leader's log may not contain the fetch offset. */
     void locate(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
         ask(partition, LATEST);
@@ -152,7 +153,7 @@ final class OffsetLocator {
             partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else {
-            // The leader's log has changed, and the offset is in range now.
+            // The offset is in range, perhaps because the leader's log has changed.
             listener.onNotLocated(partition, ErrorCode.OFFSET_OUT_OF_RANGE);
         }
     }

@@ -99,6 +99,11 @@ final class RangeRefetch {
         return state == State.FILLING && fetchOffset >= repair.range().endOffset();
     }
 
+    /** Whether the leader has yet to send some of the committed records that a truncation would remove. */
+    boolean isProbing() {
+        return state == State.PROBING;
+    }
+
     /** Whether the log can be truncated before the corrupt range, since the leader can send the records again. */
     boolean isRefetchable() {
         return state == State.REFETCHABLE;
@@ -128,9 +133,9 @@ final class RangeRefetch {
             return;
         }
         BatchCursor cursor = new BatchCursor().wrap(fetched.buffer(), fetched.offset(), fetched.lengthBytes());
-        boolean isAtLeadersEnd = fetched.lengthBytes() == 0 && fetchOffset >= leaderHighWatermark;
         if (state == State.COLLECTING) {
-            if (isAtLeadersEnd || !collect(cursor)) {
+            boolean mayBeAtLeadersEnd = fetched.lengthBytes() == 0 && fetchOffset >= leaderHighWatermark;
+            if (mayBeAtLeadersEnd || !collect(cursor)) {
                 probeFrom(refetchOffset);
             }
             return;
@@ -145,7 +150,7 @@ final class RangeRefetch {
             fetchOffset = cursor.batch().nextOffset();
         }
         long committedEnd = Math.min(log.logEndOffset(), Math.max(leaderHighWatermark, log.highWatermark()));
-        if (isAtLeadersEnd || fetchOffset >= committedEnd) {
+        if (fetchOffset >= committedEnd) {
             state = State.REFETCHABLE;
         }
     }

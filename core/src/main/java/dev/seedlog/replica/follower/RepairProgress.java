@@ -204,6 +204,11 @@ public final class RepairProgress {
         return isActive() && refetch().isConfirmingFill();
     }
 
+    /** See {@link RangeRefetch#isProbing}. */
+    boolean isProbing() {
+        return isActive() && refetch().isProbing();
+    }
+
     /** The offset of the next fetch of an active repair. */
     long fetchOffset() {
         return refetch().fetchOffset();

@@ -365,6 +365,10 @@ final class ReplicaFetcher {
             rotate(partition);
         } else if (partition.repair().isActive()) {
             partition.append(BufferSlice.EMPTY, gapsBelow(data));
+            if (partition.repair().isProbing() && partition.mayRepairBeAtLeadersEnd()) {
+                // Either the leader is missing committed records, or it has withheld them, for example for a throttle.
+                locator.locate(partition);
+            }
         }
         touched.add(partition);
     }

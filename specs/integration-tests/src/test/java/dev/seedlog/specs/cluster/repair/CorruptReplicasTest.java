@@ -54,11 +54,13 @@ class CorruptReplicasTest {
     private int batchBytes;
 
     private void start(String cleanupPolicy, int... brokers) {
+        start(Map.of("cleanup.policy", cleanupPolicy), brokers);
+    }
+
+    private void start(Map<String, String> topicConfig, int... brokers) {
         cluster.start();
-        topic = TopicClient.create(cluster,
-                TopicSpec.named("orders").replicas(brokers)
-                        .configs(Map.of("min.insync.replicas", "2", "cleanup.policy", cleanupPolicy,
-                                "retention.ms", "-1")));
+        topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(brokers)
+                .configs(Map.of("min.insync.replicas", "2", "retention.ms", "-1")).configs(topicConfig));
         topic.produceAll(1, BATCHES);
         cluster.runFor(Duration.ofSeconds(6));
         original = records(1);
@@ -391,6 +393,52 @@ class CorruptReplicasTest {
         cluster.runFor(Duration.ofSeconds(10));
         assertArrayEquals(before, records(2));
         assertEquals(List.of(1), topic.describe(1).isrNodes());
+    }
+
+    /**
+     * The leader restarts without its high watermark, so an empty response of the throttled leader looks like the end of
+     * its log.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaTruncatesOnlyAfterAThrottledLeaderHasSentAllRecords(boolean isLeaderCorrupt) {
+        cluster.config("leader.replication.throttled.rate", "100");
+        start(Map.of("leader.replication.throttled.replicas", "*"), 1, 2);
+        cluster.node(2).stop().config("replica.fetch.max.bytes", "1");
+        cluster.node(1).stop().disk().lose("/data/" + LogFileNames.HIGH_WATERMARKS);
+        startAgain(1);
+        cluster.awaitLeader("orders", 0, 1);
+        flipForTheStart(2, 2);
+        byte[] before = records(2);
+
+        if (isLeaderCorrupt) {
+            cluster.allowUnavailable("orders");
+            flip(1, 17, IN_RECORD);
+            startAgain(2);
+            cluster.runFor(Duration.ofSeconds(60));
+            assertArrayEquals(before, records(2));
+        } else {
+            startAgain(2);
+            awaitRepaired(1, 2);
+        }
+    }
+
+    /** The new leader's log ends below the corrupt replica's high watermark, and receives no more records. */
+    @Test
+    void aRepairEndsAfterAnUncleanElection() {
+        cluster.allowDataLoss();
+        start(Map.of("min.insync.replicas", "1", "unclean.leader.election.enable", "true"), 1, 2);
+        cluster.node(2).stop();
+        topic.produceAll(1, 3);
+        cluster.node(1).stop();
+        startAgain(2);
+        cluster.awaitLeader("orders", 0, 2);
+        flipForTheStart(1, 7);
+
+        startAgain(1);
+
+        cluster.awaitUntil("broker 1 has the leader's log", () -> Arrays.equals(original, records(1)));
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
     }
 
     /** The power fails a little later each time, until a repair has ended before it. */
