@@ -44,7 +44,7 @@ public final class FollowedPartition {
      * repairing a compacted log by truncation refetches the entire log.
      */
     static final long GAPS_UNKNOWN = Long.MAX_VALUE;
-    /** Indicates that the leader's high watermark or log start offset is unknown. */
+    /** Indicates that one of the leader's offsets is unknown. */
     static final long UNKNOWN = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowedPartition.class);
@@ -66,6 +66,8 @@ public final class FollowedPartition {
     private long leaderHighWatermark = UNKNOWN;
     /** The log start offset in the leader's last response, or {@link #UNKNOWN}. */
     private long leaderStartOffset = UNKNOWN;
+    /** The leader's log end offset at the last lookup, or {@link #UNKNOWN}. It only grows within a leader epoch. */
+    private long leaderEndOffset = UNKNOWN;
     /** Null unless the partition is in the fetch session. */
     private @Nullable SessionPosition sessionPosition;
     /** Set while the replication throttle excludes the partition from fetches. */
@@ -182,7 +184,12 @@ public final class FollowedPartition {
 
     /** Whether a repair's next fetch may be at the leader's log end offset, where the response is empty. */
     boolean mayRepairBeAtLeadersEnd() {
-        return repair.isActive() && (leaderHighWatermark == UNKNOWN || repair.fetchOffset() >= leaderHighWatermark);
+        return repair.isActive() && repair.fetchOffset() >= Math.max(leaderHighWatermark, leaderEndOffset);
+    }
+
+    /** Remembers the result of a lookup, so that a repair does not repeat the lookup after each empty response. */
+    void setLeaderEndOffset(long offset) {
+        leaderEndOffset = offset;
     }
 
     /** Whether the log has to be flushed before the next fetch. */

@@ -138,6 +138,9 @@ final class OffsetLocator {
         }
         long offset = response.offset();
         long end = partition.log().logEndOffset();
+        if (timestamp == LATEST) {
+            partition.setLeaderEndOffset(offset);
+        }
         if (timestamp == EARLIEST_LOCAL) {
             takeLocalStart(partition, response);
         } else if (timestamp == LATEST && offset >= 0 && offset < end) {

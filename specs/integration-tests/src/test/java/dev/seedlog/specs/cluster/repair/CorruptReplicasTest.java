@@ -36,6 +36,7 @@ class CorruptReplicasTest {
     private static final String LOG = "/data/orders-0";
     private static final String CORRUPT = "kafka.server:type=ReplicaManager,name=CorruptReplicaCount";
     private static final String VERIFIED = "kafka.log:type=LogScrubber,name=VerifiedBytesPerSec";
+    private static final String LIST_OFFSETS = "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=ListOffsets";
     private static final int BATCHES = 20;
     private static final int SEGMENT_BATCHES = 5;
     private static final int IN_LENGTH = 10;
@@ -419,6 +420,8 @@ class CorruptReplicasTest {
             assertArrayEquals(before, records(2));
         } else {
             startAgain(2);
+            cluster.awaitUntil("broker 2 has truncated its log", () -> quarantinedBytes(2) > 0);
+            assertEquals(2, cluster.node(1).metric(LIST_OFFSETS), "one lookup of the log end and start offsets");
             awaitRepaired(1, 2);
         }
     }
