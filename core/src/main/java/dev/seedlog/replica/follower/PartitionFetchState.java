@@ -25,8 +25,8 @@ enum PartitionFetchState {
      */
     INSTALLING_PRODUCERS,
     /**
-     * The fetch offset may be out of the leader's range. The follower requests the leader's log end offset, and then the
-     * leader's log start offset. With tiered storage, the object store determines the offset at which this log
+     * The fetch offset may be out of the leader's range. The follower requests the leader's log end offset, and then
+     * the leader's log start offset. With tiered storage, the object store determines the offset at which this log
      * restarts.
      */
     LOCATING,

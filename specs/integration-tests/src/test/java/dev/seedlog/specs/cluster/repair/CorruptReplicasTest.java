@@ -397,8 +397,8 @@ class CorruptReplicasTest {
     }
 
     /**
-     * The leader restarts without its high watermark, so an empty response of the throttled leader looks like the end of
-     * its log.
+     * The leader restarts without its high watermark, so an empty response of the throttled leader looks like the end
+     * of its log.
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
